@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from audits.models import Audit, Auditor, AuditStatus, Training
+from audits.models import Audit, Auditor, AuditStatus, AuditTurn, Training
 from organization import reassignment
 from organization.reassignment import Share, Way
 
@@ -18,6 +18,7 @@ def register_shares() -> None:
         Share("department", "結果の確定した監査", Way.FOLLOWS, _settled, "view_audit", str),
     )
     reassignment.register(Training, Share("department", "研修の記録", Way.FOLLOWS, _trainings, "view_training", str))
+    reassignment.exempt(AuditTurn, "department", "計画を作成したときの課のまま残り、承継先が割当年度を引き継ぐ")
     reassignment.exempt(Auditor, "auditee", "監査の監査対象の写しで、監査とともに残る")
     reassignment.exempt(Auditor, "department", "監査員の、監査のときの所属であり、改正ののちも変わらない")
 

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from audits.rotation import views as rotation
 from audits.views import changes, findings, papers, plans, results, trail_checks, trainings
 from web.menu import in_menu
 
@@ -21,6 +22,11 @@ urlpatterns = [
         path("<int:pk>/reopen/", results.ReopenAuditView.as_view(), name="reopen_audit"),
         path("<int:pk>/drop/", plans.DropAuditView.as_view(), name="drop_audit"),
         path("<int:pk>/findings/new/", findings.AddFindingView.as_view(), name="add_finding"),
+        path("rotation/", rotation.RotationListView.as_view(), name="rotation_list"),
+        path("rotation/new/", rotation.PlanRotationView.as_view(), name="plan_rotation"),
+        path("rotation/<int:pk>/turns/<int:row>/", rotation.AssignTurnView.as_view(), name="assign_turn"),
+        path("rotation/<int:pk>/cancel/", rotation.CancelRotationView.as_view(), name="cancel_rotation"),
+        path("rotation/<int:pk>/restore/", rotation.RestoreRotationView.as_view(), name="restore_rotation"),
         path("findings/", findings.FindingListView.as_view(), name="finding_list"),
         path("findings/<int:pk>/", findings.view_auditfinding, name="view_auditfinding"),
         path("findings/<int:pk>/edit/", findings.EditFindingView.as_view(), name="edit_finding"),

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, DateField, OuterRef, Subquery, Value, When
+from django.db.models import Case, DateField, OuterRef, Q, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest, Least, NullIf
 from django.urls import reverse
 
@@ -17,6 +17,7 @@ from organization.department_names import full_name_of
 from records.kinds import OUTSOURCING
 from records.models import OutsourcingVersion, SupervisionEntry
 from records.regimes import is_under_act
+from registry.models import ActivityVersion
 
 INSPECTION = "inspection"
 INSPECTED = {False: "未実施", True: "実施済"}
@@ -32,6 +33,8 @@ class Inspection:
     department: str
     last_on: date | None
     due_on: date
+    owner: int = 0
+    activity_owner: int | None = None
 
     @property
     def url(self) -> str:
@@ -46,7 +49,8 @@ class Inspection:
 
 def last_inspected_on(day: date) -> Subquery:
     """Of an outsourcing's version: its last visit by `day`, here or in the former register; NULL for none."""
-    visits = SupervisionEntry.objects.as_of(day).filter(kind=INSPECTION, outsourcing=OuterRef("outsourcing"))
+    entries = SupervisionEntry.objects.as_of(day).filter(outsourcing=OuterRef("outsourcing"))
+    visits = entries.filter(Q(kind=INSPECTION) | Q(replaces_visit=True))
     never = Value(date.min)  # the engines differ on the greatest of a day and NULL
     entered = Coalesce(Subquery(visits.order_by("-on").values("on")[:1]), never)
     imported = Case(When(last_inspected_on__lte=day, then="last_inspected_on"), default=never)
@@ -77,9 +81,12 @@ def next_inspections(records: Any, day: date) -> list[Inspection]:
     """Of the versions in the queryset `records` that are in force on `day`, the most pressing first; one query."""
     if not is_under_act(day):
         return []
+    activity = ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity"))
     rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
         owner_name=full_name_of(Coalesce("transferred_to", "proposal__department")),
+        owner_id=Coalesce("transferred_to", "proposal__department"),
+        activity_owner=Subquery(activity.order_by().values("department")[:1]),
         last_on=last_inspected_on(day),
         due_on=inspection_due_on(day),
     )
@@ -93,4 +100,5 @@ def overdue_inspections(records: Any, day: date) -> list[Inspection]:
 
 def _inspection(row: Mapping[str, Any]) -> Inspection:
     title = row["subject"] or row["activity_name"]
-    return Inspection(row["pk"], title, row["partner_name"], row["owner_name"], row["last_on"], row["due_on"])
+    facts = ("partner_name", "owner_name", "last_on", "due_on", "owner_id", "activity_owner")
+    return Inspection(row["pk"], title, *(row[name] for name in facts))

@@ -9,7 +9,7 @@ one. Its choices are those declared, or the view's `<name>_choices()`.
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass
-from datetime import MAXYEAR
+from datetime import MAXYEAR, date
 from functools import reduce
 from operator import or_
 from typing import Any
@@ -18,7 +18,7 @@ from django.db.models import Count, Q, QuerySet
 
 from common import fiscal_year
 from common.text import row_number
-from common.wareki import FIRST_DAY
+from common.wareki import FIRST_DAY, format_date
 
 KEY = "[0-9]{1,18}"
 Choices = list[tuple[str, str]]
@@ -88,6 +88,26 @@ class YearParameter(ParameterFilter):
     def describe(self, value: str) -> str:
         """The chip."""
         return fiscal_year.label(int(value))
+
+
+class DayParameter(ParameterFilter):
+    """A day that a link gives as 2026-12-27; the rows whose date `field` is not later."""
+
+    def clean(self, text: str, view: Any) -> date | None:
+        """From the first era on."""
+        try:
+            day = date.fromisoformat(text)
+        except ValueError:
+            return None
+        return day if FIRST_DAY.year < day.year < MAXYEAR - 1 else None
+
+    def apply(self, rows: Any, value: Any) -> Any:
+        """That day included."""
+        return rows.filter(**{f"{self.field}__lte": value})
+
+    def describe(self, value: Any) -> str:
+        """The chip."""
+        return f"{self.label}：{format_date(value)}まで"
 
 
 @dataclass(frozen=True)

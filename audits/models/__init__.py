@@ -5,6 +5,7 @@ from audits.models.changes import IndexedChange, WatchPolicy
 from audits.models.findings import AuditFinding, FindingStatus
 from audits.models.items import AuditItem, Register
 from audits.models.papers import AuditPaper, PaperStatus
+from audits.models.rotations import AuditRotation, AuditTurn
 from audits.models.trail_checks import TrailCheck
 from audits.models.trainings import Training, TrainingKind
 
@@ -15,7 +16,9 @@ __all__ = [
     "AuditItem",
     "AuditKind",
     "AuditPaper",
+    "AuditRotation",
     "AuditStatus",
+    "AuditTurn",
     "Auditor",
     "FindingStatus",
     "IndexedChange",

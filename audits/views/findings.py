@@ -13,9 +13,11 @@ from audits.services import findings as services
 from audits.views.base import LIST_PAGE, AuditFormView
 from audits.views.results import items_of
 from organization import rules
+from organization.models.departments import with_predecessors
 from web.columns import DATE, Column, state_column
 from web.editing import ActionView, ServiceFormView
-from web.filters import ChipFilter
+from web.figures import SECTION, overdue_before
+from web.filters import ChipFilter, DayParameter
 from web.forms import ReasonForm
 from web.lists import ListView
 
@@ -45,12 +47,21 @@ class FindingListView(ListView):
         state_column(),
     ]
     department = "audit__department"
-    filters = [ChipFilter("show", choices=[("", "未改善"), ("late", "期限超過"), ("all", "すべて")])]
+    filters = [
+        ChipFilter("show", choices=[("", "未改善"), ("late", "期限超過"), ("all", "すべて")]),
+        DayParameter("until", "監査実施日", field="audit__held_on"),
+        SECTION,
+    ]
     clearable = False
 
     def filter_queryset(self, rows: Any) -> Any:
-        show = self.values.get("show")
-        return rows if show == "all" else rows.followed_up().filter(Q(due_on__lt=self.today) if show else Q())
+        show, rows = self.values.get("show"), self.apply_filters(rows, without=["show"])
+        late = Q(due_on__lt=overdue_before(self.values.get("until", self.today)))
+        return rows if show == "all" else rows.followed_up().filter(late if show else Q())
+
+    def filter_section(self, rows: Any, department: Any) -> Any:
+        line = with_predecessors([department.pk], day=self.values.get("until", self.today))
+        return rows.filter(audit__department__in=line)
 
 
 @require_GET

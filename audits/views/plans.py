@@ -104,6 +104,10 @@ class PlanAuditView(ServiceFormView):
     submit_label = "登録"
     list_page = LIST_PAGE
 
+    def get_initial(self) -> dict[str, Any]:
+        asked = {"department": self.request.GET.get("department"), "fiscal_year": self.request.GET.get("year")}
+        return {name: value for name, value in asked.items() if value}
+
 
 class EditAuditView(AuditFormView):
     form_class = EditAuditForm

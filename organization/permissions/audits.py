@@ -52,6 +52,15 @@ AUDITS: dict[str, Rule] = {
     "return_improvement": Rule("改善の報告の差戻し", _desk(REPORTED), needs_reason=True, reverse="report_improvement"),
 }
 
+AUDITS |= {
+    "rotation_list": page("中期監査計画", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
+    "view_auditrotation": Rule("中期監査計画の閲覧", _desk()),
+    "plan_rotation": Rule("中期監査計画の作成", _desk(), reverse="cancel_rotation"),
+    "assign_turn": Rule("監査の割当年度の変更", _desk(), needs_reason=True, only=EDITS),
+    "cancel_rotation": Rule("中期監査計画の取消し", _desk(), needs_reason=True, reverse="restore_rotation"),
+    "restore_rotation": Rule("中期監査計画の復元", _desk(), needs_reason=True, reverse="cancel_rotation"),
+}
+
 _READ_PAPERS = {role: ward() for role in (Role.OFFICE, Role.SECRETARIAT, Role.AUDITOR, Role.SYSTEM)}
 _WRITE_PAPERS = {Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
 AUDITS |= {

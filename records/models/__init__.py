@@ -28,7 +28,7 @@ from records.models.proposals import Proposal
 from records.models.provisions import Provision, ProvisionVersion
 from records.models.record_versions import RecordVersion
 from records.models.retention import RetentionPeriod
-from records.models.supervision import SUPERVISION_KINDS, SupervisionEntry
+from records.models.supervision import SUPERVISION_KINDS, SupervisionEntry, SupervisionFile
 from records.models.surveys import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
 
 __all__ = [
@@ -75,6 +75,7 @@ __all__ = [
     "SheetStatus",
     "Side",
     "SupervisionEntry",
+    "SupervisionFile",
     "Survey",
     "SurveyPolicy",
     "SurveyRow",

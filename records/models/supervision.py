@@ -9,7 +9,9 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
+from common.rows import Column, RowsField
 from common.validators import long_text
+from files.models import Scan
 from history.errors import StaleEdit
 from history.models import TrackedModel, TrackedQuerySet
 from organization.scoping import DepartmentScoped
@@ -36,12 +38,22 @@ SUPERVISION_KINDS = {
         SupervisionKind("pledge", "誓約書", "誓約者、保管場所", counts="人数"),
         SupervisionKind("log_check", "ログ点検", "点検した範囲と結果", by_whom="点検者"),
         SupervisionKind("inspection", "立入調査", "調査した場所と結果", by_whom="調査者"),
+        SupervisionKind("report", "委託先の報告", "書面で報告された内容と確認の結果"),
         SupervisionKind("staff_change", "従事者の交代", "交代の理由と引継ぎ", counts="人数"),
         SupervisionKind("complaint", "苦情", "内容と対応", counts="件数"),
         SupervisionKind("review", "年次検証", "検証の結果", by_whom="検証者"),
     )
 }
-REVIEW = "review"
+REVIEW, REPORT = "review", "report"
+CHECKED = ("inspection", REPORT)  # the kinds that have a checklist
+UNMET = "unmet"
+CHECK_RESULTS = {"met": "適", UNMET: "否", "none": "該当なし"}
+# The wording is kept with the result, so that a later edit of the checklist changes no entry.
+CHECKS = (
+    Column("item", "項目", needed=True),
+    Column("result", "結果", needed=True, choices=CHECK_RESULTS),
+    Column("note", "説明"),
+)
 
 
 class SupervisionQuerySet(TrackedQuerySet):
@@ -72,6 +84,8 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
     count = models.PositiveIntegerField("人数・件数", null=True, blank=True)
     by_whom = models.CharField("実施者", max_length=100, blank=True)
     text = models.TextField("内容・結果", validators=[long_text])
+    checks = RowsField("確認項目", CHECKS)
+    replaces_visit = models.BooleanField("実地検査に代える", default=False)
     is_struck = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
@@ -114,6 +128,14 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
             faults["count"] = f"「{kind.label}」では、人数・件数は空欄にしてください。"
         if kind.by_whom and not self.by_whom.strip():
             faults["by_whom"] = f"「{kind.label}」では、{kind.by_whom}を入力してください。"
+        if self.kind == REPORT and self.linkage_id:
+            faults["kind"] = f"「{kind.label}」は、外部委託の記録です。ほかの種類を選択してください。"
+        if self.replaces_visit and self.kind != REPORT:
+            faults["replaces_visit"] = "実地検査に代えられるのは、「委託先の報告」のみです。選択を外してください。"
+        if self.checks and self.kind not in CHECKED:
+            faults["kind"] = (
+                f"「{kind.label}」には、確認項目がありません。種類を変更するか、確認項目を「未確認」にしてください。"
+            )
         if faults:
             raise ValidationError(faults)
 
@@ -128,3 +150,14 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
         """「3人」, 「2件」; empty without a count."""
         words = SUPERVISION_KINDS[self.kind].counts
         return f"{self.count:,}{words[0]}" if self.count is not None and words else ""
+
+
+class SupervisionFile(Scan):
+    """監督の記録の添付: a photograph of the visit, or the contractor's report."""
+
+    entry = models.ForeignKey(SupervisionEntry, models.PROTECT, related_name="files", verbose_name="監督の記録")
+
+    class Meta:
+        verbose_name = "監督の記録の添付"
+        verbose_name_plural = "監督の記録の添付"
+        ordering = ["pk"]

@@ -14,7 +14,9 @@ from history import changes
 from history.errors import DomainError
 from history.once import AlreadySent
 from organization import rules
+from organization.lineage import Lineage
 from records.forms import CorrectSupervisionForm, SupervisionForm
+from records.inspection_status import departments_of, state_in_year
 from records.inspections import INSPECTED, next_inspections
 from records.kinds import OUTSOURCING, RecordKind, kind_of
 from records.models import OutsourcingVersion, SupervisionEntry
@@ -23,6 +25,7 @@ from records.supervising import waiting_row, without_review
 from records.views.base import RecordFormView, records_of
 from web.columns import DATE, NUMBER, Column, Kind
 from web.editing import ServiceFormView
+from web.figures import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
 from web.lists import ListView
 
 
@@ -140,6 +143,7 @@ class InspectionListView(ListView):
     template_name = "records/inspection_list.html"
     title = "外部委託の実地検査"
     caption = "{day}に効力のある外部委託の実地検査。期限の順。"
+    filters = [STATE_FILTER, SECTION]
     has_as_of = True
 
     def get_columns(self) -> list[Column]:
@@ -149,11 +153,19 @@ class InspectionListView(ListView):
             Column("委託先", "partner"),
             Column("前回の実地検査", "last_on", DATE),
             Column("期限", "due_on", DATE),
-            Column("状態", lambda one: "期限超過" if one.due_on < self.day else "期限内", "nowrap"),
+            Column("状態", lambda one: "期限超過" if one.due_on < overdue_before(self.day) else "期限内", "nowrap"),
             Column("実地検査", lambda one: INSPECTED[one.last_on is not None], "nowrap"),
+            Column("年度内の確認", lambda one: STATE_LABELS[state_in_year(one, self.day)], "nowrap", kind=Kind.CHOICE),
         ]
 
-    def get_rows(self) -> Any:
+    def filter_show(self, rows: Any, show: str) -> Any:
+        return [one for one in rows if state_in_year(one, self.day) in SHOWN[show]]
+
+    def filter_section(self, rows: Any, department: Any) -> Any:
+        lineage = Lineage(self.day)
+        return [one for one in rows if department.pk in departments_of(one, lineage)]
+
+    def get_queryset(self) -> Any:
         return next_inspections(rules.permitted(OutsourcingVersion.objects.all(), self.user, "supervision"), self.day)
 
 

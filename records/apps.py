@@ -24,6 +24,7 @@ class RecordsConfig(AppConfig):
         from records.services.endings import send_reminders
         from records.services.linking import link_registered
         from records.services.notifications import notify_of_business_name
+        from records.services.supervision_files import register_purpose
         from records.shares import register_shares
         from records.sheets.registration import register_sheets
         from records.sheets.survey import register_survey_sheet
@@ -35,6 +36,7 @@ class RecordsConfig(AppConfig):
         register_papers()
         register_survey_sheet()
         register_attachments()
+        register_purpose()
         register_shares()
         register_links()
         register_impact()

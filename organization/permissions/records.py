@@ -300,6 +300,7 @@ _SEE_SUPERVISION = {
     **{role: ward() for role in (Role.OFFICE, Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.SYSTEM)},
 }
 _IN_FORCE = [*SETTLED, *WAITING]
+_ATTACH_SUPERVISION = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 SUPERVISION = {
     "supervision": Rule("監督の記録", _SEE_SUPERVISION),
     "view_supervisionentry": Rule("監督の記録の閲覧", _SEE_SUPERVISION),
@@ -315,6 +316,10 @@ SUPERVISION = {
     ),
     "correct_supervision": Rule(
         "監督の記録の訂正", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward()}, needs_reason=True, only=EDITS
+    ),
+    "attach_supervision_file": Rule("監督の記録への添付", _ATTACH_SUPERVISION, reverse="remove_supervision_file"),
+    "remove_supervision_file": Rule(
+        "監督の記録の添付の削除", _ATTACH_SUPERVISION, needs_reason=True, reverse="attach_supervision_file"
     ),
     "inspection_list": page("外部委託の実地検査の一覧", Role.CLERK, Role.HEAD, Role.OFFICE, Role.AUDITOR),
     "supervision_list": page("未検証の委託・結合", Role.OFFICE, Role.AUDITOR),

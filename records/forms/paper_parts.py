@@ -11,6 +11,7 @@ from printing.models import SheetLayout
 from records.models import Attachment, Checklist, Paper
 from records.models.papers import MAX_ATTACHMENT
 from records.papers.attaching import PURPOSE
+from records.papers.checklists import former_items
 from records.services.paper_parts import Answer
 from records.services.policies import Policy
 
@@ -62,8 +63,9 @@ class ChecklistForm(WardForm):
     def __init__(self, *args: Any, checklist: Checklist, layout: SheetLayout, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = checklist.lock
-        self.items = layout.wording["items"]
         given = {answer.item: answer for answer in checklist.answers.all()}
+        answered = [key for key, one in given.items() if one.answer or one.note]
+        self.items = [*layout.wording["items"], *former_items(layout.as_mapping(), answered)]
         choices = [*layout.wording["answers"].items(), ("", "未記入")]
         for number, item in enumerate(self.items, start=1):
             answer = given.get(item["key"])

@@ -38,14 +38,15 @@ SUPERVISION_KINDS = {
         SupervisionKind("pledge", "誓約書", "誓約者、保管場所", counts="人数"),
         SupervisionKind("log_check", "ログ点検", "点検した範囲と結果", by_whom="点検者"),
         SupervisionKind("inspection", "立入調査", "調査した場所と結果", by_whom="調査者"),
-        SupervisionKind("report", "委託先の報告", "書面で報告された内容と確認の結果"),
+        SupervisionKind("report", "書面報告", "相手方の報告の内容と確認の結果"),
+        SupervisionKind("selection", "選定・契約の確認", "確認した資料と結果"),
         SupervisionKind("staff_change", "従事者の交代", "交代の理由と引継ぎ", counts="人数"),
         SupervisionKind("complaint", "苦情", "内容と対応", counts="件数"),
         SupervisionKind("review", "年次検証", "検証の結果", by_whom="検証者"),
     )
 }
-REVIEW, REPORT = "review", "report"
-CHECKED = ("inspection", REPORT)  # the kinds that have a checklist
+REVIEW, REPORT, SELECTION = "review", "report", "selection"
+CHECKED = ("inspection", REPORT, SELECTION)  # the kinds that have a checklist
 UNMET = "unmet"
 CHECK_RESULTS = {"met": "適", UNMET: "否", "none": "該当なし"}
 # The wording is kept with the result, so that a later edit of the checklist changes no entry.
@@ -128,10 +129,8 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
             faults["count"] = f"「{kind.label}」では、人数・件数は空欄にしてください。"
         if kind.by_whom and not self.by_whom.strip():
             faults["by_whom"] = f"「{kind.label}」では、{kind.by_whom}を入力してください。"
-        if self.kind == REPORT and self.linkage_id:
-            faults["kind"] = f"「{kind.label}」は、外部委託の記録です。ほかの種類を選択してください。"
         if self.replaces_visit and self.kind != REPORT:
-            faults["replaces_visit"] = "実地検査に代えられるのは、「委託先の報告」のみです。選択を外してください。"
+            faults["replaces_visit"] = "実地検査に代えられるのは、「書面報告」のみです。選択を外してください。"
         if self.checks and self.kind not in CHECKED:
             faults["kind"] = (
                 f"「{kind.label}」には、確認項目がありません。種類を変更するか、確認項目を「未確認」にしてください。"
@@ -144,6 +143,19 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
         if lock != self.lock:
             raise StaleEdit(self)
         self.lock += 1
+
+    @property
+    def check_counts(self) -> str:
+        """「適 9、否 1」."""
+        results = [row["result"] for row in self.checks]
+        return "、".join(f"{label} {results.count(code)}" for code, label in CHECK_RESULTS.items() if code in results)
+
+    @property
+    def check_lines(self) -> list[str]:
+        """Each item with its result and note."""
+        return [
+            "　".join(filter(None, (CHECK_RESULTS[row["result"]], row["item"], row["note"]))) for row in self.checks
+        ]
 
     @property
     def amount(self) -> str:

@@ -7,6 +7,7 @@ from typing import Any
 from printing.prose.setting import pieces
 from printing.sheets import Sheet, register
 from records.models import Checklist, Paper
+from records.papers.checklists import former_items
 from records.papers.composing import compose
 from records.papers.figures import figures_in_print, figures_on_screen, pictures
 
@@ -65,7 +66,8 @@ def checklist_context(
     values: Mapping[str, Any], layout: Mapping[str, Any], baseline: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
     """The template's context: what differs from `baseline` (values of an earlier list) is marked."""
-    wording = layout["wording"]
+    answered = [key for part in ("answers", "notes") for key, text in values.get(part, {}).items() if text]
+    wording = {**layout["wording"], "items": [*layout["wording"]["items"], *former_items(layout, answered)]}
     said, said_before = (_said(given, wording) for given in (values, baseline or {}))
     rows = [
         {

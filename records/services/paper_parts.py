@@ -81,7 +81,7 @@ def edit_checklist(
     rules.require(actor, "edit_checklist", checklist)
     checklist.check_lock(lock)
     standing = {answer.item: answer for answer in checklist.answers.all()}
-    items = {item["key"] for item in layout.wording["items"]}
+    items = {item["key"] for item in layout.wording["items"]} | standing.keys()
     for item, given in answers.items():
         if item not in items or given.answer not in {"", *layout.wording["answers"]}:
             raise ValidationError("チェックリストにない項目または回答です。")

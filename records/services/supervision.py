@@ -10,16 +10,20 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
+from files.forms import Upload
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
 from records.kinds import LINKAGE, OUTSOURCING, kind_of
 from records.models import RecordVersion, SupervisionEntry
+from records.models.supervision import SELECTION
 from records.services.locks import lock_record
+from records.services.supervision_files import attach_supervision_file
 
 SUPERVISED = (LINKAGE, OUTSOURCING)
 FIELDS = ("kind", "on", "count", "by_whom", "text")
+_WRITTEN = (*FIELDS, "checks", "replaces_visit")  # the last two of an outsourcing only
 
 
 class NotSupervised(DomainError):
@@ -49,22 +53,27 @@ def is_supervised(record: RecordVersion) -> bool:
 
 
 @transaction.atomic
-def add_supervision(record: RecordVersion, *, values: Mapping[str, Any], token: UUID, actor: Actor) -> SupervisionEntry:
+def add_supervision(
+    record: RecordVersion, *, values: Mapping[str, Any], token: UUID, actor: Actor, upload: Upload | None = None
+) -> SupervisionEntry:
     """監督の記録の追加: `values` by FIELDS. The same `token` again gives the first one back.
 
     Raises NotSupervised, NotRunning, NotYet, AlreadySent, ValidationError for what the kind of entry asks.
     """
     record = lock_record(record)
     rules.require(actor, "add_supervision", record)
-    given = {name: values[name] for name in FIELDS if name in values}
+    given = {name: values[name] for name in _WRITTEN if name in values}
     existing: SupervisionEntry | None = sent_before(SupervisionEntry, token, _identity(record) | given)
     if existing is not None:
         return existing
     entry = SupervisionEntry(token=token, **_identity(record))
     _fill(entry, values)
-    _require_running(record, entry.on)
+    _require_running(record, entry)
     entry.full_clean()
-    return entry.save_as(actor, action="add_supervision")
+    entry.save_as(actor, action="add_supervision")
+    if upload is not None:
+        attach_supervision_file(entry, upload=upload, actor=actor)
+    return entry
 
 
 @transaction.atomic
@@ -84,10 +93,10 @@ def correct_supervision(
     entry = SupervisionEntry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
     rules.require(actor, "correct_supervision", entry)
     entry.check_lock(lock)
-    before = entry.on
+    before = (entry.on, entry.kind == SELECTION)
     _fill(entry, values)
-    if entry.on != before:
-        _require_running(newest_version(entry), entry.on)
+    if (entry.on, entry.kind == SELECTION) != before:
+        _require_running(newest_version(entry), entry)
     if is_struck is not None:
         entry.is_struck = is_struck
     entry.full_clean()
@@ -133,17 +142,19 @@ def _identity(record: RecordVersion) -> dict[str, Any]:
 
 
 def _fill(entry: SupervisionEntry, values: Mapping[str, Any]) -> None:
-    for name in FIELDS:
+    for name in _WRITTEN:
         if name in values:
             setattr(entry, name, values[name])
 
 
-def _require_running(record: RecordVersion, on: date) -> None:
-    """In force on that day or today: a 誓約書 is signed before the work begins."""
-    today = timezone.localdate()
+def _require_running(record: RecordVersion, entry: SupervisionEntry) -> None:
+    """In force on that day or today: a 誓約書 is signed before the work begins. A selection may be of any day."""
+    on, today = entry.on, timezone.localdate()
     if on > today:
         raise NotYet
     kind = kind_of(record)
     versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
+    if entry.kind == SELECTION and versions.filter(valid_from__isnull=False).exists():
+        return
     if not (versions.as_of(on) | versions.as_of(today)).exists():
         raise NotRunning(on)

@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from typing import Any
 
+from django.db.models import Prefetch
 from django.http import Http404
-from django.template.defaultfilters import linebreaksbr
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.functional import cached_property
 
@@ -15,11 +16,12 @@ from history.errors import DomainError
 from history.once import AlreadySent
 from organization import rules
 from organization.lineage import Lineage
+from records.contractor_checks import check_items
 from records.forms import CorrectSupervisionForm, SupervisionForm
 from records.inspection_status import departments_of, state_in_year
 from records.inspections import INSPECTED, next_inspections
 from records.kinds import OUTSOURCING, RecordKind, kind_of
-from records.models import OutsourcingVersion, SupervisionEntry
+from records.models import OutsourcingVersion, SupervisionEntry, SupervisionFile
 from records.services import supervision as services
 from records.supervising import waiting_row, without_review
 from records.views.base import RecordFormView, records_of
@@ -40,13 +42,26 @@ class SupervisionView(ListView):
         Column("種類", "get_kind_display", "nowrap"),
         Column("人数・件数", "amount", NUMBER, expression="count"),
         Column("実施者", "by_whom", export_label="実施した人"),
-        Column("内容・結果", "text", "sub-row", html=lambda entry: linebreaksbr(entry.text)),
     ]
     has_as_of = True
 
+    @cached_property
+    def may_add(self) -> bool:
+        return rules.may_on(self.user, "add_supervision", self.record)
+
+    def get_columns(self) -> list[Column]:
+        def cell(entry: SupervisionEntry) -> Any:
+            return render_to_string("records/_supervision_text.html", {"entry": entry, "may_add": self.may_add})
+
+        def in_full(entry: SupervisionEntry) -> str:
+            return "\n".join([entry.text, *entry.check_lines])
+
+        return [*self.columns, Column("内容・結果", "text", "sub-row", html=cell, export_value=in_full)]
+
     def get_queryset(self) -> Any:
         self.record = self.find(_records(self.kwargs["kind"]))
-        return services.entries_of(self.record).as_of(self.day)
+        attached = Prefetch("files", SupervisionFile.objects.filter(is_removed=False), to_attr="attached")
+        return services.entries_of(self.record).as_of(self.day).prefetch_related(attached)
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {
@@ -55,7 +70,7 @@ class SupervisionView(ListView):
             "since": services.last_decision(self.record),
             "struck": services.entries_of(self.record).filter(is_struck=True),
             "inspections": self._inspections(),
-            "may_add": rules.may_on(self.user, "add_supervision", self.record),
+            "may_add": self.may_add,
         }
 
     def _inspections(self) -> Any:
@@ -83,12 +98,15 @@ class AddSupervisionView(RecordFormView):
         return reverse("supervision", kwargs=self.kwargs)
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(values=form.values(), token=form.cleaned_data["token"])
+        given = {name: form.cleaned_data[name] for name in ("token", "upload")}
+        return self.call_service(values=form.values(), **given)
+
+    def form_options(self) -> dict[str, Any]:
+        return {"items": check_items(self.today) if self.kwargs["kind"] is OUTSOURCING else None}
 
 
 class CorrectSupervisionView(ServiceFormView):
     form_class = CorrectSupervisionForm
-    form_takes = {"entry": "object"}
     service = services.correct_supervision
     submit_label = "保存"
     template_name = "records/supervision_form.html"
@@ -105,6 +123,10 @@ class CorrectSupervisionView(ServiceFormView):
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("reason", "lock", "is_struck")}
         return self.call_service(values=form.values(), **given)
+
+    def form_options(self) -> dict[str, Any]:
+        entry = self.object
+        return {"entry": entry, "items": check_items(self.today, entry.checks) if entry.outsourcing_id else None}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"record": self.subject, "kind": kind_of(self.subject), "entries": changes.entries([self.object])}

@@ -29,7 +29,7 @@ ROWS_THAT_TAKE_NO_CELLS = """() => {
   return [...new Set(alone.filter(box => alike(box).length > 2).map(name))];
 }"""
 # Each field is thought over, not brought from a table.
-QUESTIONS = {"edit_checklist", "answer_duties", "complete_statement"}
+QUESTIONS = {"edit_checklist", "add_supervision", "correct_supervision", "answer_duties", "complete_statement"}
 
 
 def too_wide(page):

@@ -1,0 +1,58 @@
+"""The attachments of a supervision entry: photographs of a visit, a contractor's report."""
+
+from hashlib import sha256
+
+from django.db import transaction
+
+from files import purposes
+from files.forms import Upload
+from files.kinds import MEGABYTE, SCANS, TABLES
+from files.models import StoredFile
+from files.services import store
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from organization.models import User
+from records.models import SupervisionEntry, SupervisionFile
+
+PURPOSE = "supervision-file"
+
+
+def register_purpose() -> None:
+    """Called once, while the application starts. Many come from contractors, so no browser opens one by itself."""
+    purposes.register(
+        purposes.Purpose(PURPOSE, "監督の記録の添付", SCANS | TABLES, 20 * MEGABYTE, _may_read, shown=False)
+    )
+
+
+def _may_read(user: User, stored: StoredFile) -> bool:
+    entries = SupervisionEntry.objects.filter(files__file=stored, files__is_removed=False)
+    return rules.permitted(entries, user, "view_supervisionentry").exists()
+
+
+@transaction.atomic
+def attach_supervision_file(
+    entry: SupervisionEntry, *, upload: Upload, actor: Actor, title: str = ""
+) -> SupervisionFile:
+    """添付の追加; the same content again gives the first one back. Raises FileRefused, ValidationError."""
+    entry = SupervisionEntry.objects.select_for_update().get(pk=entry.pk)
+    rules.require(actor, "attach_supervision_file", entry)
+    digest = sha256(upload.content).hexdigest()
+    there: SupervisionFile | None = entry.files.filter(file__digest=digest, is_removed=False).first()
+    if there is not None:
+        return there
+    stored = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
+    row = SupervisionFile(entry=entry, file=stored, title=title or stored.name[:100])
+    row.full_clean()
+    return row.save_as(actor, action="attach_supervision_file")
+
+
+@transaction.atomic
+def remove_supervision_file(row: SupervisionFile, *, reason: str, actor: Actor) -> SupervisionFile:
+    """添付の削除: it stays in the trail. Raises DomainError, ReasonRequired."""
+    rules.require(actor, "remove_supervision_file", row.entry)
+    row = SupervisionFile.objects.select_for_update().get(pk=row.pk)
+    if row.is_removed:
+        raise DomainError("この添付は、削除済みです。")
+    row.is_removed = True
+    return row.save_as(actor, action="remove_supervision_file", reason=reason)

@@ -30,6 +30,7 @@ class FormEntry:
     items: str = ""
     pk: int | None = None
     remove: bool = False
+    notice: tuple[str, str] | None = None  # 利用目的の明示: wording and exception; None leaves them as they are
 
 
 @transaction.atomic
@@ -55,8 +56,9 @@ def edit_collecting_forms(
 
 
 def _write(form: CollectingForm, entry: FormEntry, position: int, actor: Actor) -> None:
-    before = (form.position, form.name, form.edition, form.items, form.is_removed)
-    after = (position, entry.name.strip(), entry.edition.strip(), entry.items.strip(), entry.remove)
+    before = (form.position, form.name, form.edition, form.items, form.notice, form.is_removed)
+    notice = entry.notice or form.notice
+    after = (position, entry.name.strip(), entry.edition.strip(), entry.items.strip(), notice, entry.remove)
     if entry.remove and form.pk is None:
         return
     if form.pk is not None and before == after:
@@ -64,7 +66,7 @@ def _write(form: CollectingForm, entry: FormEntry, position: int, actor: Actor) 
     if entry.remove:
         form.is_removed = True  # what stood there stays readable
     else:
-        form.position, form.name, form.edition, form.items, _ = after
+        form.position, form.name, form.edition, form.items, form.notice, _ = after
     form.full_clean()
     form.save_as(actor, action="edit_collecting_forms")
 
@@ -75,6 +77,7 @@ def copy_forms(version: ActivityVersion, draft: ActivityVersion, *, actor: Actor
         copy = CollectingForm(
             version=draft, position=form.position, name=form.name, edition=form.edition, items=form.items
         )
+        copy.notice = form.notice
         copy.full_clean()
         copy.save_as(actor, action="edit_collecting_forms")
 

@@ -38,12 +38,14 @@ class Activities(Register):
         services.give_number(version, write)
 
     def parts(self, version: Any) -> Any:
-        return [(form.name, form.edition, form.items) for form in version.collecting_forms.in_use()]
+        return [(form.name, form.edition, form.items, form.notice) for form in version.collecting_forms.in_use()]
 
     def set_parts(self, version: Any, parts: Any, write: Write) -> None:
         collecting.take_out_forms(version, actor=write.actor, reason=write.reason)
-        for position, (name, edition, items) in enumerate(parts):
-            store(CollectingForm(version=version, position=position, name=name, edition=edition, items=items), write)
+        for position, (name, edition, items, notice) in enumerate(parts):
+            form = CollectingForm(version=version, position=position, name=name, edition=edition, items=items)
+            form.notice = notice
+            store(form, write)
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
         return last.abolished_on, last.abolition_reason
@@ -108,7 +110,12 @@ def correct_collecting_forms(
     version: ActivityVersion, *, entries: Iterable[FormEntry], lock: int, reason: str, actor: Actor
 ) -> ActivityVersion:
     """帳票の誤記の訂正: `entries` are all lines of the version."""
-    lines = [(one.name.strip(), one.edition.strip(), one.items.strip()) for one in entries if not one.remove]
+    notices = {form.pk: form.notice for form in version.collecting_forms.in_use()}
+    lines = [
+        (one.name.strip(), one.edition.strip(), one.items.strip(), one.notice or notices.get(one.pk or 0, ("", "")))
+        for one in entries
+        if not one.remove
+    ]
     write = Write(actor, "correct_collecting_forms", reason)
     return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)
 

@@ -18,6 +18,7 @@ from registry.kinds import ItemKind
 from registry.models import ActivityVersion, Collection
 from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, day_field
 from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
+from registry.purpose_notices.forms import NoticeFields
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
 from web.forms import ECHO, area
 
@@ -171,7 +172,10 @@ class AbolishActivityForm(_InCourse, AbolitionForm):
     on = day_field("廃止年月日", "例：R5.4.1。この日から効力を失います。前日までは有効です。")
 
 
-class CollectingFormLine(WardForm):
+NOTICE = tuple(NoticeFields.base_fields)
+
+
+class CollectingFormLine(NoticeFields):
     """帳票の一行."""
 
     pk = forms.IntegerField(widget=forms.HiddenInput, required=False)
@@ -183,14 +187,17 @@ class CollectingFormLine(WardForm):
     def clean(self) -> dict[str, Any]:
         """A line with anything in it has a name."""
         given = self.cleaned_data
-        is_used = any(given.get(key) for key in ("edition", "items", "pk"))
+        is_used = any(given.get(key) for key in ("edition", "items", "pk", *NOTICE))
         if is_used and not given.get("name") and not given.get("remove"):
             self.add_error("name", "帳票の名称を入力してください。")
         return given
 
     def entry(self) -> FormEntry | None:
         """The service's argument; None for a line left empty."""
-        given = self.cleaned_data
+        given = dict(self.cleaned_data)
+        notice = tuple(given.pop(name, "") for name in NOTICE)
+        if any(self.add_prefix(name) in self.data for name in NOTICE):
+            given["notice"] = notice
         return FormEntry(**given) if given.get("name") or given.get("pk") else None
 
 

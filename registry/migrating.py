@@ -20,6 +20,7 @@ from organization import rules
 from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
 
 CHUNK = 500
+Notices = dict[str, tuple[str, str]]
 
 
 class ActivityWriter(LifeWriter):
@@ -61,11 +62,13 @@ class ActivityWriter(LifeWriter):
         touched: list[CollectingForm] = []
         for life in lives:
             standing = life.entry.extras.get("forms", [])
+            # The table has no column for a form's 利用目的の明示, which stays with the form's name.
+            notices = {form.name: form.notice for form in reversed(standing)}
             if life.begun:
                 lines = life.extras.get("forms", [form_line(form) for form in standing])
-                new += [_form(version, at, line) for version in life.begun for at, line in enumerate(lines)]
+                new += [_form(version, at, line, notices) for version in life.begun for at, line in enumerate(lines)]
             elif "forms" in life.extras:
-                _correct_forms(life.newest, standing, life.extras["forms"], new, touched)
+                _correct_forms(life.newest, standing, life.extras["forms"], new, touched, notices)
         create_all_as(new, actor, action=self.action, reason=reason)
         save_all_as(touched, actor, action=self.action, reason=reason)
 
@@ -139,9 +142,11 @@ def _given_out(numbers: Sequence[str]) -> list[str]:
     return [str(number) for number in Activity.objects.filter(number__in=numbers).values_list("number", flat=True)]
 
 
-def _form(version: ActivityVersion, position: int, line: tuple[str, str, str]) -> CollectingForm:
+def _form(version: ActivityVersion, position: int, line: tuple[str, str, str], notices: Notices) -> CollectingForm:
     name, edition, items = line
-    return CollectingForm(version=version, position=position, name=name, edition=edition, items=items)
+    form = CollectingForm(version=version, position=position, name=name, edition=edition, items=items)
+    form.notice = notices.get(name, ("", ""))
+    return form
 
 
 def _correct_forms(
@@ -150,13 +155,16 @@ def _correct_forms(
     lines: Sequence[tuple[str, str, str]],
     new: list[CollectingForm],
     touched: list[CollectingForm],
+    notices: Notices,
 ) -> None:
     """Write `lines` onto the forms that stand, in their order; what is left over is taken out, not deleted."""
     for at, line in enumerate(lines):
         if at >= len(standing):
-            new.append(_form(version, at, line))
+            new.append(_form(version, at, line, notices))
         elif (standing[at].position, *form_line(standing[at])) != (at, *line):
             form = standing[at]
+            if form.name != line[0]:
+                form.notice = notices.get(line[0], ("", ""))
             form.position, (form.name, form.edition, form.items) = at, line
             touched.append(form)
     for form in standing[len(lines) :]:

@@ -13,6 +13,7 @@ from common.fields import PartialDateField
 from common.persons import validate_persons
 from common.validators import reason_text
 from files.models import Scan
+from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from history.versions import VersionModel, VersionQuerySet
 from organization.models import Department
@@ -358,8 +359,23 @@ def with_forms() -> models.Prefetch:
     return models.Prefetch("collecting_forms", to_attr="read_forms")
 
 
-class CollectingForm(DepartmentScoped, TrackedModel):
+class NoticeException(models.TextChoices):
+    """Why a 帳票 need not state the purpose (法第62条各号)."""
+
+    EMERGENCY = "emergency", "第1号　生命、身体または財産の保護のため緊急に必要"
+    HARM = "harm", "第2号　本人または第三者の権利利益を害するおそれ"
+    HINDRANCE = "hindrance", "第3号　事務または事業の適正な遂行に支障を及ぼすおそれ"
+    OBVIOUS = "obvious", "第4号　取得の状況からみて利用目的が明らか"
+    NOT_FROM_PERSON = "indirect", "対象外　本人から直接書面で取得しない"
+
+
+ONE_NOTICE = "文言と明示しない理由は、どちらか一方のみ入力してください。"
+
+
+class CollectingForm(CountedSaves, DepartmentScoped, TrackedModel):
     """帳票: a form on which a business collects personal information, as one version of the registration names it."""
+
+    STATUS_PATH = "version__status"
 
     version = models.ForeignKey(
         ActivityVersion, models.PROTECT, related_name="collecting_forms", verbose_name="業務登録"
@@ -368,6 +384,11 @@ class CollectingForm(DepartmentScoped, TrackedModel):
     name = models.CharField("帳票の名称", max_length=200)
     edition = models.CharField("版", max_length=60, blank=True)
     items = models.TextField("記録項目", blank=True)
+    purpose_notice = models.TextField("利用目的の明示の文言", blank=True, default="", validators=[reason_text])
+    notice_exception = models.CharField(
+        "明示しない場合の理由", max_length=12, choices=NoticeException, blank=True, default=""
+    )
+    lock = models.PositiveIntegerField("保存回数", default=0)
     # Nothing is deleted: a form taken out of a draft stays, marked.
     is_removed = models.BooleanField("取りやめ", default=False)
 
@@ -382,7 +403,12 @@ class CollectingForm(DepartmentScoped, TrackedModel):
                 name="collectingform_has_a_name",
                 condition=~Q(name=""),
                 violation_error_message="帳票の名称を入力してください。",
-            )
+            ),
+            models.CheckConstraint(
+                name="collectingform_one_notice",
+                condition=Q(purpose_notice="") | Q(notice_exception=""),
+                violation_error_message=ONE_NOTICE,
+            ),
         ]
 
     def __str__(self) -> str:
@@ -397,3 +423,17 @@ class CollectingForm(DepartmentScoped, TrackedModel):
     def line(self) -> str:
         """The form in one line, as a page and the sheet write it: 「保健相談票（令和4年4月版）：氏名、住所」."""
         return f"{self}：{self.items}" if self.items else str(self)
+
+    @property
+    def notice(self) -> tuple[str, str]:
+        """利用目的の明示: its wording and its exception."""
+        return self.purpose_notice, self.notice_exception
+
+    @notice.setter
+    def notice(self, notice: tuple[str, str]) -> None:
+        self.purpose_notice, self.notice_exception = notice
+
+    @property
+    def notice_line(self) -> str:
+        """The same as the activity's page shows it."""
+        return f"{self}：{self.purpose_notice or self.get_notice_exception_display() or '未登録'}"

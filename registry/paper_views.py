@@ -12,7 +12,7 @@ from history.errors import StaleEdit
 from organization import rules
 from printing import sheets
 from registry import collecting
-from registry.forms import CollectingForms, LockForm
+from registry.forms import NOTICE, CollectingForms, LockForm
 from registry.models import ActivityVersion
 from registry.sheets import BATCH, CODE
 from registry.views import VersionFormView
@@ -63,7 +63,5 @@ class EditCollectingFormsView(VersionFormView):
 
 
 def _standing(version: ActivityVersion) -> list[dict[str, Any]]:
-    return [
-        {"pk": form.pk, "name": form.name, "edition": form.edition, "items": form.items}
-        for form in version.forms_in_use
-    ]
+    names = ("pk", "name", "edition", "items", *NOTICE)
+    return [{name: getattr(form, name) for name in names} for form in version.forms_in_use]

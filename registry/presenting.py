@@ -61,6 +61,7 @@ def contents(version: ActivityVersion) -> list[Line]:
         Line("記録項目", version.items),
         Line("収集の方法", f"{collected}（{note}）" if collected and note else collected or note),
         Line("収集に用いる帳票", "\n".join(form.line for form in version.forms_in_use)),
+        Line("利用目的の明示", "\n".join(form.notice_line for form in version.forms_in_use)),
         Line("記録の媒体", version.media),
         Line("要注意情報", _YES_NO[version.has_sensitive]),
         Line("死者に関する情報", _YES_NO[version.has_deceased]),

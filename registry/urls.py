@@ -3,6 +3,7 @@
 from django.urls import path
 
 from registry import correction_views, list_views, paper_views, scan_views, views
+from registry.purpose_notices import views as notice_views
 from registry.transfers import views as transfer_views
 from web.menu import in_menu
 
@@ -11,6 +12,8 @@ urlpatterns = in_menu(
     path("", list_views.ActivityListView.as_view(), name="activity_list"),
     path("print/", list_views.ActivityListView.as_view(), name="print_activities"),
     path("status/", list_views.registration_status, name="registration_status"),
+    path("forms/", notice_views.CollectingFormListView.as_view(), name="collecting_form_list"),
+    path("forms/<int:pk>/notice/", notice_views.EditPurposeNoticeView.as_view(), name="edit_purpose_notice"),
     path("new/", views.CreateActivityView.as_view(), name="create_activity"),
     path("<int:pk>/", views.view_activity, name="view_activity"),
     path("<int:pk>/history/", views.activity_history, name="activity_history"),

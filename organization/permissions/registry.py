@@ -1,7 +1,7 @@
 """Rules for activities (業務登録) and personal information files (個人情報ファイル)."""
 
 from organization.permissions import finals
-from organization.permissions.grants import DEPARTMENT, EDITS, READS, Grant, Rule, Scope, own, page, ward
+from organization.permissions.grants import DEPARTMENT, EDITS, READS, STAFF, Grant, Rule, Scope, own, page, ward
 from organization.permissions.states import (
     DRAFT,
     SUBMITTED,
@@ -63,6 +63,18 @@ REGISTRY = {
     "edit_collecting_forms": Rule(
         "帳票の編集",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
+        only=EDITS,
+    ),
+    "collecting_form_list": page("帳票の一覧"),
+    "view_collectingform": Rule("登録済みの帳票の閲覧", {role: ward("registered") for role in STAFF}),
+    "edit_purpose_notice": Rule(
+        "利用目的の明示の入力",
+        {
+            Role.CLERK: own("registered"),
+            Role.HEAD: own("registered"),
+            Role.OFFICE: ward("registered"),
+            Role.SYSTEM: ward("registered"),
+        },
         only=EDITS,
     ),
     "submit_activity": Rule(

@@ -302,12 +302,16 @@ def test_a_wrong_cell_is_told_with_its_column(department, column, value, words):
 def test_forms_are_corrected_in_place_and_taken_out_not_deleted(department):
     write(NAMED | {"帳票": "相談票｜1版｜氏名\n申請書"})
     version = ActivityVersion.objects.get()
+    form = CollectingForm.objects.get(name="相談票")
+    form.notice = ("相談に利用します", "")
+    form.save_as(SYSTEM, action="edit_purpose_notice")
     write(standing(version, 帳票="相談票｜2版｜氏名、住所"))
     assert [form.line for form in CollectingForm.objects.in_use()] == ["相談票（2版）：氏名、住所"]
     assert CollectingForm.objects.get(is_removed=True).name == "申請書"
     write(standing(version, 変更年月日="R5.4.1"))
     newest = ActivityVersion.objects.order_by("pk").last()
     assert [form.line for form in newest.collecting_forms.in_use()] == ["相談票（2版）：氏名、住所"]
+    assert newest.collecting_forms.get().notice == form.notice
 
 
 def test_no_row_costs_a_statement_of_its_own(department):

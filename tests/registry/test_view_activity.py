@@ -101,6 +101,7 @@ def test_shows_the_lines_of_the_form_in_its_order_and_the_number_as_printed(chan
         ("記録項目", "氏名、住所、生年月日"),
         ("収集の方法", "本人から"),
         ("収集に用いる帳票", ""),
+        ("利用目的の明示", ""),
         ("記録の媒体", "文書"),
         ("要注意情報", "なし"),
         ("死者に関する情報", ""),
@@ -112,7 +113,7 @@ def test_shows_the_lines_of_the_form_in_its_order_and_the_number_as_printed(chan
 
 def test_the_day_of_registration_is_that_of_the_first_version_and_a_change_stands_beside_it(changed, ward):
     client = ward.client("担当")
-    days = [client.get(url(changed), {"as_of": day}).context["page"].lines[15:] for day in ("R3.6.1", "R4.6.1")]
+    days = [client.get(url(changed), {"as_of": day}).context["page"].lines[16:] for day in ("R3.6.1", "R4.6.1")]
     assert [[(line.label, line.text) for line in lines] for lines in days] == [
         [("登録年月日", "令和3年4月1日")],
         [("登録年月日", "令和3年4月1日"), ("変更年月日", "令和4年4月1日")],
@@ -132,7 +133,7 @@ def test_the_start_of_a_business_is_shown_with_all_that_was_written(typed, shown
 def test_a_business_that_only_moved_has_no_day_of_change(ward):
     version = ward.versions["registered"]
     move_activity(version, DepartmentFactory(), on=date(2022, 4, 1), actor=SYSTEM, reason="組織改正")
-    lines = ward.client("担当").get(url(version)).context["page"].lines[15:]
+    lines = ward.client("担当").get(url(version)).context["page"].lines[16:]
     assert [(line.label, line.text) for line in lines] == [("登録年月日", "令和3年4月1日")]
 
 

@@ -2,12 +2,13 @@
 
 from django.urls import path
 
-from assessments.views import keeping, log, rounds, sheets, works
+from assessments.views import keeping, log, plan, rounds, sheets, works
 from web.menu import in_menu
 
 urlpatterns = in_menu(
     "assessed_work_list",
     path("", log.AssessedWorkListView.as_view(), name="assessed_work_list"),
+    path("plan/", plan.AssessmentPlanView.as_view(), name="assessment_plan"),
     path("register/", works.RegisterAssessedWorkView.as_view(), name="register_assessed_work"),
     path("<int:pk>/", works.view_assessedwork, name="view_assessedwork"),
     path("<int:pk>/edit/", works.EditAssessedWorkView.as_view(), name="edit_assessed_work"),

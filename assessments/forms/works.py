@@ -1,5 +1,7 @@
 """事務の入力らん: the 事務 itself, its end, its figures, and the yearly look."""
 
+import re
+import unicodedata
 import uuid
 from typing import Any
 
@@ -8,7 +10,8 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from assessments.models import AssessedWork, Exemption
-from assessments.services.works import END_FIELDS, WORK_FIELDS
+from assessments.models.choices import NetworkUse
+from assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
 from common.business_number import with_example_lazy
 from common.validators import reason_text
 from disclosures.forms.parts import day_box
@@ -63,9 +66,23 @@ class AssessedWorkForm(CaseForm):
         label="評価の対象外", required=False, choices=[("", "対象外ではない"), *Exemption.choices]
     )
 
+    number = forms.CharField(
+        label="評価書番号", required=False, max_length=20, help_text="評価計画管理書の番号。例：12"
+    )
+    legal_basis = forms.CharField(label="法令上の根拠", required=False, max_length=300)
+    systems = forms.CharField(label="システムの名称", required=False, max_length=300)
+    network_use = forms.ChoiceField(label="情報連携", required=False, choices=[("", "未入力"), *NetworkUse.choices])
+
+    def clean_number(self) -> str:
+        """「第１２号」 and 「No.12」 are 12."""
+        number = unicodedata.normalize("NFKC", self.cleaned_data["number"])
+        plain = re.fullmatch(r"(?:第|No\.?)?\s*0*([0-9]+)\s*号?", number, re.IGNORECASE)
+        return plain[1] if plain else number
+
     def values(self) -> dict[str, Any]:
-        """The columns of the 事務."""
-        return {name: self.cleaned_data[name] for name in WORK_FIELDS}
+        """The columns of the 事務; those of the 計画管理書 stay as they are unless they were sent."""
+        sent = [name for name in PLAN_FIELDS if name in self.data]
+        return {name: self.cleaned_data[name] for name in (*WORK_FIELDS, *sent)}
 
 
 class RegisterWorkForm(AssessedWorkForm):
@@ -109,7 +126,7 @@ class EditWorkForm(AssessedWorkForm):
     def of(cls, work: AssessedWork) -> dict[str, Any]:
         """What the boxes show."""
         files = PersonalFile.objects.filter(pk__in=work.files.standing().values("file"))
-        return {name: getattr(work, name) for name in (*WORK_FIELDS, "lock")} | {
+        return {name: getattr(work, name) for name in (*WORK_FIELDS, *PLAN_FIELDS, "lock")} | {
             "departments": "\n".join(share.name for share in work.departments.standing()),
             "files": list(files.order_by("pk")),
         }

@@ -20,6 +20,14 @@ class Exemption(models.TextChoices):
         return "規則第4条第1号" if self is Exemption.STAFF else "規則第4条第2号"
 
 
+class NetworkUse(models.TextChoices):
+    """情報連携: whether the 事務 uses the 情報提供ネットワークシステム."""
+
+    YES = "yes", "実施する"
+    NO = "no", "実施しない"
+    OPEN = "open", "未定"
+
+
 class Counted(models.TextChoices):
     """人数の種類."""
 

@@ -8,7 +8,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 
-from assessments.models.choices import Counted, Exemption
+from assessments.models.choices import Counted, Exemption, NetworkUse
 from file_register.models import PersonalFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -43,6 +43,11 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
     activity = models.ForeignKey(
         Activity, models.PROTECT, null=True, blank=True, related_name="assessed_works", verbose_name="業務登録"
     )
+    # As the 評価計画管理書 names them. Each 実施機関 numbers its own.
+    number = models.CharField("評価書番号", max_length=20, blank=True, default="")
+    legal_basis = models.CharField("法令上の根拠", max_length=300, blank=True, default="")
+    systems = models.CharField("システムの名称", max_length=300, blank=True, default="")
+    network_use = models.CharField("情報連携", max_length=4, choices=NetworkUse, blank=True, default="")
     exemption = models.CharField("評価の対象外", max_length=8, choices=Exemption, blank=True)
     held_from = models.DateField("ファイルの保有開始日", null=True, blank=True)
     ended_on = models.DateField("事務の終了日", null=True, blank=True)
@@ -87,6 +92,11 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
     def get_absolute_url(self) -> str:
         """Its own page."""
         return reverse("view_assessedwork", args=[self.pk])
+
+    @staticmethod
+    def organs(shares: Iterable["WorkDepartment"]) -> set[str]:
+        """The names of the 実施機関 of these departments."""
+        return {share.department.lineage[-1].name for share in shares if share.department}
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

@@ -22,6 +22,7 @@ from organization import rules
 from organization.models import Department
 
 WORK_FIELDS = ("name", "activity", "exemption", "held_from")
+PLAN_FIELDS = ("number", "legal_basis", "systems", "network_use")  # may be given with them
 END_FIELDS = ("ended_on", "end_notified_on", "unpublished_on")
 
 
@@ -67,6 +68,7 @@ def register_assessed_work(
     share = WorkDepartment(work=work, department=department, name=department.name)
     share.full_clean()
     share.save_as(actor, action="register_assessed_work")
+    _require_free_number(work)
     _link_files(work, files, actor, "register_assessed_work")
     return work
 
@@ -91,6 +93,7 @@ def edit_assessed_work(
     work.save_as(actor, action="edit_assessed_work")
     if departments is not None:
         _name_departments(work, departments, on, actor)
+    _require_free_number(work)
     _link_files(work, files, actor, "edit_assessed_work")
     return work
 
@@ -129,6 +132,14 @@ def _require_published(work: AssessedWork) -> None:
     if work.unpublished_on <= kept_until:
         words = f"評価書は、事務の終了後{PUBLISHED_YEARS}年間は公表します（{format_date(kept_until)}まで）。"
         raise ValidationError({"unpublished_on": words})
+
+
+def _require_free_number(work: AssessedWork) -> None:
+    """Raise ValidationError where another 事務 of the same 実施機関 has the 評価書番号."""
+    others = AssessedWork.objects.standing().filter(number=work.number).exclude(pk=work.pk)
+    for other in others if work.number else ():
+        if work.organs(work.departments.standing()) & work.organs(other.departments.standing()):
+            raise ValidationError({"number": f"評価書番号{work.number}は、同じ実施機関の他の事務で使用されています。"})
 
 
 def _name_departments(work: AssessedWork, names: Sequence[str], on: date, actor: Actor) -> None:

@@ -11,10 +11,10 @@ from web.lists import ListView
 
 
 def _released_judgement(row: Standing) -> str:
-    return _judged(row).replace("未入力", "未記入")  # released
+    return judged(row).replace("未入力", "未記入")  # released
 
 
-def _judged(row: Standing) -> str:
+def judged(row: Standing) -> str:
     """「全項目評価」, the ward's own raising in it; 「人数が未記入」 while nobody can judge."""
     level = row.threshold.level
     if level is None:
@@ -25,6 +25,7 @@ def _judged(row: Standing) -> str:
 class AssessedWorkListView(ListView):
     """Every 事務 on a day, the most pressing first."""
 
+    template_name = "assessments/assessed_work_list.html"
     title = "特定個人情報保護評価"
     caption = "特定個人情報ファイルを取り扱う事務。対応期限の近い順。"
     queryset = AssessedWork.objects.all()
@@ -51,7 +52,7 @@ class AssessedWorkListView(ListView):
         return [
             Column("事務の名称", "work.name", link="work.get_absolute_url"),
             Column("所管課", "departments"),
-            Column("しきい値判断", _judged, export_value=_released_judgement),
+            Column("しきい値判断", judged, export_value=_released_judgement),
             Column(
                 "現在の評価", lambda row: row.newest.kind_words if row.newest else "なし", export_label="いまの評価"
             ),

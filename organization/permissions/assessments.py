@@ -10,6 +10,7 @@ _SEE = {**_OWN_OR_OFFICE, Role.IT: ward(), Role.AUDITOR: ward()}
 
 ASSESSMENTS: dict[str, Rule] = {
     "assessed_work_list": Rule("特定個人情報保護評価の一覧", _SEE),
+    "assessment_plan": Rule("評価計画管理書", _SEE),
     "view_assessedwork": Rule("評価対象事務の閲覧", _SEE),
     "register_assessed_work": Rule("評価対象事務の登録", _OWN_OR_OFFICE, reverse="remove_assessed_work"),
     "edit_assessed_work": Rule("評価対象事務の編集", _OWN_OR_OFFICE, only=EDITS),

@@ -9,13 +9,18 @@ class ReportsConfig(AppConfig):
 
     def ready(self) -> None:
         from dispatches import kinds
+        from organization import reassignment
         from records.demo import register_part
         from reports.demo import load_reports
+        from reports.models import VisitedDepartment, VisitFinding
         from reports.paper_kind import AnnualReports
         from reports.resources import register_resource
         from reports.sheets import register_annual_report
+        from reports.visits.shares import OPEN_FINDINGS
 
         register_part(load_reports)
         register_annual_report()
         kinds.register(AnnualReports())
         register_resource()
+        reassignment.exempt(VisitedDepartment, "department", "調査を受けたときの課であり、改正ののちも変わらない")
+        reassignment.register(VisitFinding, OPEN_FINDINGS)

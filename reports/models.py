@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Self
 
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -14,6 +15,8 @@ from history.conflicts import Difference
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from organization.models import Department
+from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
 
 
@@ -200,6 +203,7 @@ class MatterKind(models.TextChoices):
     ORDINANCE = "ordinance", "条例の届出"
     QUESTION = "question", "照会・助言"
     MATERIALS = "materials", "資料の提出の求め"
+    VISIT = "visit", "実地調査・立入検査"
     GUIDANCE = "guidance", "指導"
     RECOMMENDATION = "recommendation", "勧告"
     INQUIRY = "inquiry", "施行状況の調査"
@@ -235,6 +239,10 @@ class CommissionMatter(CountedSaves, TrackedModel):
     due_on = models.DateField("期限", null=True, blank=True)
     answered_on = models.DateField("回答・提出した日", null=True, blank=True)
     answer = models.TextField("回答の内容", blank=True, validators=[long_text])
+    # Of a visit: its day and its grounds.
+    visited_on = models.DateField("調査の実施日", null=True, blank=True)
+    is_survey = models.BooleanField("実地調査（法第156条）", default=False)
+    is_inspection = models.BooleanField("立入検査（番号法第35条第1項）", default=False)
     token = models.UUIDField("送信票", unique=True, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
@@ -268,6 +276,38 @@ class CommissionMatter(CountedSaves, TrackedModel):
         """The matter's own page."""
         return reverse("view_commissionmatter", args=[self.pk])
 
+    def clean(self) -> None:
+        """A visit with findings stays a visit, and none is held before it was announced (ValidationError)."""
+        if self.pk and not self.is_visit and self.findings.filter(is_removed=False).exists():
+            raise ValidationError(
+                {"kind": "指摘事項があるため、種類を変更できません。先に指摘事項を取り消してください。"}
+            )
+        if self.is_visit and self.visited_on and self.received_on and self.visited_on < self.received_on:
+            raise ValidationError(
+                "調査の実施日が、受けた日より前です。受けた日には、調査の通知を受けた日を入力します。"
+            )
+
+    @property
+    def is_visit(self) -> bool:
+        """Whether it is a 実地調査 or 立入検査."""
+        return self.kind == MatterKind.VISIT
+
+    @property
+    def grounds(self) -> list[str]:
+        """Of a visit, in words."""
+        names = [name for name in ("is_survey", "is_inspection") if getattr(self, name)]
+        return [str(self._meta.get_field(name).verbose_name) for name in names]
+
+    @property
+    def visited_departments(self) -> list[Department]:
+        """The 課 of a visit; one query."""
+        return [one.department for one in self.visited.filter(is_removed=False).select_related("department__parent")]
+
+    @property
+    def findings_in_use(self) -> list["VisitFinding"]:
+        """The findings of a visit; one query."""
+        return list(self.findings.filter(is_removed=False).select_related("department__parent"))
+
     @property
     def is_waiting(self) -> bool:
         """回答待ち."""
@@ -279,3 +319,65 @@ class CommissionMatter(CountedSaves, TrackedModel):
         if self.answered_on:
             return ShownState("reported", "回答済")
         return ShownState("waiting", "回答待ち") if self.needs_answer else ShownState("ended", "回答不要")
+
+
+class VisitedDepartment(TrackedModel):
+    """調査の対象の課, under its name of that time."""
+
+    matter = models.ForeignKey(CommissionMatter, models.PROTECT, related_name="visited", verbose_name="調査")
+    department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="対象の課")
+    is_removed = models.BooleanField("取消し", default=False)
+
+    class Meta:
+        verbose_name = "調査の対象の課"
+        verbose_name_plural = "調査の対象の課"
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(name="visiteddepartment_once", fields=["matter", "department"])]
+
+    def __str__(self) -> str:
+        return str(self.department)
+
+
+class VisitFinding(CountedSaves, DepartmentScoped, TrackedModel):
+    """委員会の指摘事項: of one 課 or of the whole body, with what was done about it."""
+
+    matter = models.ForeignKey(CommissionMatter, models.PROTECT, related_name="findings", verbose_name="調査")
+    department = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="改善する課"
+    )
+    text = models.TextField("指摘事項", validators=[reason_text])
+    due_on = models.DateField("改善の期限", null=True, blank=True)
+    improvement = models.TextField("改善の内容", blank=True, validators=[reason_text])
+    improved_on = models.DateField("改善した日", null=True, blank=True)
+    is_removed = models.BooleanField("取消し", default=False)
+    lock = models.PositiveIntegerField("保存回数", default=0)
+
+    class Meta:
+        verbose_name = "委員会の指摘事項"
+        verbose_name_plural = "委員会の指摘事項"
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.text if len(self.text) <= 80 else f"{self.text[:79]}…"
+
+    def get_absolute_url(self) -> str:
+        """The finding's own page."""
+        return reverse("view_visitfinding", args=[self.pk])
+
+    def clean(self) -> None:
+        """Nothing is due or corrected before the visit was announced (ValidationError)."""
+        days = {name: day for name in ("due_on", "improved_on") if (day := getattr(self, name))}
+        if early := [name for name, day in days.items() if day < self.matter.received_on]:
+            raise ValidationError(dict.fromkeys(early, "調査の通知を受けた日以後の日にしてください。"))
+
+    @property
+    def place(self) -> str:
+        """Who corrects it."""
+        return self.department.full_name if self.department else "全体"
+
+    @property
+    def shown_state(self) -> ShownState:
+        """The state as pages show it."""
+        if self.is_removed:
+            return ShownState("withdrawn", "取消し")
+        return ShownState("decided", "改善済") if self.improved_on else ShownState("waiting", "改善待ち")

@@ -3,7 +3,7 @@
 from django.db.models import F
 from django.urls import reverse_lazy
 
-from reports.models import CommissionMatter
+from reports.models import CommissionMatter, VisitFinding
 from web.tasks import Calendar, Place, Task, TaskSource, register
 
 
@@ -19,3 +19,14 @@ class MattersToAnswer(TaskSource):
 
     def task(self, row: CommissionMatter) -> Task:
         return self.line(row, detail=row.get_kind_display())
+
+
+@register
+class VisitFindings(TaskSource):
+    code, title, order = "visit_findings", "個人情報保護委員会の指摘事項", 109
+    actions = ("improve_visit_finding",)
+    counted_in, list_url = "finding_list", reverse_lazy("visit_finding_list")
+    detail, due, day_label, button = "{row.place}{late}", "due_on", "改善の期限", "確認"
+    calendar = Calendar("visit_findings", title, 101)
+    related = ["department__parent"]
+    queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)

@@ -3,6 +3,7 @@
 from django.urls import path
 
 from reports.views import annual, errata, matters, moving_in, pictures
+from reports.visits import views as visits
 from web.menu import in_menu
 
 urlpatterns = [
@@ -30,5 +31,14 @@ urlpatterns = [
         path("matters/<int:pk>/", matters.view_commissionmatter, name="view_commissionmatter"),
         path("matters/<int:pk>/edit/", matters.EditMatterView.as_view(), name="edit_matter"),
         path("matters/<int:pk>/answer/", matters.AnswerMatterView.as_view(), name="answer_matter"),
+        path("matters/<int:pk>/visit/", visits.EditVisitView.as_view(), name="edit_visit"),
+        path("matters/<int:pk>/findings/new/", visits.AddVisitFindingView.as_view(), name="add_visit_finding"),
+    ),
+    *in_menu(
+        "finding_list",
+        path("findings/", visits.VisitFindingListView.as_view(), name="visit_finding_list"),
+        path("findings/<int:pk>/", visits.view_visitfinding, name="view_visitfinding"),
+        path("findings/<int:pk>/edit/", visits.EditVisitFindingView.as_view(), name="edit_visit_finding"),
+        path("findings/<int:pk>/improvement/", visits.ImproveVisitFindingView.as_view(), name="improve_visit_finding"),
     ),
 ]

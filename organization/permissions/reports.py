@@ -1,11 +1,12 @@
 """権限表の中身（運用状況）: the office writes and issues the report, an auditor reads it."""
 
 from organization.permissions import finals
-from organization.permissions.grants import EDITS, Rule, page, ward
+from organization.permissions.grants import DEPARTMENT, EDITS, Rule, own, page, ward
 from organization.roles import Role
 
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 _SEE = {**_OFFICE, Role.AUDITOR: ward()}
+_OWN = {role: own() for role in DEPARTMENT}
 
 REPORTS: dict[str, Rule] = {
     "annual_report": Rule("運用状況", _SEE),
@@ -32,4 +33,10 @@ REPORTS: dict[str, Rule] = {
     "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE, final=finals.KEPT),
     "edit_matter": Rule("個人情報保護委員会対応の編集", _OFFICE, only=EDITS),
     "answer_matter": Rule("委員会への回答の記入", _OFFICE, only=EDITS),
+    "edit_visit": Rule("委員会の調査の内容の編集", _OFFICE, only=EDITS),
+    "add_visit_finding": Rule("委員会の指摘事項の登録", _OFFICE, reverse="edit_visit_finding"),
+    "edit_visit_finding": Rule("委員会の指摘事項の訂正", _OFFICE, needs_reason=True, only=EDITS),
+    "visit_finding_list": Rule("委員会の指摘事項の一覧", _SEE | _OWN),
+    "view_visitfinding": Rule("委員会の指摘事項の閲覧", _SEE | _OWN),
+    "improve_visit_finding": Rule("改善状況の入力", _OFFICE | _OWN, only=EDITS),
 }

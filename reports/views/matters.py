@@ -15,6 +15,7 @@ from reports.forms import AnswerMatterForm, EditMatterForm, MatterForm
 from reports.links import links_of
 from reports.models import CommissionMatter, MatterKind
 from reports.services import matters as services
+from reports.visits.drafts import improvement_report
 from reports.years import choose_year
 from web.columns import Column, state_column
 from web.editing import ServiceFormView
@@ -31,7 +32,7 @@ QUESTIONS = {
     "enforcement": ("施行状況の調査（法第165条第1項）", answers.enforcement),
     "my_number": ("特定個人情報の取扱いの報告（番号法）", answers.my_number),
 }
-_CHANGES = ("edit_matter", "answer_matter")
+_CHANGES = ("edit_matter", "answer_matter", "edit_visit", "add_visit_finding")
 
 
 class MatterListView(ListView):
@@ -56,8 +57,9 @@ class MatterListView(ListView):
 def view_commissionmatter(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報保護委員会対応."""
     matter = rules.find(CommissionMatter.objects.all(), request.user, "view_commissionmatter", pk=pk)
+    context = {"matter": matter, "may": rules.allowed(request.user, _CHANGES, matter)}
     return render(
-        request, "reports/matter.html", {"matter": matter, "may": rules.allowed(request.user, _CHANGES, matter)}
+        request, "reports/matter.html", context | {"findings": matter.findings.select_related("department__parent")}
     )
 
 
@@ -85,7 +87,8 @@ class AnswerMatterView(MatterFormView):
     heading = "回答・提出の登録"
 
     def get_initial(self) -> dict[str, Any]:
-        return AnswerMatterForm.fresh(self.object, self.today)
+        initial = AnswerMatterForm.fresh(self.object, self.today)
+        return initial | {"answer": initial["answer"] or improvement_report(self.object)}
 
 
 @require_GET

@@ -27,7 +27,7 @@ def _records(*names: str) -> tuple[str, ...]:
 
 
 _KINDS = ("outsourcing", "linkage", "outofpurposeuse", "provision")
-_SHEET_PARTS = ("checklistanswer", "periodend", "supervisionentry")
+_SHEET_PARTS = ("checklistanswer", "periodend", "supervisionentry", "supervisionfile")
 REGISTERS = {
     "activities": Register("業務登録", ("registry",)),
     "personal-files": Register("個人情報ファイル", ("file_register",)),
@@ -39,12 +39,15 @@ REGISTERS = {
     "councils": Register("審議会", ("councils",)),
     "requests": Register("開示等請求", ("disclosures",)),
     "incidents": Register("事故", ("incidents",)),
+    "complaints": Register("苦情", ("complaints",)),
     "dispatches": Register("決裁・発出", ("dispatches",)),
     "assessments": Register("特定個人情報保護評価", ("assessments",)),
     "audits": Register("監査", ("audits",)),
     "trainings": Register("研修", ("audits.training", "audits.trainingkind")),
     "reports": Register("運用状況", ("reports",)),
-    "commission": Register("個人情報保護委員会対応", ("reports.commissionmatter",)),
+    "commission": Register(
+        "個人情報保護委員会対応", ("reports.commissionmatter", "reports.visiteddepartment", "reports.visitfinding")
+    ),
     "disposal": Register("保存年限・廃棄", ("disposal", *_records("retentionperiod"))),
     "organization": Register("組織・利用者", ("organization", "signin")),
     "imports": Register("取込み", ("exchange",)),

@@ -54,6 +54,7 @@ INSTALLED_APPS = [
     "disclosures",
     "assessments",
     "audits",
+    "complaints",
     "councils",
     "public",
     "reports",

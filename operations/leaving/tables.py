@@ -14,7 +14,7 @@ LEFT_OUT = {
     "exchange.ImportReading": "取り込む前の読み取りの結果（ファイルから再作成できます）",
     "exchange.ImportSheetPart": "取り込む前のシートの表示（ファイルから再作成できます）",
     "exchange.ImportRow": "取り込む前の確認の表（ファイルから再作成できます）",
-    "history.CaseKey": "開示等請求の暗号の鍵",
+    "history.CaseKey": "開示等請求、苦情などの暗号の鍵",
     "records.EditBuffer": "記録票・資料の一時保存",
     "search.SearchDocument": "検索のための文書（台帳から再作成できます）",
     "signin.FormBuffer": "入力画面の一時保存",

@@ -2,6 +2,7 @@
 
 from organization.permissions.assessments import ASSESSMENTS
 from organization.permissions.audits import AUDITS
+from organization.permissions.complaints import COMPLAINTS
 from organization.permissions.councils import COUNCILS
 from organization.permissions.disclosures import DISCLOSURES
 from organization.permissions.dispatches import DISPATCHES, with_office_head
@@ -32,6 +33,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "incidents": INCIDENTS,
     "disclosures": DISCLOSURES | REDACTION,
     "dispatches": DISPATCHES,
+    "complaints": COMPLAINTS,
     "assessments": ASSESSMENTS,
     "disposal": DISPOSALS,
     "reports": REPORTS,

@@ -36,6 +36,8 @@ OFFICE_HEAD_READS = frozenset(
         "request_list", "request_figures", "view_disclosurerequest", "view_referral", "view_request_outcome",
         "read_request_subject", "look_at_requester", "view_letter", "print_letter", "export_letter", "print_enclosure",
         "print_address", "appeal_report_pdf", "print_erasure",
+        "complaint_list", "view_complaint", "read_complaint", "look_at_complainant",
+        "visit_finding_list", "view_visitfinding",
         "incident_list", "view_incident", "similar_incident_list", "incident_figures", "incident_year",
         "print_incident_year", "export_incident_year", "view_statement", "print_statement", "export_statement",
         "copy_statement", "compare_statements", "spread_list", "view_spread", "view_spreadanswer",

@@ -26,7 +26,7 @@ class Command(ProjectCommand):
         parser.add_argument(
             "--open-sealed",
             action="store_true",
-            help="開示等請求の暗号化した内容（氏名、住所など）も復号して出力する",
+            help="開示等請求と苦情の暗号化した内容（氏名、住所など）も復号して出力する",
         )
 
     @tidy_on_term()

@@ -1,0 +1,98 @@
+"""The forms of a complaint."""
+
+import uuid
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from common.values.dates import Side
+from complaints.models import LONGEST, Channel, Complaint, Result, Topic
+from complaints.services import FACTS
+from organization.models import Department
+from web.forms import ECHO, CaseForm, area
+
+_CHOOSE = ("", "選択してください")
+
+
+def _day(label: str) -> WholeDateField:
+    return WholeDateField(label=label, initial=timezone.localdate, side=Side.PAST, widget=forms.TextInput(attrs=ECHO))
+
+
+class _Person(CaseForm):
+    name = forms.CharField(label="申出者の氏名", max_length=200, required=False, help_text="匿名の場合は空欄にします。")
+    address = forms.CharField(label="住所・メールアドレス", max_length=400, required=False)
+    phone = forms.CharField(label="電話番号", max_length=200, required=False)
+
+
+class _Facts(CaseForm):
+    received_on = _day("受付日")
+    channel = forms.ChoiceField(label="受付方法", choices=[_CHOOSE, *Channel.choices])
+    topic = forms.ChoiceField(label="区分", choices=[_CHOOSE, *Topic.choices])
+    department: forms.Field = forms.ModelChoiceField(
+        label="所管課", queryset=None, required=False, empty_label="特定しない"
+    )
+    text = forms.CharField(label="苦情の内容", max_length=LONGEST, widget=area(6))
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        chosen = Department.objects.filter(pk=self.initial.get("department") or 0)
+        sections = (Department.objects.sections().as_of(timezone.localdate()) | chosen).select_related("parent")
+        self.fields["department"].queryset = sections.order_by("parent__name", "name", "pk")  # type: ignore[attr-defined]
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        values = dict(self.cleaned_data)
+        return {name: values.pop(name) for name in ("token", "lock") if name in values} | {"values": values}
+
+
+class ReceiveForm(_Person, _Facts):
+    """苦情の受付."""
+
+    token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
+
+
+class EditForm(_Facts):
+    """苦情の編集; the complainant is edited after a look."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @staticmethod
+    def of(row: Complaint) -> dict[str, Any]:
+        """What the fields hold."""
+        facts = {name: row.serializable_value(name) for name in (*FACTS, "lock")}
+        return facts | {"text": row.opened("text")}
+
+
+class ComplainantForm(_Person):
+    """申出者の編集."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class LookForm(CaseForm):
+    """申出者の表示."""
+
+    purpose = forms.CharField(label="目的", max_length=200, help_text="例：回答の連絡。閲覧履歴に残ります。")
+
+
+class NoteForm(CaseForm):
+    """経過の追加."""
+
+    noted_on = _day("対応した日")
+    text = forms.CharField(label="経過", max_length=LONGEST, widget=area(5))
+
+
+class AnswerForm(CaseForm):
+    """回答の登録."""
+
+    closed_on = _day("回答した日")
+    result = forms.ChoiceField(label="結果", choices=[_CHOOSE, *Result.choices])
+    answer = forms.CharField(label="回答の内容", max_length=LONGEST, widget=area(6), required=False)
+    optional_notes = {"answer": "回答なしの場合を除き必須"}
+
+    @staticmethod
+    def of(row: Complaint) -> dict[str, Any]:
+        """After a reopening, the earlier answer."""
+        return {"answer": row.opened("answer")}

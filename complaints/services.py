@@ -1,0 +1,184 @@
+"""The writes of a complaint. No typed text reaches the trail in clear, not even a reason."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Max
+from django.utils import timezone
+
+from common import fiscal_year
+from common.wareki import format_date
+from complaints.models import PERSON, Complaint, ComplaintLook, ComplaintNote, ComplaintStatus, Result
+from complaints.names import refuse_name
+from history.casekeys import CaseKey
+from history.errors import DomainError, ReasonRequired
+from history.once import AlreadySent, sent_before
+from history.sealed import STAND_IN
+from history.writing import Actor
+from organization import rules
+from organization.models import Ward
+
+FACTS = ("received_on", "channel", "topic", "department")
+
+
+@transaction.atomic
+def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> Complaint:
+    """苦情の受付: `values` by FACTS, PERSON and `text`. Raises AlreadySent, ValidationError."""
+    rules.require_action(actor, "receive_complaint")
+    Ward.objects.select_for_update().first()  # so that two receipts do not take one number
+    facts = {name: values.get(name) for name in FACTS}
+    texts = {name: values.get(name, "").strip() for name in (*PERSON, "text")}
+    there: Complaint | None = sent_before(Complaint, token, facts)
+    if there is not None:
+        if any(there.opened(name) != text for name, text in texts.items()):
+            raise AlreadySent(there)
+        return there
+    _require_past(on, received_on=values["received_on"])
+    year = fiscal_year.of(values["received_on"])
+    last = Complaint.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
+    row = Complaint(**facts, fiscal_year=year, serial=last + 1, key=CaseKey.objects.create(), token=token)
+    row.seal(**texts)
+    return _save(row, actor, "receive_complaint")
+
+
+@transaction.atomic
+def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Complaint:
+    """苦情の編集: `values` by FACTS and `text`; the number stays. Raises StaleEdit, ValidationError."""
+    row = _locked(complaint, actor, "edit_complaint")
+    row.check_lock(lock)
+    _require_past(on, received_on=values["received_on"])
+    if fiscal_year.of(values["received_on"]) != row.fiscal_year:
+        words = f"受付番号の年度（{fiscal_year.label(row.fiscal_year)}）の日にしてください。"
+        raise ValidationError({"received_on": f"{words}年度が異なる場合は、取り消して改めて受け付けます。"})
+    for name in FACTS:
+        setattr(row, name, values[name])
+    row.seal(text=values["text"])
+    return _save(row, actor, "edit_complaint")
+
+
+@transaction.atomic
+def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> dict[str, str]:
+    """申出者の閲覧: PERSON in clear; the look is logged with its purpose. Raises ValidationError."""
+    row = _locked(complaint, actor, "look_at_complainant")
+    if not purpose.strip():
+        raise ValidationError({"purpose": "目的を入力してください。"})
+    refuse_name(row, "purpose", purpose)
+    _log(row, purpose, actor, "look_at_complainant")
+    return {name: row.opened(name) for name in PERSON}
+
+
+def note_reading(complaint: Complaint, *, actor: Actor) -> None:
+    """Log that `actor` has the texts before them; once a day."""
+    today = complaint.looks.filter(user=actor.pk, purpose="", looked_at__date=timezone.localdate())
+    if not today.exists():
+        _log(complaint, "", actor, "read_complaint")
+
+
+@transaction.atomic
+def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person: str) -> Complaint:
+    """申出者の編集: PERSON in clear. Raises StaleEdit, ValidationError."""
+    row = _locked(complaint, actor, "edit_complainant")
+    row.check_lock(lock)
+    row.seal(**{name: person[name] for name in PERSON})
+    return _save(row, actor, "edit_complainant")
+
+
+@transaction.atomic
+def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: date, actor: Actor) -> ComplaintNote:
+    """経過の追加; the same again (two clicks) gives the first one back. Raises ValidationError."""
+    row = _locked(complaint, actor, "add_complaint_note")
+    _require_past(on, row, noted_on=noted_on)
+    same_day = row.notes.filter(noted_on=noted_on, is_removed=False)
+    there: ComplaintNote | None = next((one for one in same_day if one.opened("text") == text.strip()), None)
+    return there or _note(row, noted_on, text, actor, "add_complaint_note")
+
+
+@transaction.atomic
+def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: date, actor: Actor) -> Complaint:
+    """経過の取消し. Raises DomainError, ReasonRequired."""
+    row = _locked(complaint, actor, "remove_complaint_note")
+    found = row.notes.filter(pk=note, is_removed=False).first()
+    if found is None:
+        raise DomainError("この経過は、取消し済みです。")
+    _note_reason(row, reason, on, actor, "remove_complaint_note")
+    found.is_removed = True
+    found.save_as(actor, action="remove_complaint_note", reason=STAND_IN)
+    return row
+
+
+@transaction.atomic
+def answer_complaint(
+    complaint: Complaint, *, closed_on: date, result: str, answer: str, on: date, actor: Actor
+) -> Complaint:
+    """回答の登録, which closes it. Raises ValidationError."""
+    row = _locked(complaint, actor, "answer_complaint")
+    _require_past(on, row, closed_on=closed_on)
+    if result != Result.UNANSWERED and not answer.strip():
+        raise ValidationError({"answer": "回答の内容を入力してください。"})
+    row.status, row.closed_on, row.result = ComplaintStatus.ANSWERED, closed_on, result
+    row.seal(answer=answer)
+    return _save(row, actor, "answer_complaint")
+
+
+@transaction.atomic
+def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """苦情の取消し, of one entered by mistake; its number is not given again. Raises ReasonRequired."""
+    row = _locked(complaint, actor, "cancel_complaint")
+    _note_reason(row, reason, on, actor, "cancel_complaint")
+    row.status, row.closed_on = ComplaintStatus.CANCELLED, on
+    return _save(row, actor, "cancel_complaint", STAND_IN)
+
+
+@transaction.atomic
+def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
+    """対応の再開, after an answer or a cancellation. The answer becomes a note. Raises ReasonRequired."""
+    row = _locked(complaint, actor, "reopen_complaint")
+    _note_reason(row, reason, on, actor, "reopen_complaint")
+    if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
+        _note(row, row.closed_on, row.opened("answer"), actor, "reopen_complaint", STAND_IN)
+    row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
+    return _save(row, actor, "reopen_complaint", STAND_IN)
+
+
+def _locked(complaint: Complaint, actor: Actor, action: str) -> Complaint:
+    row: Complaint = Complaint.objects.select_for_update(of=("self",)).select_related("key").get(pk=complaint.pk)
+    rules.require(actor, action, row)
+    return row
+
+
+def _save(row: Complaint, actor: Actor, action: str, reason: str = "") -> Complaint:
+    row.full_clean()
+    return row.save_as(actor, action=action, reason=reason)
+
+
+def _note(row: Complaint, day: date, text: str, actor: Actor, action: str, reason: str = "") -> ComplaintNote:
+    note = ComplaintNote(complaint=row, noted_on=day)
+    note.seal(text=text)
+    note.full_clean()
+    return note.save_as(actor, action=action, reason=reason)
+
+
+def _note_reason(row: Complaint, reason: str, on: date, actor: Actor, action: str) -> None:
+    label = rules.RULES[action].label
+    if not reason.strip():
+        raise ReasonRequired(label)
+    _note(row, on, f"{label}：{reason}", actor, action, STAND_IN)
+
+
+def _log(row: Complaint, purpose: str, actor: Actor, action: str) -> None:
+    look = ComplaintLook(complaint=row, user_id=actor.pk, looked_at=timezone.now())
+    look.seal(purpose=purpose)
+    look.save_as(actor, action=action)
+
+
+def _require_past(on: date, row: Complaint | None = None, **days: date) -> None:
+    """Not after `on`, and not before the receipt of `row`."""
+    for name, day in days.items():
+        if day > on:
+            raise ValidationError({name: f"本日（{format_date(on)}）までの日にしてください。"})
+        if row and day < row.received_on:
+            raise ValidationError({name: f"受付日（{format_date(row.received_on)}）以後の日にしてください。"})

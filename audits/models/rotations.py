@@ -37,7 +37,7 @@ class AuditRotation(TrackedModel):
     )
     is_cancelled = models.BooleanField("取消し", default=False)
 
-    objects = RotationQuerySet.as_manager()
+    objects = RotationQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         verbose_name = "中期監査計画"

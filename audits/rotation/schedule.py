@@ -61,13 +61,15 @@ class Schedule:
     def _line(self, department: Department, found: dict[str, int]) -> Line:
         line = self.lineage.with_predecessors(department.pk)
         audits = [audit for pk in sorted(line) for audit in self._audits[pk]]
-        settled = [one for one in audits if one.status == AuditStatus.SETTLED and one.held_on <= self.day]
+        settled = [
+            one for one in audits if one.status == AuditStatus.SETTLED and one.held_on and one.held_on <= self.day
+        ]
         last = max(settled, key=lambda one: (one.held_on, one.pk), default=None)
         planned = next((one for one in audits if one.fiscal_year == self.year and one not in settled), None)
         turns = self._turns_of(line)
         waiting = min((year for pk, year in turns.items() if not self._is_served(pk, settled)), default=None)
         # An audit that was planned outside the rotation is owed in its year too.
-        owed = min(filter(None, (waiting, planned and self.year)), default=None)
+        owed = min(filter(None, (waiting, self.year if planned else None)), default=None)
         if owed is not None and owed <= self.year:
             state = OVERDUE if owed <= self._closed_year else OPEN
         else:

@@ -53,11 +53,14 @@ def audit_status(year: int, day: date) -> dict[int | None, AuditFigures]:
 
     def figures(key: int | None) -> AuditFigures:
         own, query = counts[key], {"until": day, "section": key}
+        due, audited, missed = (
+            figure(own[show], rotation_list, {"as_of": day, "section": key, "show": show})
+            for show in ("due", DONE, OVERDUE)
+        )
         return AuditFigures(
-            *(
-                figure(own[show], rotation_list, {"as_of": day, "section": key, "show": show})
-                for show in ("due", DONE, OVERDUE)
-            ),
+            due,
+            audited,
+            missed,
             findings=figure(own["findings"], finding_list, {**query}),
             overdue_findings=figure(own["late"], finding_list, {**query, "show": "late"}),
         )

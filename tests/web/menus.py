@@ -11,6 +11,7 @@ NEW = {
     "proposal_list": "create_proposal",
     "request_list": "receive_request",
     "incident_list": "report_incident",
+    "complaint_list": "receive_complaint",
     "meeting_list": "create_meeting",
     "amendment_list": "create_amendment",
     "activity_list": "create_activity",

@@ -22,13 +22,17 @@ from organization.models import AccessChangeKind, Role
 from organization.permissions import PUBLIC_PAGES, RULES
 from records.kinds import PROVISION
 from records.services.partners import create_partner
+from registry.models import CollectingForm
+from reports.models import VisitFinding
 from tests.audits.factories import found as finding
 from tests.audits.factories import planned, trained
+from tests.complaints.factories import complaint
 from tests.councils.sittings import sitting
 from tests.disclosures.factories import received
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.test_minutes import settled
 from tests.records.factories import carry_on, submitted
+from tests.registry.factories import registered_activity
 from tests.reports.factories import carried, matter
 from tests.seeds import seed_layouts
 
@@ -40,6 +44,8 @@ HERE = {
     "access_change_list": Role.AUDITOR,
     "audit_list": Role.OFFICE,
     "carried_over_list": Role.OFFICE,
+    "collecting_form_list": Role.OFFICE,
+    "complaint_list": Role.OFFICE,
     "finding_list": Role.OFFICE,
     "look_list": Role.AUDITOR,
     "matter_list": Role.OFFICE,
@@ -48,12 +54,14 @@ HERE = {
     "public_minutes_list": Role.OFFICE,
     "trail_check_list": Role.AUDITOR,
     "training_list": Role.OFFICE,
+    "visit_finding_list": Role.OFFICE,
 }
 # Where the others are walked, with what it takes to fill them.
 ELSEWHERE = {
     "tests/assessments/test_pages.py": {"assessed_work_list"},
     "tests/administration/test_layout_pages.py": {"layout_list"},
     "tests/audits/test_changes.py": {"change_list"},
+    "tests/audits/test_rotation.py": {"rotation_list"},
     "tests/councils/test_lists.py": {"amendment_list", "followup_list", "meeting_list", "member_list"},
     "tests/councils/test_precedents.py": {"precedent_list"},
     "tests/disclosures/test_deciding_pages.py": {"referral_list"},
@@ -88,7 +96,11 @@ def one_more(office, number):
     today = timezone.localdate()
     planned(department, fiscal_year=fiscal_year.of(today), planned_on=today)  # the list begins with this year's
     trained(department)
-    matter()
+    VisitFinding(matter=matter(), department=department, text="指摘").save_as(SYSTEM, action="add_visit_finding")
+    complaint(department=department)
+    CollectingForm(version=registered_activity(department), name="申請書").save_as(
+        SYSTEM, action="edit_collecting_forms"
+    )
     carried(2010 + number, requests=number)
     access_changes.record(AccessChangeKind.PASSWORD, person(Role.CLERK, department), actor=SYSTEM, reason="失念")
     check = TrailCheck(begun_at=timezone.now(), ended_at=timezone.now(), is_full=True, links=number, fault_count=1)

@@ -30,7 +30,7 @@ from records.models.provisions import Provision, ProvisionVersion
 from records.models.record_versions import RecordVersion
 from records.models.renewals import RenewalBatch, RenewalLine
 from records.models.retention import RetentionPeriod
-from records.models.supervision import SUPERVISION_KINDS, SupervisionEntry
+from records.models.supervision import SUPERVISION_KINDS, SupervisionEntry, SupervisionFile
 from records.models.surveys import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
 
 __all__ = [
@@ -80,6 +80,7 @@ __all__ = [
     "SheetStatus",
     "Side",
     "SupervisionEntry",
+    "SupervisionFile",
     "Survey",
     "SurveyPolicy",
     "SurveyRow",

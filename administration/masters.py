@@ -87,7 +87,7 @@ register(
         filters=["role"],
         initial=lambda: {"valid_from": timezone.localdate()},
         save=lambda row, values, actor, reason: accounts.save_assignment(row, actor=actor, reason=reason),
-        note="人事異動で後任に引き継ぐ場合は、「担当と異動」の「異動・引継ぎ」で行ってください。",
+        note="人事異動で後任に引き継ぐ場合は、「担当と異動」の「一括異動」または「異動・引継ぎ」で行ってください。",
     ),
     Master(
         "organ-heads",

@@ -10,10 +10,12 @@ from administration.views import (
     imports,
     layouts,
     masters,
+    moves,
     notices,
     organization,
     saved_lists,
 )
+from organization.models import ChangeKind
 from web.menu import in_menu
 
 urlpatterns = [
@@ -21,6 +23,11 @@ urlpatterns = [
         "department_list",
         path("departments/", organization.DepartmentListView.as_view(), name="department_list"),
         path("departments/reorganize/", organization.reorganize, name="reorganize"),
+        path(
+            "departments/changes/<int:pk>/cancel/",
+            moves.CancelChangeView.as_view(kind=ChangeKind.REORGANIZATION),
+            name="cancel_reorganization",
+        ),
         path("departments/<int:pk>/", organization.view_department, name="view_department"),
     ),
     *in_menu(
@@ -43,6 +50,8 @@ urlpatterns = [
         "people_list",
         path("people/", organization.PeopleListView.as_view(), name="people_list"),
         path("people/hand-over/", organization.hand_over, name="hand_over"),
+        path("people/moves/", moves.move_staff, name="move_staff"),
+        path("people/moves/<int:pk>/cancel/", moves.CancelChangeView.as_view(), name="cancel_moves"),
         path("people/stand-in/", organization.StandInView.as_view(), name="stand_in"),
         path(
             "people/first-passwords/", first_passwords.IssueFirstPasswordsView.as_view(), name="issue_first_passwords"

@@ -39,6 +39,7 @@ def buttons(user: User, today: date) -> list[Shortcut]:
     others = [
         (audits, Shortcut("履歴の検証", url_of("trail_check_list"), "shield")),
         (administers, Shortcut("マスタ管理", url_of("master_list"), "db")),
+        (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
         (owes_report, Shortcut("運用状況を作成", report, "chart")),
         (rules.may(user, "report_incident"), Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
     ]

@@ -52,7 +52,11 @@ def is_self_grant(assignment: Assignment, before: Any, actor: Actor) -> bool:
     """Whether `assignment`, which was `before` (None: new), lets `actor` read more, or on more days."""
     if assignment.user_id != actor.pk or assignment.role not in READING_ROLES:
         return False
-    if before is None or any(getattr(before, name) != getattr(assignment, name) for name in ASSIGNMENT_COLUMNS[1:4]):
+    if assignment.is_cancelled:
+        return False
+    if before is None or before.is_cancelled:
+        return True
+    if any(getattr(before, name) != getattr(assignment, name) for name in ASSIGNMENT_COLUMNS[1:4]):
         return True
     begins_earlier = (assignment.valid_from or date.min) < (before.valid_from or date.min)
     return begins_earlier or (assignment.valid_to or date.max) > (before.valid_to or date.max)
@@ -142,8 +146,9 @@ def _before(rows: Sequence[Assignment]) -> list[Any]:
 def _require_allowed(row: Assignment, before: Any, write: Write) -> None:
     if write.reason == actions.label(write.action):  # what stands in for a reason that nobody typed
         raise ReasonRequired(f"役割「{row.title}」の付与・変更")
-    # A reorganisation carries the roles that people hold over to the successor.
-    if write.action != REORGANIZE and is_self_grant(row, before, write.actor) and (others := approvers(write.actor)):
+    # A reorganisation carries the roles that people hold over to the successor, and its cancellation back.
+    is_carried = write.action in (REORGANIZE, "cancel_reorganization")
+    if not is_carried and is_self_grant(row, before, write.actor) and (others := approvers(write.actor)):
         raise ApprovalRequired(others)
 
 
@@ -152,5 +157,5 @@ def _summary(row: Assignment, before: Any) -> str:
     period = f"{first}〜{format_date(row.valid_to) + 'の前日' if row.valid_to else ''}"
     is_new_start = before is None or before.valid_from != row.valid_from
     is_backdated = is_new_start and (row.valid_from or date.min) < timezone.localdate()
-    verb = "付与" if before is None else "変更"
+    verb = "取消し" if row.is_cancelled else "付与" if before is None or before.is_cancelled else "変更"
     return f"役割「{row.title}」の{verb}（{row.department.full_name}、{period}）{'【遡及】' if is_backdated else ''}"

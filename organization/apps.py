@@ -25,6 +25,11 @@ class OrganizationConfig(AppConfig):
         rows_written.connect(watch_assignments, sender=Assignment)
         rows_written.connect(watch_users, sender=self.get_model("User"))
 
+        from organization.moves import undo_log
+
+        for model in undo_log.COLUMNS:
+            rows_written.connect(undo_log.note_written, sender=model)
+
         from common import municipality
         from organization.models import Ward
         from organization.municipality import note_written, read

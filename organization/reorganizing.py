@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Model, Q
 
 from common.text import name_key
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import reassignment, rules
 from organization.errors import (
     HasSections,
@@ -21,7 +21,9 @@ from organization.errors import (
     SuccessorNotChosen,
     WorkWithoutKeeper,
 )
-from organization.models import Assignment, Department, Role
+from organization.models import Assignment, ChangeKind, Department, OrganizationChange, Role
+from organization.moves import undo_log
+from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
 from organization.services import succeed
 
@@ -72,14 +74,15 @@ def reorganize(
     `organization.errors`, ReasonRequired, NotPermitted, ValidationError; then nothing is written.
     """
     rules.require_action(actor, ACTION)
+    lock_organization()
     before = list(Department.objects.select_for_update(of=("self",)).filter(pk__in=[one.pk for one in before]))
-    _hold_parents(before, after)
     check(before, after, on=on)
     had_administrator = _has_administrator(on)
     change = _Change(on, actor, reason)
-    created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
-    _succeed(before, created, change)
-    _reassign(change, choices or {})
+    with undo_log.recorded(_record(before, after, on), Write(actor, ACTION, reason)):
+        created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
+        _succeed(before, created, change)
+        _reassign(change, choices or {})
     if had_administrator and not _has_administrator(on):
         raise LastAdministrator
     return created
@@ -102,10 +105,10 @@ def check(before: Sequence[Department], after: Sequence[Department | NewDepartme
         raise WorkWithoutKeeper(left)
 
 
-def _hold_parents(before: Sequence[Department], after: Sequence[Department | NewDepartment]) -> None:
-    """Nobody else begins a unit under the same ones meanwhile: their names are compared next."""
-    above = {one.parent.pk for one in after if one.parent is not None} | {one.parent_id for one in before}
-    list(Department.objects.select_for_update(of=("self",), no_key=True).filter(pk__in=above - {None}).order_by("pk"))
+def _record(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> OrganizationChange:
+    old, new = ("、".join(one.full_name for one in side) for side in (before, after))
+    title, details = f"{old} → {new or '廃止'}", f"改正前：{old}\n改正後：{new or 'なし（廃止）'}"
+    return OrganizationChange(kind=ChangeKind.REORGANIZATION, on=on, title=title, details=details)
 
 
 def _check_names(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> None:

@@ -5,15 +5,33 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
-from organization.errors import AlreadyStandsIn, LastAdministrator, NothingToHandOver, NotTheHead
-from organization.models import Assignment, Department, HandOver, Role, User
+from organization.errors import AlreadyStandsIn, NothingToHandOver, NotTheHead
+from organization.models import Assignment, Department, Role, User
+from organization.moves.plans import Line, Plan
+from organization.moves.services import lock_organization, save_plan
+from organization.moves.staff import Staff
 
 
 def ending_charges(user: User, on: date) -> QuerySet[Assignment]:
-    """異動で終了する担当: what the person holds on the day before and would hold on `on` too."""
-    return Assignment.objects.filter(_running(on), user=user)
+    """異動で終了する担当: what the person holds on the day before and would hold on `on` too, under whatever name."""
+    staff = Staff(on)
+    return Assignment.objects.filter(pk__in=[row.pk for row in staff.of(user.pk) if staff.is_from_before(row)])
+
+
+def plan_hand_over(
+    user: User,
+    *,
+    on: date,
+    actor: Actor,
+    successor: User | None = None,
+    new_department: Department | None = None,
+    new_role: Role | None = None,
+) -> Plan:
+    """A table of one row. Roles that the person has been given from the day, as somebody's successor, stay."""
+    line = Line(user, new_department if new_role else None, new_role or "", successor)
+    return Plan([line], on, actor=actor, keeps_entered=True)
 
 
 @transaction.atomic
@@ -34,21 +52,14 @@ def hand_over(
     ReasonRequired, ValidationError.
     """
     rules.require_action(actor, "hand_over")
-    charges = list(ending_charges(user, on).select_for_update(of=("self",)).select_related("department").order_by("pk"))
-    if not charges:
+    lock_organization()
+    if not ending_charges(user, on).exists():
         raise NothingToHandOver(user.name, on)
-    begun = []
-    for charge in charges:
-        begun += _pass_on(charge, successor, on=on, actor=actor, reason=reason)
-    for deputy in Assignment.objects.filter(stands_in_for=user).filter(_running(on)):
-        end_charge(deputy, on=on, actor=actor, action="hand_over", reason=reason)
-    if new_department is not None and new_role is not None:
-        begun.append(_begin(user, new_department, new_role, on=on, actor=actor, reason=reason))
-    if successor is not None:
-        _keep_hand_over(user, successor, on=on, actor=actor, reason=reason)
-    if any(charge.role == Role.ADMIN for charge in charges) and not _administrators(on).exists():
-        raise LastAdministrator
-    return begun
+    plan = plan_hand_over(
+        user, on=on, actor=actor, successor=successor, new_department=new_department, new_role=new_role
+    )
+    save_plan(plan, Write(actor, "hand_over", reason))
+    return [row for person in reversed(plan.people) for row in person.beginning]
 
 
 @transaction.atomic
@@ -117,35 +128,9 @@ def move_charge(
     return moved.save_as(actor, action="reorganize", reason=reason)
 
 
-def _pass_on(charge: Assignment, successor: User | None, *, on: date, actor: Actor, reason: str) -> list[Assignment]:
-    end_charge(charge, on=on, actor=actor, action="hand_over", reason=reason)
-    if successor is None or charge.stands_in_for_id is not None:
-        return []
-    if _holds(successor, charge.department, charge.role, None, on):
-        return []
-    return [_begin(successor, charge.department, charge.role, on=on, actor=actor, reason=reason)]
-
-
-def _begin(user: User, department: Department, role: str, *, on: date, actor: Actor, reason: str) -> Assignment:
-    charge = Assignment(user=user, department=department, role=role, valid_from=on)
-    charge.full_clean()
-    return charge.save_as(actor, action="hand_over", reason=reason)
-
-
-def _keep_hand_over(user: User, successor: User, *, on: date, actor: Actor, reason: str) -> None:
-    row = HandOver(before=user, after=successor, on=on)
-    row.full_clean()
-    row.save_as(actor, action="hand_over", reason=reason)
-
-
 def _holds(user: User, department: Department, role: str, stands_in_for: int | None, on: date) -> bool:
     same = Assignment.objects.as_of(on).filter(user=user, department=department, role=role)
     return same.filter(valid_to__isnull=True, stands_in_for=stands_in_for).exists()
-
-
-def _running(on: date) -> Q:
-    """Begun before `on` and not ended by then."""
-    return (Q(valid_from__isnull=True) | Q(valid_from__lt=on)) & (Q(valid_to__isnull=True) | Q(valid_to__gt=on))
 
 
 def _is_head_throughout(charge: Assignment, first: date, end: date) -> bool:
@@ -153,7 +138,3 @@ def _is_head_throughout(charge: Assignment, first: date, end: date) -> bool:
         return False
     begun = charge.valid_from is None or charge.valid_from <= first
     return begun and (charge.valid_to is None or charge.valid_to >= end)
-
-
-def _administrators(on: date) -> QuerySet[Assignment]:
-    return Assignment.objects.as_of(on).filter(role=Role.ADMIN, user__is_active=True)

@@ -12,11 +12,13 @@ class RegistryConfig(AppConfig):
 
         from notices import housekeeping
         from organization.models.municipality import ward_validating
+        from organization.moves import cancellations
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
         from registry.procedure import effects
+        from registry.reorganizations import move_back
         from registry.resources import register_resource
         from registry.scans import SCANS
         from registry.search import register_documents
@@ -24,6 +26,7 @@ class RegistryConfig(AppConfig):
         from registry.transfers.services import complete_due_transfers
 
         register_shares()
+        cancellations.register(move_back)
         register_sheets()
         register_resource()
         register_subjects()

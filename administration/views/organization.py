@@ -7,6 +7,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 
 from common.paging import ListPage
 from common.text import row_number
@@ -15,7 +16,7 @@ from common.wareki import format_date
 from organization import effects, presenting, reorganizing, rules, staffing
 from organization.errors import NamedTwice, NameTaken
 from organization.forms import HandOverForm, ReorganizeForm, StandInForm
-from organization.models import Assignment, Department
+from organization.models import Assignment, Department, OrganizationChange
 from web.columns import Column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
@@ -44,6 +45,11 @@ class OnADayListView(ListView):
     def get_empty(self) -> dict[str, str]:
         return self.nothing_on_the_day("条件に該当するデータはありません")
 
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        may = {f"may_{action}": rules.may(self.user, action) for action in ("hand_over", "edit_organization")}
+        pending = OrganizationChange.objects.pending(self.today).defer("undo_log")
+        return may | {"pending": pending, "may_cancel": rules.may(self.user, "cancel_moves")}
+
 
 class DepartmentListView(OnADayListView):
     template_name = "organization/department_list.html"
@@ -63,9 +69,6 @@ class DepartmentListView(OnADayListView):
         words_column("承継", _ties),
     ]
     filters = [SearchFilter(label="組織または上位の組織の名称で検索", fields=("name", "parent__name"))]
-
-    def page_context(self, page: ListPage) -> dict[str, Any]:
-        return {"may_edit_organization": rules.may(self.user, "edit_organization")}
 
 
 def view_department(request: HttpRequest, pk: int) -> HttpResponse:
@@ -102,9 +105,6 @@ class PeopleListView(OnADayListView):
     ]
     filters = [SearchFilter(label="氏名または組織の名称で検索", fields=("user__name", "department__name"))]
 
-    def page_context(self, page: ListPage) -> dict[str, Any]:
-        return {f"may_{action}": rules.may(self.user, action) for action in ("hand_over", "edit_organization")}
-
 
 def reorganize(request: HttpRequest) -> HttpResponse:
     """組織改正: fill in, look at what is touched, carry out."""
@@ -117,6 +117,7 @@ def reorganize(request: HttpRequest) -> HttpResponse:
         with refusals_in(form), _at_its_name(form):
             reorganizing.check(before, after, on=on)
             context["preview"] = presenting.preview(request.user, before, after, on, choices)
+            context["is_final"] = on <= timezone.localdate()
             context["effects"] = effects.shown(request.user, before, on)
             if step == "carry_out":
                 reason = form.cleaned_data["reason"]
@@ -144,6 +145,8 @@ def hand_over(request: HttpRequest) -> HttpResponse:
     if form.is_valid() and step != "edit":
         person, on = form.cleaned_data["user"], form.cleaned_data["on"]
         context["touched"] = presenting.on_move(request.user, person, on)
+        move = {name: value for name, value in form.arguments().items() if name != "reason"}
+        context |= {"plan": staffing.plan_hand_over(actor=request.user, **move), "is_final": on <= timezone.localdate()}
         if step == "carry_out":
             with refusals_in(form):
                 staffing.hand_over(actor=request.user, **form.arguments())

@@ -185,7 +185,11 @@ class Copy(AboutRequest, TrackedModel):
     @classmethod
     def made_in(cls, departments: Iterable[int]) -> Q:
         """Made by the office's staff of one of `departments`."""
-        return Q(maker__assignments__role="office", maker__assignments__department__in=departments)
+        return Q(
+            maker__assignments__role="office",
+            maker__assignments__department__in=departments,
+            maker__assignments__is_cancelled=False,
+        )
 
 
 class CopyPolicy(Dated):

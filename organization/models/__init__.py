@@ -1,6 +1,7 @@
 """組織: the ward, its departments through time, its users and what they are charged with."""
 
 from organization.models.access_changes import AccessChange, AccessChangeKind, AccessChangeStatus
+from organization.models.changes import ChangeKind, OrganizationChange
 from organization.models.departments import Department, DepartmentKind, Succession
 from organization.models.handovers import HandOver
 from organization.models.municipality import OrganHead, Ward
@@ -12,11 +13,13 @@ __all__ = [
     "AccessChangeKind",
     "AccessChangeStatus",
     "Assignment",
+    "ChangeKind",
     "Department",
     "DepartmentKind",
     "HandOver",
     "MailTiming",
     "OrganHead",
+    "OrganizationChange",
     "Role",
     "SavedList",
     "Succession",

@@ -11,8 +11,9 @@ from django.db.models import Case, F, Q, Value, When
 from common import regime
 from common.regime import Body
 from common.text import name_key
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedQuerySet
 from history.writing import Actor
+from organization.models.changes import Cancellable, StandingManager
 from organization.models.municipality import Ward as Ward  # its first home
 from organization.models.walking import reached
 from organization.scoping import DepartmentScoped
@@ -47,7 +48,7 @@ class DepartmentQuerySet(TrackedQuerySet):
         return self.filter(kind=DepartmentKind.SECTION)
 
 
-class Department(DepartmentScoped, TrackedModel):
+class Department(DepartmentScoped, Cancellable):
     """所管課: a unit under one name; a renamed or merged unit is another row, tied by a succession.
 
     課 in the sense of the rule also are centres, libraries and 「区立中学校」 as one (規則の「課」の定義, domain §1.1).
@@ -67,7 +68,7 @@ class Department(DepartmentScoped, TrackedModel):
     )
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
-    objects = DepartmentQuerySet.as_manager()
+    objects = StandingManager.from_queryset(DepartmentQuerySet)()
 
     class Meta:
         verbose_name = "組織"
@@ -164,18 +165,25 @@ class Department(DepartmentScoped, TrackedModel):
         return regime.on(day, self.body)
 
 
-class Succession(TrackedModel):
+class Succession(Cancellable):
     """組織の承継: from `on`, the work of `before` is done by `after` (rename 1:1, merge n:1, split 1:n)."""
 
     before = models.ForeignKey(Department, models.PROTECT, related_name="successions", verbose_name="承継前")
     after = models.ForeignKey(Department, models.PROTECT, related_name="predecessions", verbose_name="承継後")
     on = models.DateField("承継日")
 
+    objects = StandingManager.from_queryset(TrackedQuerySet)()
+
     class Meta:
         verbose_name = "組織の承継"
         verbose_name_plural = "組織の承継"
         constraints = [
-            models.UniqueConstraint(name="succession_once", fields=["before", "after"]),
+            models.UniqueConstraint(
+                name="succession_once",
+                fields=["before", "after"],
+                condition=Q(is_cancelled=False),
+                violation_error_message="この承継は、既に登録されています。",
+            ),
             models.CheckConstraint(
                 name="succession_not_to_itself",
                 condition=~Q(before=F("after")),

@@ -6,22 +6,30 @@ from datetime import date
 from django.db import models
 from django.db.models import F, Q
 
-from history.models import TrackedModel
+from history.models import TrackedQuerySet
+from organization.models.changes import Cancellable, StandingManager
 from organization.models.walking import reached
 
 
-class HandOver(TrackedModel):
+class HandOver(Cancellable):
     """引継ぎ: from `on`, what `before` wrote and did not finish is the work of `after`; its writer's name stays."""
 
     before = models.ForeignKey("organization.User", models.PROTECT, related_name="handed_over", verbose_name="前任")
     after = models.ForeignKey("organization.User", models.PROTECT, related_name="taken_over", verbose_name="後任")
     on = models.DateField("引継ぎの日")
 
+    objects = StandingManager.from_queryset(TrackedQuerySet)()
+
     class Meta:
         verbose_name = "引継ぎ"
         verbose_name_plural = "引継ぎ"
         constraints = [
-            models.UniqueConstraint(name="handover_once_a_day", fields=["before", "after", "on"]),
+            models.UniqueConstraint(
+                name="handover_once_a_day",
+                fields=["before", "after", "on"],
+                condition=Q(is_cancelled=False),
+                violation_error_message="この引継ぎは、既に登録されています。",
+            ),
             models.CheckConstraint(
                 name="handover_not_to_oneself",
                 condition=~Q(before=F("after")),

@@ -13,8 +13,9 @@ from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common import municipality
-from history.models import TrackedModel, TrackedQuerySet, TrackedWrites, trail
+from history.models import TrackedQuerySet, TrackedWrites, trail
 from history.writing import ActorText
+from organization.models.changes import Cancellable, StandingManager
 from organization.models.departments import Department, Succession, each_with_predecessors
 from organization.models.handovers import HandOver, with_forerunners
 from organization.models.municipality import facts_from, facts_subquery
@@ -185,7 +186,7 @@ class AssignmentQuerySet(TrackedQuerySet):
         )
 
 
-class Assignment(TrackedModel):
+class Assignment(Cancellable):
     """担当: a user's role in a department for a period, maybe in place of somebody else."""
 
     user = models.ForeignKey(User, models.PROTECT, related_name="assignments", verbose_name="利用者")
@@ -197,7 +198,7 @@ class Assignment(TrackedModel):
         User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="代理する相手"
     )
 
-    objects = AssignmentQuerySet.as_manager()
+    objects = StandingManager.from_queryset(AssignmentQuerySet)()
 
     class Meta:
         verbose_name = "担当"

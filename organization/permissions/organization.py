@@ -4,23 +4,18 @@ from organization.permissions import finals
 from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, page, ward
 from organization.roles import Role
 
+_ADMINISTRATORS = {Role.ADMIN: ward(), Role.SYSTEM: ward()}
+
 # Departments and people through time: the administrator changes them, the office reads.
 ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
     "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE, only=READS),
     "people_list": page("担当の一覧", Role.ADMIN, Role.OFFICE),
-    "reorganize": Rule(
-        "組織改正",
-        {Role.ADMIN: ward(), Role.SYSTEM: ward()},
-        needs_reason=True,
-        final="改正前の組織には戻せません。誤りは、改めて組織改正を行います。",
-    ),
-    "hand_over": Rule(
-        "異動・引継ぎ",
-        {Role.ADMIN: ward(), Role.SYSTEM: ward()},
-        needs_reason=True,
-        final="引継ぎの単位では戻せません。誤りは、担当ごとに訂正します。",
-    ),
+    "reorganize": Rule("組織改正", _ADMINISTRATORS, needs_reason=True, reverse="cancel_reorganization"),
+    "cancel_reorganization": Rule("組織改正の取消し", _ADMINISTRATORS, needs_reason=True, reverse="reorganize"),
+    "hand_over": Rule("異動・引継ぎ", _ADMINISTRATORS, needs_reason=True, reverse="cancel_moves"),
+    "move_staff": Rule("一括異動", _ADMINISTRATORS, needs_reason=True, reverse="cancel_moves"),
+    "cancel_moves": Rule("異動の取消し", _ADMINISTRATORS, needs_reason=True, reverse="move_staff"),
     "stand_in": Rule("代理", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, needs_reason=True, only=EDITS),
 }
 

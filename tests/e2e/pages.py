@@ -23,8 +23,12 @@ from history.writing import SYSTEM
 from notices.models import Job
 from notices.services import tell
 from organization import rules
-from organization.models import Assignment, Department, User
+from organization.models import Assignment, Department, OrganizationChange, User
+from organization.moves.plans import Line
+from organization.moves.services import move_staff
+from organization.reorganizing import NewDepartment, reorganize
 from organization.saved_lists import save_list
+from organization.services import add_department
 from records.businesses import Business
 from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import (
@@ -299,10 +303,24 @@ def organization():
         Page("reorganize", "kanri", query=f"?before={collection.pk}"),
         Page("issue_first_passwords", "kanri"),
         Page("hand_over", "kanri", query=f"?user={head.user_id}"),
+        Page("move_staff", "kanri"),
+        *[Page(change.cancel_action, "kanri", [change.pk]) for change in coming_changes(collection, head.user)],
         Page("stand_in", "kanri", query=f"?charge={head.pk}"),
         *[Page(name, "kokai-tanto") for name in ("layout_list", "adopt_all_layouts", "create_own_letter")],
         *[Page("edit_layout", "kokai-tanto", [code]) for code in ("letter-extension", "linkage-record")],
     ]
+
+
+def coming_changes(beside, user):
+    """A reorganisation and a table of moves that can be cancelled, and change nothing for years."""
+    if not OrganizationChange.objects.pending(date(2098, 4, 1)).exists():
+        entered = {"on": date(2099, 4, 1), "actor": SYSTEM, "reason": "見本"}
+        old = add_department(
+            actor=SYSTEM, kind="section", name="見本課", parent=beside.parent, valid_from=date(2098, 4, 1)
+        )
+        (new,) = reorganize([old], [NewDepartment("見本第二課", beside.parent)], **entered)
+        move_staff([Line(user, new, "head", keeps=True)], **entered)
+    return OrganizationChange.objects.pending(date(2098, 4, 1))
 
 
 def scanned(attach, version):

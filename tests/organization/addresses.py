@@ -86,10 +86,12 @@ OF_THE_WARD = {
     "council/outcomes/#",
     "council/paper-attachments/#",
     "council/papers/#",
+    "departments/changes/#",
     "impact/department/#",
     "incidents/years/#",
     "masters",
     "people/#",
+    "people/moves/#",
     "public",
     "reports/#",
 }

@@ -119,9 +119,8 @@ def test_is_denied_to_everybody_else(department):
 
 def test_changes_nothing_when_the_history_cannot_be_written(department):
     leaving, coming = person(Role.CLERK, department), UserFactory()
-    for after in [1, 2, 3]:
-        with rolled_back(after), trail_breaks(after):
-            call(leaving, successor=coming)
+    with trail_breaks():  # at the last write, the record of the change: the roles are written in bulk before it
+        call(leaving, successor=coming)
 
 
 def form_data(user, **changed):

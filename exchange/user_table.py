@@ -15,8 +15,9 @@ from common.municipality import localize, localize_lazy
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
-from exchange.drafts import Draft, Fault, Outcome
+from exchange.drafts import Change, Draft, Fault, Outcome
 from exchange.lives import ACTION, Faults
+from exchange.present_roles import ANSWERS, LABEL, PresentRoles
 from exchange.resources import RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
@@ -109,6 +110,13 @@ class UserResource(RegisterResource):
     valid_from = model_column(Assignment, "valid_from", Day())
     valid_to = model_column(Assignment, "valid_to", Day(), note="担当である最終日の翌日")
     stands_in_for = model_column(Assignment, "stands_in_for", UserName(), note="代理の場合、代理する相手の利用者名")
+    present = Column(
+        "present",
+        LABEL,
+        ANSWERS,
+        note="担当のある利用者に別の担当を追加する場合、終了（異動）または継続（兼務）",
+        exported=False,
+    )
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -131,7 +139,7 @@ class UserResource(RegisterResource):
         rows = (
             Assignment.objects.filter(user__in=[user.pk for user in users]) if len(users) < 500 else Assignment.objects
         )
-        for row in rows.select_related("stands_in_for", "user").order_by("pk"):
+        for row in rows.select_related("stands_in_for", "user", "department__parent").order_by("pk"):
             found[row.user_id].append(row)
         return found
 
@@ -167,6 +175,10 @@ class UserResource(RegisterResource):
         elif user is not None:
             self._stand_by_charge(draft, row, user)
         return self._once(draft, row, username)
+
+    def changes_of(self, draft: Draft) -> list[Change]:
+        """The answer about present roles is nothing that the register holds."""
+        return [change for change in super().changes_of(draft) if change.column != LABEL]
 
     def _stand(self, draft: Draft, charge: Charge) -> None:
         draft.standing, draft.state = charge, self._state(charge)
@@ -298,6 +310,7 @@ class UserResource(RegisterResource):
                 _correct_person(draft, touched)
             if draft.target("department") is not None:
                 self._write_charge(draft, charges, corrected)
+        corrected = list(dict.fromkeys([*corrected, *self.present_roles.end()]))
         save_all_as(list(touched.values()), actor, action=ACTION, reason=reason)
         create_all_as(charges, actor, action=ACTION, reason=reason)
         save_all_as(corrected, actor, action=ACTION, reason=reason)
@@ -307,6 +320,10 @@ class UserResource(RegisterResource):
 
     def check_together(self) -> None:
         """Somebody stays an administrator, as `write` asks once more; told at the rows that take the charge away."""
+        self.present_roles = PresentRoles(self.charges, self.drafts, self.options, self.today)
+        for draft in self.drafts:
+            if draft.outcome == Outcome.NEW and (user := self.users.get(draft.target("username"))):
+                self.present_roles.ask(draft, user)
         written = [draft for draft in self.drafts if draft.outcome in (Outcome.NEW, Outcome.CHANGED)]
         if not written or any(draft.outcome == Outcome.WRONG for draft in self.drafts):
             return

@@ -1,17 +1,23 @@
 """組織と利用者の取込み: new ones come in; what a reorganisation or a hand-over does is left to their pages."""
 
+import json
 from datetime import date
 
 import pytest
+from django.core.management import call_command
+from django.urls import reverse
 from tablib import Dataset
 
-from exchange import importing, registers
+from exchange import importing, registers, services
+from exchange.applying import apply_run, check_run
 from exchange.drafts import Outcome
+from exchange.models import RunState
 from history.writing import SYSTEM
 from organization.errors import LastAdministrator
 from organization.models import Assignment, Department, Role, User
 from tests.exchange.test_reading import book
 from tests.organization.factories import DepartmentFactory, UserFactory, person
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 4, 1)
@@ -157,6 +163,47 @@ def test_users_come_in_with_their_charges_and_without_a_password(section):
         ("clerk", date(2024, 4, 1)), ("auditor", None),
     ]  # fmt: skip
     assert [draft.outcome for draft in check("users", *rows)[1]] == [Outcome.SAME] * 3
+
+
+def test_a_role_beside_an_open_one_asks_what_becomes_of_that(section):
+    admin, mover = person(Role.ADMIN, section), person(Role.CLERK, section)
+    old = mover.assignments.get()
+    DepartmentFactory(name="税務課", parent=section.parent)
+    row = charge(mover.username, mover.name, "税務課", "所管課 担当", 開始日="R6.4.1")
+    for asked in (row, row | {"所属": "収納課", "役割": "所管課 課長"}):
+        (question,) = check("users", asked)[1][0].questions
+        assert ("収納課 所管課 担当）が残ります" in question.message, question.choices) == (True, ("終了", "継続"))
+    assert "開始日を入力" in messages("users", row | {"現在の担当": "終了", "開始日": ""})["開始日"]
+    of_admin = row | {"利用者名": admin.username, "氏名・表示名": admin.name, "現在の担当": "終了"}
+    assert "一括異動" in messages("users", of_admin)["現在の担当"]
+    ended = charge(mover.username, mover.name, "収納課", "所管課 担当", 終了日="R6.4.1")
+    for rows, held in [([row | {"現在の担当": "異動"}], 1), ([row | {"現在の担当": "継続"}], 2), ([row, ended], 1)]:
+        with rolled_back(rows):
+            assert not write("users", *rows)[0].questions
+            assert mover.assignments.as_of(TODAY).count() == held
+            assert list(mover.assignments.as_of(date(2024, 3, 31))) == [old]
+            assert {draft.outcome for draft in check("users", *rows)[1]} == {Outcome.SAME}
+
+
+def test_the_page_waits_for_that_answer_and_the_command_reports_the_question(section, tmp_path, client, capsys):
+    client.force_login(admin := person(Role.ADMIN, section))
+    mover, tax = person(Role.CLERK, section), DepartmentFactory(name="税務課", parent=section.parent)
+    path = tmp_path / "異動.csv"
+    path.write_text(f"利用者名,氏名,所属,役割,開始日\n{mover.username},{mover.name},税務課,所管課 担当,R6.4.1\n")
+    held = mover.assignments.as_of(TODAY).values_list("department", flat=True)
+    for flags, asked, after in [([], 1, [section.pk, tax.pk]), (["--set", "現在の担当=終了"], 0, [tax.pk])]:
+        with rolled_back(flags):
+            call_command("import_register", "users", str(path), *flags)
+            assert (len(json.loads(capsys.readouterr().out)["questions"]), list(held.all())) == (asked, after)
+    run = services.begin_import(registers.get("users"), name=path.name, content=path.read_bytes(), actor=admin)
+    run = check_run(run, actor=admin, today=TODAY)
+    assert run.status == RunState.ASKING
+    (question,) = client.get(reverse("view_import", args=[run.pk])).context["questions"]
+    answer = {"question": question["key"], "answer": "choice", "choice": "終了"}
+    assert client.post(reverse("answer_import_question", args=[run.pk]), answer).status_code == 303
+    run.refresh_from_db()
+    apply_run(services.claim(run, actor=admin), actor=admin)
+    assert list(held.all()) == [tax.pk]
 
 
 def test_a_move_belongs_to_the_hand_over(section):

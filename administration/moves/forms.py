@@ -114,7 +114,7 @@ class MovesForm(StepForm):
     def _gathered(self) -> list[Row]:
         """The typed rows, and behind them those of the text and of the file."""
         data = self.cleaned_data
-        rows = [{name: without_marks(text).strip() for name, text in row.items()} for row in data.get("rows") or []]
+        rows = [{name: without_marks(text) for name, text in row.items()} for row in data.get("rows") or []]
         if rows and tables.is_header(list(rows[0].values())):
             text = "\n".join("\t".join(row.values()) for row in rows)
             rows = self._read("rows", lambda: tables.read_pasted(text)) or rows

@@ -46,7 +46,7 @@ class LineReader:
 
     def is_unknown(self, row: Row) -> bool:
         """Whether the row names somebody who is neither a user nor on a follower's list."""
-        number, name = sign_in_name(row["number"]), row["name"]
+        number, name = sign_in_name(row["number"]), row["name"].strip()
         return bool(number or name) and not self._candidates(number, name) and number not in self.listed
 
     def read(self, rows: Sequence[Row], *, skips_unknown: bool = False) -> list[Line]:
@@ -56,7 +56,7 @@ class LineReader:
             if skips_unknown and self.is_unknown(row):
                 continue
             try:
-                lines.append(self._line(row, place))
+                lines.append(self._line({name: text.strip() for name, text in row.items()}, place))
             except ValidationError as error:
                 self.faults.append(f"{place}行目：{' '.join(error.messages)}")
             except ValueError as error:

@@ -26,7 +26,7 @@ _written: ContextVar[dict[Any, Counter[int]] | None] = ContextVar("undo_log", de
 def note_written(sender: Any, rows: Sequence[Any], **kwargs: Any) -> None:
     """Receiver of `rows_written`."""
     if (written := _written.get()) is not None:
-        written[sender].update(row.pk for row in rows)
+        written[sender] += Counter(row.pk for row in rows)
 
 
 @contextmanager

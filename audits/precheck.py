@@ -72,10 +72,10 @@ class Checked:
     dismissed: Sequence[Fault] = ()  # 対応不要, each with its reason
 
 
-def precheck(department: Department, day: date, reader: Actor) -> list[Checked]:
-    """The items of the day, each with what its register says; an item without a register has nothing said."""
+def precheck(department: Department, day: date, reader: Actor, items: Iterable[AuditItem] = ()) -> list[Checked]:
+    """`items`, or those of the day, each with what its register says; an item without a register has nothing said."""
     about = About(department, frozenset(same_work(department, day)), day, reader)
-    items = AuditItem.objects.as_of(day)
+    items = items or AuditItem.objects.as_of(day)
     misfits = [one for one in queries.of_departments(about.departments, day, reader) if one.since and one.since <= day]
     return [_checked(item, about, misfits) for item in items]
 

@@ -21,6 +21,7 @@ from history.writing import SYSTEM
 from incidents.models import Incident
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal
 from registry.models import ActivityVersion
+from safeguards.models import Designation
 
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
@@ -41,6 +42,7 @@ COLUMNS: dict[type, list[str]] = {
     OutsourcingVersion: [*_RECORD_COLUMNS, "subject", "partner_name", "valid_from"],
     ActivityVersion: ["name", "activity__number", "department__name", "item_kinds", "registered_on", "status"],
     Incident: ["title", "kind__name", "occurred_on", "department__name", "actor", "status"],
+    Designation: ["name", "number", "post", "work_name", "department__name", "valid_from"],
 }
 ORDER: dict[type, list[Any]] = {
     Proposal: ["-pk"],
@@ -49,6 +51,7 @@ ORDER: dict[type, list[Any]] = {
     OutsourcingVersion: ["activity__number", "pk"],
     ActivityVersion: [F("activity__number").asc(nulls_last=True), "pk"],
     Incident: ["-occurred_on__start", "-pk"],
+    Designation: ["pk"],
 }
 # The texts that the plain admin looks into; the other registers are not searched there.
 SEARCHED: dict[type, list[str]] = {

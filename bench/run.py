@@ -19,6 +19,7 @@ from bench import (
     requests,
     roles,
     rows,
+    safeguards,
     saves,
     searches,
     trail,
@@ -72,6 +73,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield reports.report_statement_line(few_of_a_report, reports.report_statements())
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)
+        yield from safeguards.board_lines(ward, row_count)
 
 
 def _grow(ward: rows.BenchWard, row_count: int) -> Iterator[Line]:

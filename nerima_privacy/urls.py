@@ -15,6 +15,7 @@ urlpatterns = [
     path("assessments/", include("assessments.urls")),
     path("reports/", include("reports.urls")),
     path("audits/", include("audits.urls")),
+    path("safeguards/", include("safeguards.urls")),
     path("disposal/", include("disposal.urls")),
     path("dispatches/", include("dispatches.urls")),
     path("public/", include("public.urls")),

@@ -79,6 +79,7 @@ PAGES = {
     "inspection_list": Page("実地検査", "検査"),
     "misfit_list": Page("台帳の点検", "点検"),
     "flow_map": Page("情報の流れ", "流れ"),
+    "safeguard_board": Page("安全管理措置", "安全"),
     "assessed_work_list": Page("特定個人情報保護評価", "評価"),
     "audit_list": Page("監査", "監査"),
     "finding_list": Page("指摘事項", "指摘"),
@@ -140,7 +141,7 @@ _OF_THE_WARD: Menu = [
     (
         "点検・報告",
         [
-            Entry("shield", _CHECKS, "評価・監査", "監査"),
+            Entry("shield", ("safeguard_board", *_CHECKS), "評価・監査", "監査"),
             Entry("chart", _REPORTS, "運用状況", "運用"),
             Entry("history", _TRAIL, "変更履歴", "履歴", needs="change_list"),
         ],
@@ -154,7 +155,7 @@ _OF_A_DEPARTMENT: Menu = [
         [
             _HOME,
             _PROPOSALS,
-            Entry("inbox", (*_ANSWERS, "request_list", "check_redaction"), "照会・調査", "照会"),
+            Entry("inbox", (*_ANSWERS, "safeguard_board", "request_list", "check_redaction"), "照会・調査", "照会"),
             Entry("alert", ("incident_list",)),
         ],
     ),

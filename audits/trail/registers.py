@@ -43,6 +43,7 @@ REGISTERS = {
     "assessments": Register("特定個人情報保護評価", ("assessments",)),
     "audits": Register("監査", ("audits",)),
     "trainings": Register("研修", ("audits.training", "audits.trainingkind")),
+    "safeguards": Register("安全管理措置", ("safeguards",)),
     "reports": Register("運用状況", ("reports",)),
     "commission": Register("個人情報保護委員会対応", ("reports.commissionmatter",)),
     "disposal": Register("保存年限・廃棄", ("disposal", *_records("retentionperiod"))),

@@ -18,6 +18,7 @@ from dispatches.services.upgrade import register_issued
 from files import issued
 from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
+from home.demo.safeguards import load_safeguards
 from home.demo.scenario import Scenario
 from notices.models import Notice
 from organization.models import Ward
@@ -66,6 +67,7 @@ def load_samples(ward: str, today: date) -> None:
         surveys.load_open_survey(scenario)
         requests.load_open_requests(scenario)
         incidents.load_open_incidents(scenario)
+        load_safeguards(scenario)
         register_issued()
         _ask_for_approvals()
 

@@ -54,6 +54,7 @@ INSTALLED_APPS = [
     "disclosures",
     "assessments",
     "audits",
+    "safeguards",
     "councils",
     "public",
     "reports",

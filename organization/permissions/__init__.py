@@ -17,6 +17,7 @@ from organization.permissions.records import RECORDS
 from organization.permissions.redaction import REDACTION
 from organization.permissions.registry import FILES, REGISTRY
 from organization.permissions.reports import REPORTS
+from organization.permissions.safeguards import SAFEGUARDS
 from organization.permissions.signin import ACCESS_CHANGES, SIGN_IN
 from organization.permissions.surveys import SURVEYS
 
@@ -36,6 +37,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "disposal": DISPOSALS,
     "reports": REPORTS,
     "audits": AUDITS,
+    "safeguards": SAFEGUARDS,
     "notices": NOTICES,
     "signin": SIGN_IN | ACCESS_CHANGES,
     "organization": ORGANIZATION | REFERENCE,

@@ -58,6 +58,7 @@ from tests.e2e import (
     redaction_pages,
     report_pages,
     request_pages,
+    safeguard_pages,
     sign_in_pages,
 )
 from tests.e2e.drafts import (
@@ -229,6 +230,11 @@ EXCUSED = {
     "print_letter": "a PDF",
     "print_address": "a PDF",
     "print_request_form": "a PDF",
+    "print_designations": "a PDF",
+    "print_safeguard_evidence": "a PDF",
+    "submit_self_check": "answers a POST and leads to the self-check",
+    "approve_self_check": "answers a POST and leads to the self-check",
+    "confirm_remedy": "answers a POST and leads to the answer",
     "blank_request_form": "a PDF",
     "remove_auditor": "answers a POST and leads to the audit",
     "settle_audit": "answers a POST and leads to the audit",
@@ -715,6 +721,7 @@ PARTS = [
     audit_pages.trail_checks,
     audit_pages.trainings,
     audit_pages.changes,
+    safeguard_pages.safeguards,
     disposal_pages.disposals,
     dispatch_pages.dispatches,
 ]

@@ -32,6 +32,7 @@ from reports.annual import annual_report
 from reports.corrections import corrections
 from reports.facts import stocks_on
 from reports.models import AnnualReport
+from safeguards.board.rows import read_board
 from tests.ending import end_transaction
 from tests.wards import add_samples, copy_ward
 from web.tasks.queries import dues
@@ -101,6 +102,9 @@ def check_open_cases(today):
     assert (meeting.term.holds(today), meeting.attendances.seated().count()) == (True, 12)
     assert {seat.member.surname[:2] for seat in Appointment.objects.as_of(today)} == {"見本"}
     assert Assessment.objects.running().count() == Audit.objects.filter(status=AuditStatus.PLANNED).count() == 1
+    behind = [row.is_behind for row in read_board(fiscal_year.of(today), today).rows]
+    assert not all(behind)
+    assert any(behind) or (today.month, today.day) == (4, 1)
     assert Survey.objects.get(status=SurveyStatus.OPEN).due_on > today
 
 

@@ -60,6 +60,13 @@ STANDS_ON = {
     "personal-files/versions/#": "file_register.PersonalFileVersion",
     "proposals/#": "records.Proposal",
     "provisions/#": "records.ProvisionVersion",
+    "safeguards/attendance/#": "safeguards.CourseAttendance",
+    "safeguards/courses/#": "safeguards.Course",
+    "safeguards/remedies/#": "safeguards.SelfCheckAnswer",
+    "safeguards/reviews/#": "safeguards.LogReview",
+    "safeguards/roster/#": "safeguards.Designation",
+    "safeguards/self-checks/#": "safeguards.SelfCheck",
+    "safeguards/systems/#": "safeguards.LoggedSystem",
     "saved-lists/#": "organization.SavedList",
     "records/linkage/#": "records.LinkageVersion",
     "records/out-of-purpose/#": "records.OutOfPurposeUseVersion",
@@ -92,6 +99,7 @@ OF_THE_WARD = {
     "people/#",
     "public",
     "reports/#",
+    "safeguards/#",
 }
 
 

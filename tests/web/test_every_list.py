@@ -69,6 +69,9 @@ ELSEWHERE = {
     "tests/incidents/test_similar_incidents.py": {"similar_incident_list"},
     "tests/incidents/test_spread_pages.py": {"spread_answer_list", "spread_list"},
     "tests/registry/test_misfits.py": {"misfit_list"},
+    "tests/safeguards/test_board.py": {
+        "designation_list", "log_period_list", "log_review_list", "remedy_list", "self_check_list", "trainee_list",
+    },
     "tests/notices/test_job_pages.py": {"job_list"},
     "tests/notices/test_notices.py": {"notice_list"},
     "tests/organization/test_organization_pages.py": {"department_list", "people_list"},

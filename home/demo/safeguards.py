@@ -1,0 +1,107 @@
+"""A year of safeguards under way, in which a few departments are behind."""
+
+from datetime import timedelta
+from itertools import count
+
+from common import fiscal_year
+from history.writing import SYSTEM
+from home.demo.scenario import ACTION, Scenario, letter, token
+from organization.models import Department
+from registry.demo import MARK
+from safeguards.board import evidence
+from safeguards.board.scopes import Scope
+from safeguards.imports import Line
+from safeguards.models import CheckReply, Duty, LoggedSystem, SafeguardPlan
+from safeguards.services import courses, logs, plans, roster, self_checks
+
+
+def load_safeguards(scenario: Scenario) -> None:
+    """With the departments that the fixture names."""
+    begun = scenario.ago(100)
+    days = {
+        "handlers_due_on": scenario.ago(20),
+        "self_check_due_on": scenario.ago(8),
+        "logs_from": begun.replace(day=1),
+    }
+    values = dict.fromkeys(Duty.values, True) | days
+    plan = plans.plan_safeguards(
+        SafeguardPlan(fiscal_year=scenario.year), values=values, lock=0, actor=SYSTEM, on=begun
+    )
+    _designate(scenario)
+    _train(scenario, plan)
+    _check(scenario, plan)
+    _review_logs(scenario)
+
+
+def _named(scenario: Scenario, key: str) -> list[Department]:
+    return [scenario.departments[one] for one in scenario.data["safeguards"][key]]
+
+
+def _designate(scenario: Scenario) -> None:
+    data, numbers, lines = scenario.data["safeguards"], count(9001), []
+
+    def add(**cells: str) -> None:
+        number = next(numbers)
+        lines.append(Line("", {"number": f"S{number}", "name": f"見本{letter(number // 26)}{letter(number)}", **cells}))
+
+    for kind, post in data["posts"].items():
+        add(kind=kind, post=f"{MARK}{post}")
+    for key, work in data["works"].items():
+        department = scenario.departments[key]
+        add(kind="保護責任者", department=department.full_name, post=department.head_title)
+        for _ in range(3 + len(lines) % 4):
+            add(department=department.full_name, work_name=work, post="主事")
+    defaults = {
+        "department": None,
+        "kind": "handler",
+        "work_name": "",
+        "valid_from": fiscal_year.first_day(scenario.year),
+    }
+    roster.designate_staff(lines=lines, defaults=defaults, token=token("roster"), actor=SYSTEM)
+
+
+def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
+    due_on = min(scenario.ahead(30), fiscal_year.last_day(scenario.year))
+    values = {"title": f"{MARK}特定個人情報の取扱いに関する研修", "audience": "all", "due_on": due_on}
+    course = courses.plan_course(plan, values=values, actor=SYSTEM)
+    people = evidence.trainees(Scope(scenario.year, scenario.today), [course])
+    ticks = {course: [one.number for at, one in enumerate(people) if at % 9]}
+    courses.record_attendance(
+        ticks=ticks,
+        attended_on=scenario.ago(14),
+        is_excused=False,
+        token=token("course"),
+        actor=SYSTEM,
+        on=scenario.today,
+    )
+
+
+def _check(scenario: Scenario, plan: SafeguardPlan) -> None:
+    day = scenario.ago(12)
+    unmet = self_checks.Said(CheckReply.UNMET, f"{MARK}持ち運びの記録簿を作成する。", scenario.ahead(20))
+    for sheet in plan.sheets.exclude(department__in=_named(scenario, "unanswered")).select_related("department"):
+        has_unmet = sheet.department in _named(scenario, "unmet")
+        answers = {
+            row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.Said(CheckReply.MET)
+            for row in self_checks.answers_of(sheet, day)
+        }
+        self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=SYSTEM, on=day)
+        self_checks.submit_self_check(sheet, actor=SYSTEM, on=day)
+        if sheet.department not in _named(scenario, "unapproved"):
+            self_checks.approve_self_check(sheet, actor=SYSTEM, on=day)
+
+
+def _review_logs(scenario: Scenario) -> None:
+    for key, name in scenario.data["safeguards"]["systems"].items():
+        system = LoggedSystem(name=f"{MARK}{name}", department=scenario.departments[key])
+        system.valid_from = fiscal_year.first_day(scenario.year)
+        system.save_as(SYSTEM, action=ACTION)
+    scope = Scope(scenario.year, scenario.today)
+    behind = {one.pk for one in _named(scenario, "unreviewed")}
+    for one in evidence.periods(scope, evidence.systems(scope)):
+        is_left = one.department_id in behind and one.due_on > scenario.today - timedelta(days=35)
+        if one.last < scenario.today and not is_left:
+            day = min(one.last + timedelta(days=7), scenario.today)
+            values = {"first_day": one.first, "last_day": one.last, "reviewed_on": day, "reviewer": "見本Ａ"}
+            values["method"] = f"{MARK}操作ログと申請書の突合"
+            logs.record_log_review(one.system, values=values, token=token(one.system, one.last), actor=SYSTEM, on=day)

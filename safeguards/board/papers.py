@@ -1,0 +1,213 @@
+"""The 指定書 of each 課, and the year's evidence for an inspector, as PDFs. They print the data as it stands."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from django.template.loader import render_to_string
+
+from audits.models import AuditFinding, AuditStatus
+from audits.rotation.schedule import Schedule
+from common.batches import batched
+from common.wareki import format_date
+from organization.models import Department
+from printing import output, pdf
+from records.inspection_status import departments_of, state_in_year
+from records.inspections import next_inspections
+from records.models import OutsourcingVersion
+from safeguards.board import evidence
+from safeguards.board.report import draft
+from safeguards.board.rows import Board
+from safeguards.board.scopes import Scope
+from safeguards.models import WARD_POSTS, Designation, DesignationKind, Duty, SelfCheckAnswer
+from web.figures import DONE, NOT_APPLICABLE, STATE_LABELS
+
+_NAMES_A_ROW = 40  # a row of a table is not broken across pages
+
+
+class Table(NamedTuple):
+    """A heading that ends in * makes a narrow column."""
+
+    title: str
+    headings: Sequence[str]
+    rows: Iterable[Sequence[Any]]
+
+
+def _day(day: Any) -> str:
+    return format_date(day, "short") if day else ""
+
+
+def _fragment(title: str, facts: Iterable[tuple[str, str]], tables: Iterable[Table], lead: str = "") -> str:
+    shown = [
+        (one.title, [(text.rstrip("*"), text.endswith("*")) for text in one.headings], list(one.rows)) for one in tables
+    ]
+    context = {"title": title, "facts": facts, "tables": shown, "lead": lead}
+    return render_to_string("safeguards/_sheet.html", context)
+
+
+def _holders(rows: Iterable[Designation], kind: str) -> str:
+    return "、".join(f"{row.post} {row.name}".strip() for row in rows if row.kind == kind)
+
+
+def posts(scope: Scope) -> list[tuple[str, str]]:
+    """The two posts of the whole municipality, each by its title with who holds it."""
+    rows = list(Designation.objects.as_of(scope.day).filter(kind__in=WARD_POSTS))
+    return [(scope.plan.title_of(kind), _holders(rows, kind) or "（未登録）") for kind in WARD_POSTS]
+
+
+def manager(section: Department, rows: Iterable[Designation]) -> str:
+    """Its 保護責任者 among its designations, else the title of its head."""
+    return _holders(rows, DesignationKind.MANAGER) or f"（未登録。課の責任者：{section.head_title or '職名なし'}）"
+
+
+def _rosters(scope: Scope) -> dict[Department, list[Designation]]:
+    stored = defaultdict(list)
+    for row in evidence.roster(scope).exclude(kind=DesignationKind.STAFF).order_by("work_name", "number"):
+        stored[row.department_id].append(row)
+    return {section: [row for pk in sorted(line) for row in stored[pk]] for section, line in scope.lines.items()}
+
+
+def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:
+    """A 指定書 for each 課 with handlers; an empty one where none has any."""
+    title, fragments, rosters = "事務取扱担当者指定書", [], _rosters(scope)
+    staffed = [one for one, rows in rosters.items() if any(row.kind == DesignationKind.HANDLER for row in rows)]
+    for section in staffed or list(rosters)[:1]:
+        handlers = [row for row in rosters[section] if row.kind == DesignationKind.HANDLER]
+        facts = [
+            ("基準日", format_date(scope.day)),
+            ("所管課", section.full_name),
+            (scope.plan.manager_title, manager(section, rosters[section])),
+        ]
+        rows = ([row.work_name, row.number, row.name, row.post, _day(row.valid_from)] for row in handlers)
+        table = Table("事務取扱担当者", ["事務", "職員番号*", "氏名*", "職名*", "指定日*"], rows)
+        fragments.append(_fragment(title, facts, [table], "つぎの職員を、事務取扱担当者に指定する。"))
+    return pdf.render(output.checked(fragments, allow_missing=allow_missing), title=title)
+
+
+def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
+    """Of the 課 of `scope`; the draft's answers only where these are all."""
+    rows, title = [row for row in board.rows if row.department in scope.lines], f"{scope.plan}の実施記録"
+    is_whole, duties = len(rows) == len(board.rows), [duty for duty in Duty if duty in board.totals]
+    answers = ([one.question, one.answer, "、".join(map(str, one.facts)), one.note] for one in draft(board) * is_whole)
+    states = ([row.department.full_name, *(_cell(row.cells[duty]) for duty in duties)] for row in rows)
+    tables = [
+        *[Table("概要", ["事項", "状況*", "件数", "備考"], answers)] * is_whole,
+        Table("課別の実施状況", ["所管課", *(str(duty.label) for duty in duties)], states),
+        *(table for duty in duties for table in _TABLES[duty](scope)),
+    ]
+    facts = [
+        ("基準日", format_date(scope.day)),
+        ("作成日", format_date(scope.today)),
+        ("対象", "すべての課" if is_whole else "、".join(row.department.full_name for row in rows)),
+        *posts(scope),
+    ]
+    if off := [str(duty.label) for duty in Duty if duty not in duties]:
+        facts.append(("管理の対象外", "、".join(off)))
+    return pdf.render(output.checked([_fragment(title, facts, tables)], allow_missing=allow_missing), title=title)
+
+
+def _cell(cell: Any) -> str:
+    return cell.words if cell.state in (DONE, NOT_APPLICABLE) else f"【{STATE_LABELS[cell.state]}】{cell.words}"
+
+
+def _in_groups(people: Iterable[tuple[tuple[str, ...], str]]) -> Iterator[list[str]]:
+    """The names of each key on one row, since a ward has thousands."""
+    groups = defaultdict(list)
+    for key, name in people:
+        groups[key].append(name)
+    for key, names in groups.items():
+        for at, part in enumerate(batched(names, _NAMES_A_ROW)):
+            yield [*key, "（続き）" if at else f"{len(names):,}人", "、".join(part)]
+
+
+def _roster(scope: Scope) -> Iterator[Table]:
+    people = (
+        ((section.full_name, row.work_name or scope.plan.title_of(row.kind) or row.get_kind_display()), row.name)
+        for section, rows in _rosters(scope).items()
+        for row in rows
+    )
+    yield Table("責任者と事務取扱担当者", ["所管課*", "事務・区分", "人数*", "氏名"], _in_groups(people))
+
+
+def _training(scope: Scope) -> Iterator[Table]:
+    courses = evidence.courses(scope)
+    plan = ([one.title, one.get_audience_display(), _day(one.due_on)] for one in courses)
+    yield Table("研修の計画", ["研修", "対象者", "受講の期限*"], plan)
+    trainees = evidence.trainees(scope, courses)
+    for course in courses:
+        people = (
+            ((scope.name_of(one.department_id), one.result), f"{one.name} {_day(one.attended_on)}".strip())
+            for one in trainees
+            if one.course is course
+        )
+        yield Table(f"受講の記録：{course}", ["所管課*", "状況*", "人数*", "氏名と日付"], _in_groups(people))
+
+
+def _self_checks(scope: Scope) -> Iterator[Table]:
+    sheets = [one.sheet for one in evidence.checks(scope)]
+    rows = (
+        [one.department.full_name, one.get_status_display(), _day(one.submitted_on), one.approver] for one in sheets
+    )
+    yield Table("自己点検の提出", ["所管課", "状態", "承認日*", "承認者"], rows)
+    answers = SelfCheckAnswer.objects.filter(sheet__in=[one for one in sheets if one.submitted_on])
+    replies: dict[str, list[str]] = defaultdict(list)
+    for text, reply in answers.values_list("text", "reply"):
+        replies[text].append(reply)
+    counts = ([text, *(f"{own.count(one)}課" for one in ("met", "unmet", "none"))] for text, own in replies.items())
+    yield Table("自己点検の項目別の回答", ["点検項目", "適*", "否*", "該当なし*"], counts)
+    unmet = evidence.unmet_answers(scope.year).filter(sheet__in=sheets).select_related("sheet__department__parent")
+    rows = (
+        [one.department.full_name, one.text, f"{one.measure}（期限 {_day(one.due_on)}）", _remedy(one)] for one in unmet
+    )
+    yield Table("「否」の項目と改善", ["所管課*", "点検項目", "改善策", "改善の状況"], rows)
+
+
+def _remedy(answer: Any) -> str:
+    done = f"：{answer.improvement}（{_day(answer.improved_on)}）" if answer.improved_on else ""
+    return f"{answer.get_status_display()}{done}"
+
+
+def _logs(scope: Scope) -> Iterator[Table]:
+    reviews = evidence.reviews(scope.year).filter(system__department__in=scope.departments).select_related("system")
+    rows = (
+        [
+            f"{scope.name_of(one.system.department_id)}\n{one.system}",
+            one.period,
+            f"{_day(one.reviewed_on)}\n{one.reviewer}",
+            one.method,
+            f"{one.anomalies}\n対応：{one.action_taken}" if one.anomalies else "異常なし",
+        ]
+        for one in reviews.order_by("system", "first_day")
+    )
+    yield Table("ログの点検の記録", ["システム", "対象期間*", "点検日・点検者*", "方法", "結果"], rows)
+
+
+def _inspections(scope: Scope) -> Iterator[Table]:
+    rows = (
+        [one.department, f"{one.title}\n{one.partner}", _day(one.last_on), STATE_LABELS[state]]
+        for one in next_inspections(OutsourcingVersion.objects.all(), scope.day)
+        if (state := state_in_year(one, scope.day)) != NOT_APPLICABLE
+        and not scope.departments.isdisjoint(departments_of(one, scope.lineage))
+    )
+    yield Table("委託先の実地検査", ["所管課*", "件名・委託先", "前回の検査*", "状況*"], rows)
+
+
+def _audits(scope: Scope) -> Iterator[Table]:
+    lines = [line for line in Schedule(scope.day).lines() if line.department in scope.lines]
+    rows = ([line.department.full_name, _day(line.last_on), STATE_LABELS[line.state]] for line in lines)
+    yield Table("監査", ["所管課", "前回の監査*", "年度内の監査*"], rows)
+    found = AuditFinding.objects.standing().filter(
+        audit__status=AuditStatus.SETTLED, audit__fiscal_year=scope.year, audit__department__in=scope.departments
+    )
+    findings = ([one.audit.name, one.text, _remedy(one)] for one in found.select_related("audit"))
+    yield Table("監査の指摘事項と改善", ["監査対象*", "指摘事項", "改善の状況"], findings)
+
+
+_TABLES = {
+    Duty.HANDLERS: _roster,
+    Duty.TRAINING: _training,
+    Duty.SELF_CHECK: _self_checks,
+    Duty.LOG_REVIEW: _logs,
+    Duty.INSPECTIONS: _inspections,
+    Duty.AUDIT: _audits,
+}

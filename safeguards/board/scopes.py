@@ -1,0 +1,46 @@
+"""The 課 of a fiscal year, each with its predecessors, whose rows count as its own."""
+
+from collections.abc import Collection
+from datetime import date
+
+from history.writing import Actor
+from organization import rules
+from organization.lineage import Lineage
+from organization.models import DepartmentKind, User
+from safeguards.models import SafeguardPlan
+from web.figures import DONE, OPEN, OVERDUE, day_within
+
+
+class Scope:
+    """Three queries. Who and what is counted is read on `day`; whether it is late, on `today`.
+
+    only         the 課 to look at; None for all
+    lines        by 課, the keys of it and its predecessors
+    departments  all of these together
+    """
+
+    def __init__(self, year: int, today: date, only: Collection[int] | None = None) -> None:
+        self.year, self.today, self.day = year, today, day_within(year, today)
+        self.plan = SafeguardPlan.objects.filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
+        self.lineage = Lineage(self.day)
+        self.lines = {
+            one: self.lineage.with_predecessors(pk)
+            for pk, one in self.lineage.departments.items()
+            if one.kind == DepartmentKind.SECTION and (only is None or pk in only)
+        }
+        self.departments = set[int]().union(*self.lines.values())
+
+    def state(self, is_done: bool, due_on: date | None) -> str:
+        """Of something that is owed."""
+        return DONE if is_done else OVERDUE if due_on and due_on < self.today else OPEN
+
+    def name_of(self, department: int) -> str:
+        """Who does that department's work on the day."""
+        return "、".join(self.lineage.departments[pk].full_name for pk in self.lineage.heirs(department))
+
+
+def within_reach(actor: Actor, action: str) -> set[int] | None:
+    """The departments on which `actor` has `action`; None for all."""
+    if not isinstance(actor, User) or rules.may_on_all(actor, action):
+        return None
+    return actor.departments_of(rules.charges(actor, action))

@@ -1,0 +1,152 @@
+"""The roster and the courses."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from assessments.models import AssessedWork
+from audits.forms.boxes import day_box, sections_today
+from common.rows import MOST_ROWS, Column, RowsFormField
+from common.values.dates import Side
+from organization import rules
+from organization.models import Department, User
+from safeguards import imports
+from safeguards.board.evidence import Trainee
+from safeguards.forms.base import RowForm, TableField, lock_field, token_field
+from safeguards.imports import Line
+from safeguards.models import WARD_POSTS, Course, Designation, DesignationKind
+from safeguards.services import courses, roster
+from web.forms import CaseForm, StepForm
+
+_PERSON = (Column("number", "職員番号"), Column("name", "氏名", needed=True), Column("post", "職名"))
+
+
+class DesignateForm(CaseForm):
+    """名簿への登録: typed or pasted rows, or a file."""
+
+    department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), required=False)
+    kind = forms.ChoiceField(label="区分", choices=DesignationKind.choices)
+    work = forms.ChoiceField(label="事務", required=False)
+    valid_from = day_box("指定日", initial=timezone.localdate)
+    work_name = forms.CharField(label="一覧にない事務の名称", max_length=200, required=False)
+    people = RowsFormField(
+        label="職員",
+        columns=_PERSON,
+        blank_rows=3,
+        help_text=f"{MOST_ROWS}人まで。変更履歴に残るため、職員番号、氏名、職名のほかは入力しないでください。",
+    )
+    file = TableField(
+        imports.ROSTER,
+        label="名簿のファイル",
+        required=False,
+        help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"
+        "所管課、区分、事務、指定日、解除日の列があれば、その値を優先します。",
+    )
+    token = token_field()
+    optional_notes = {"work": "事務取扱担当者は必須", "people": "入力またはファイル", "file": "入力またはファイル"}
+
+    def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        fields: Any = self.fields
+        fields["department"].queryset = rules.permitted(sections_today(), actor, "designate_staff")
+        fields["department"].empty_label = "指定しない（ファイルの列による）"
+        works = AssessedWork.objects.standing().filter(ended_on=None)
+        if not rules.may_on_all(actor, "designate_staff"):
+            fields["department"].required, fields["department"].empty_label = True, None
+            fields["kind"].choices = [one for one in DesignationKind.choices if one[0] not in WARD_POSTS]
+            works = works.filter(AssessedWork.owned_by(actor.department_ids_today))
+        fields["work"].choices = [("", "一覧にない事務・指定しない"), *works.values_list("name", "name")]
+
+    def clean(self) -> dict[str, Any]:
+        """One source of people, and one name of the 事務."""
+        given = super().clean() or {}
+        if not {"people", "file"} & self.errors.keys() and bool(given.get("people")) == bool(given.get("file")):
+            self.add_error("people", "職員を入力するか、名簿のファイルを添付するか、どちらか一方にしてください。")
+        if given.get("work") and given.get("work_name"):
+            self.add_error("work_name", "一覧の事務を選択した場合は、空欄にしてください。")
+        return given
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        typed = [Line(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
+        defaults = {name: given[name] for name in ("department", "kind", "valid_from")}
+        defaults["work_name"] = given["work"] or given["work_name"]
+        return {"lines": typed or given["file"].rows, "defaults": defaults, "token": given["token"]}
+
+
+class DesignationForm(RowForm):
+    """指定の編集・解除."""
+
+    model, names = Designation, roster.FIELDS
+    lock = lock_field()
+
+
+class CourseForm(RowForm):
+    """研修の計画."""
+
+    model, names = Course, courses.FIELDS
+
+
+class EditCourseForm(CourseForm):
+    """A stored one."""
+
+    lock = lock_field()
+
+
+class ImportAttendanceForm(StepForm):
+    """受講記録の取込み."""
+
+    file = TableField(
+        imports.ATTENDANCE,
+        label="受講者の一覧",
+        help_text="CSVまたはExcel。職員番号の列が必要です。氏名、受講状況、受講日（修了日）の列があれば、読み取ります。",
+    )
+    attended_on = day_box("受講した日", required=False, side=Side.PAST)
+    token = token_field()
+    optional_notes = {"attended_on": "一覧に日付がない場合"}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = dict(self.cleaned_data)
+        return {"lines": given.pop("file").rows} | given
+
+
+class TickAttendanceForm(StepForm):
+    """受講の登録: a group of boxes for each course that has absentees."""
+
+    attended_on = day_box("受講した日", initial=timezone.localdate, side=Side.PAST)
+    is_excused = forms.BooleanField(label="受講ではなく、免除として登録する（休職中など）", required=False)
+    token = token_field()
+
+    def __init__(self, *args: Any, trainees: Sequence[Trainee], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.courses, boxes = {}, {}
+        for course in dict.fromkeys(one.course for one in trainees):
+            # A form that is sent may tick somebody whom another has entered meanwhile.
+            own = [one for one in trainees if one.course == course]
+            people = {one.number: f"{one.name}（{one.number}）" for one in own if not one.attendance}
+            if self.is_bound:
+                sent = self.data.getlist(f"course_{course.pk}")  # type: ignore[attr-defined]
+                people |= {one.number: f"{one.name}（{one.number}）" for one in own if one.number in sent}
+            if people:
+                self.courses[f"course_{course.pk}"] = course
+                boxes[f"course_{course.pk}"] = forms.MultipleChoiceField(
+                    label=course.title, choices=people.items(), required=False, widget=forms.CheckboxSelectMultiple
+                )
+        self.fields = {**boxes, **self.fields}
+
+    def clean(self) -> dict[str, Any]:
+        """Somebody is ticked."""
+        given = super().clean() or {}
+        if not any(given.get(name) or name in self.errors for name in self.courses):
+            self.add_error(None, "受講した職員を、1人以上選択してください。")
+        return given
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = dict(self.cleaned_data)
+        ticks = {course: numbers for name, course in self.courses.items() if (numbers := given.pop(name))}
+        return {"ticks": ticks} | given

@@ -1,0 +1,60 @@
+"""The year's plan, its reminders, and a log review."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+
+from common.validators import reason_text
+from safeguards.board.rows import Row
+from safeguards.forms.base import RowForm, lock_field, token_field
+from safeguards.models import LogReview, SafeguardPlan
+from safeguards.services import logs, plans
+from web.forms import StepForm, area
+
+
+class PlanForm(RowForm):
+    """計画と期限."""
+
+    model, names = SafeguardPlan, plans.FIELDS
+    optional_notes = dict.fromkeys(("handlers_due_on", "self_check_due_on", "logs_from"), "開始する場合は必須")
+
+    lock = lock_field()
+
+    def lines(self) -> list[list[forms.BoundField]]:
+        """Each duty with its days."""
+        return [[self[name] for name in line] for line in plans.FIELD_GROUPS]
+
+
+class RemindForm(StepForm):
+    """督促: those that are overdue are ticked."""
+
+    departments = forms.TypedMultipleChoiceField(
+        label="督促する課と内容", coerce=int, widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
+    )
+    note = forms.CharField(label="添える文", required=False, widget=area(2), validators=[reason_text])
+
+    def __init__(self, *args: Any, rows: Sequence[Row], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        field: Any = self.fields["departments"]
+        field.choices = [(row.department.pk, f"{row.department.full_name}　{row.owed_words}") for row in rows]
+        field.initial = [row.department.pk for row in rows if row.is_behind]
+
+
+class ReviewForm(RowForm):
+    """ログの点検の記録."""
+
+    model, names = LogReview, logs.FIELDS
+    optional_notes = {"anomalies": "異常があった場合", "action_taken": "異常があった場合は必須"}
+
+
+class RecordReviewForm(ReviewForm):
+    """A new one."""
+
+    token = token_field()
+
+
+class EditReviewForm(ReviewForm):
+    """A stored one."""
+
+    lock = lock_field()

@@ -1,0 +1,71 @@
+"""Log reviews, and the incident that an anomaly starts."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.text import name_key
+from history.errors import DomainError
+from history.once import sent_before
+from history.writing import Actor
+from incidents.models import Incident, IncidentStatus
+from incidents.services.reporting import report_incident
+from safeguards.models import LoggedSystem, LogReview
+from safeguards.services.rows import cancel, locked, require_past, write
+
+FIELDS = ("first_day", "last_day", "reviewed_on", "reviewer", "method", "anomalies", "action_taken")
+_NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常なし", "異常無し", "特になし", "問題なし", "-")}
+
+
+@transaction.atomic
+def record_log_review(
+    system: LoggedSystem, *, values: Mapping[str, Any], token: UUID, actor: Actor, on: date
+) -> LogReview:
+    """ログの点検の記録; the same `token` again gives the first back."""
+    system = locked(system, actor, "record_log_review")
+    there = sent_before(LogReview, token, values)
+    return there or _write(LogReview(system=system, token=token), values, actor, "record_log_review", on)
+
+
+@transaction.atomic
+def edit_log_review(review: LogReview, *, values: Mapping[str, Any], lock: int, actor: Actor, on: date) -> LogReview:
+    """ログの点検の記録の編集."""
+    review = locked(review, actor, "edit_log_review")
+    review.check_lock(lock)
+    return _write(review, values, actor, "edit_log_review", on)
+
+
+@transaction.atomic
+def cancel_log_review(review: LogReview, *, reason: str, actor: Actor) -> int:
+    """Its period is unreviewed again; an incident that it started goes on."""
+    return cancel(review, False, actor, "cancel_log_review", reason)
+
+
+def _write(review: LogReview, values: Mapping[str, Any], actor: Actor, action: str, on: date) -> LogReview:
+    require_past("reviewed_on", values["reviewed_on"], on)
+    if name_key(values.get("anomalies", "")).rstrip("。") in _NO_ANOMALY:  # it would be counted as one
+        raise ValidationError({"anomalies": "異常がない場合は、空欄にしてください。"})
+    return write(review, values, actor, action)
+
+
+def standing_incident(review: LogReview) -> Incident | None:
+    """The one that it started, unless that was cancelled."""
+    return review.incident if review.incident and review.incident.status != IncidentStatus.CANCELLED else None
+
+
+@transaction.atomic
+def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: Any) -> Incident:
+    """事故の報告 from an anomaly; `report` as `report_incident` takes it."""
+    review = locked(review, actor, "report_log_incident")
+    if not review.anomalies:
+        raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
+    if (there := standing_incident(review)) and there.token != report["token"]:
+        raise DomainError("この異常は、事故として報告済みです。点検の記録から開いてください。")
+    incident = report_incident(actor=actor, on=on, **report)
+    if there is None:
+        write(review, {"incident": incident}, actor, "report_log_incident")
+    return incident

@@ -1,0 +1,72 @@
+"""Reminders (督促): the office's, and a weekly one while somebody has missed a course."""
+
+from collections.abc import Collection, Iterable
+from datetime import date, datetime, timedelta
+
+from django.db import transaction
+from django.utils import timezone
+
+from common import failures
+from history.errors import DomainError
+from history.writing import SYSTEM, Actor
+from notices.services import tell
+from organization.charge_holders import holders
+from organization.models import Role
+from records.services.campaigns import Reminded
+from safeguards.board.rows import Row, board_of
+from safeguards.models import Duty, SafeguardPlan, SafeguardReminder
+from safeguards.services.plans import send_self_checks
+from safeguards.services.rows import locked, require_open, write
+from web.figures import OVERDUE
+
+_ACTION = "remind_safeguards"
+_WEEK = timedelta(days=7)
+
+
+def reminder_text(plan: SafeguardPlan, row: Row, note: str = "") -> str:
+    """What the department reads."""
+    return f"{plan}に、未完了のものがあります。{row.owed_words}。{note}"
+
+
+@transaction.atomic
+def remind_safeguards(
+    plan: SafeguardPlan, *, departments: Collection[int], note: str, actor: Actor, on: date
+) -> Reminded:
+    """Tell those of `departments` that owe something, once a day."""
+    plan = locked(plan, actor, _ACTION)
+    require_open(plan)
+    rows = [row for row in board_of(plan.fiscal_year, on).rows if row.department.pk in departments and row.owed]
+    result = _remind(plan, [row for row in rows if row.reminded_on != on], note, actor, on)
+    if not result.departments:
+        raise DomainError(str(result) if result.without else "選択した課は、完了しているか、本日既に督促しています。")
+    return result
+
+
+def follow_up(now: datetime) -> None:
+    """For the night: a new 課 gets its self-check, and one with absentees a reminder each week until the make-up."""
+    day = timezone.localdate(now)
+    failures.each(SafeguardPlan.objects.filter(closed_on=None), lambda plan: _follow_up(plan, day))
+
+
+@transaction.atomic
+def _follow_up(plan: SafeguardPlan, day: date) -> None:
+    plan = locked(plan, SYSTEM, _ACTION)
+    send_self_checks(plan, actor=SYSTEM, on=day)
+    late = [row for row in board_of(plan.fiscal_year, day).rows if row.cells[Duty.TRAINING].state == OVERDUE]
+    _remind(plan, [row for row in late if (row.reminded_on or date.min) <= day - _WEEK], "", SYSTEM, day)
+
+
+def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, on: date) -> Reminded:
+    told, without = 0, []
+    for row in rows:
+        people, text = holders([Role.CLERK, Role.HEAD], on, row.department), reminder_text(plan, row, note)
+        if not people:
+            without.append(row.department.full_name)
+            continue
+        for user in people:
+            tell(user, text, row.url)
+        write(
+            SafeguardReminder(plan=plan, department=row.department), {"reminded_on": on, "text": text}, actor, _ACTION
+        )
+        told += 1
+    return Reminded(told, without)

@@ -1,0 +1,136 @@
+"""What waits of the safeguards."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+from django.urls import reverse, reverse_lazy
+
+from audits.models import FindingStatus
+from organization.models import Role
+from safeguards.board import evidence
+from safeguards.board.scopes import Scope
+from safeguards.board.steps import review_url
+from safeguards.models import CheckStatus, SafeguardPlan, SelfCheck, SelfCheckAnswer
+from web.figures import DONE, OPEN, OVERDUE
+from web.tasks import Calendar, Due, Task, TaskSource, register
+
+_BOARD, _DEPARTMENT = "safeguard_board", (Role.CLERK, Role.HEAD)
+_CALENDAR = Calendar("safeguards", "安全管理措置", 105)
+
+
+@register
+class SelfChecks(TaskSource):
+    """To be answered, or to be approved."""
+
+    code, title, order = "self_checks", "自己点検", 106
+    actions, counted_in = ("answer_self_check", "approve_self_check"), _BOARD
+    due, day_label, calendar = "plan__self_check_due_on", "回答期限", _CALENDAR
+    related, can_return = ["plan", "department__parent"], True
+    queryset = SelfCheck.objects.filter(plan__self_check=True, plan__closed_on=None, submitted_on=None)
+
+    def task(self, row: SelfCheck) -> Task:
+        if row.status == CheckStatus.DRAFT:
+            return self.line(row, step_url=reverse("answer_self_check", args=[row.pk]), button="回答")
+        return self.line(row, button="確認")
+
+
+@register
+class Remedies(TaskSource):
+    """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
+
+    code, title, order = "remedies", "自己点検の改善事項", 107
+    actions, counted_in = ("report_remedy", "confirm_remedy"), _BOARD
+    detail, due, day_label, button = "{row.department.name}{late}", "due_on", "改善の期限", "確認"
+    list_url, calendar = reverse_lazy("remedy_list"), _CALENDAR
+    related, can_return = ["sheet__department__parent"], True
+    queryset = SelfCheckAnswer.objects.unmet().exclude(status=FindingStatus.DONE)
+
+    def task(self, row: SelfCheckAnswer) -> Task:
+        if row.status == FindingStatus.OPEN:
+            return self.line(row)
+        return self.line(row, detail=row.department.name, countdown=None)
+
+    def dates(self, row: SelfCheckAnswer) -> Iterator[Due]:
+        if row.status == FindingStatus.OPEN:
+            yield from self.entry(row)
+
+
+class _Owed(NamedTuple):
+    pk: int
+    title: str
+    detail: str
+    due_on: date
+    url: str
+    button: str
+    department: str
+
+
+@register
+class OwedDuties(TaskSource):
+    """Handlers to designate, absentees and logs to review, of the user's own 課."""
+
+    code, title, order = "safeguards", "安全管理措置", 105
+    actions, roles, counted_in = ("safeguard_department",), _DEPARTMENT, _BOARD
+    list_url, calendar, day_label = reverse_lazy(_BOARD), _CALENDAR, "期限"
+    is_computed, memo = True, "safeguards"
+    queryset = SafeguardPlan.objects.filter(closed_on=None)
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def probe(self) -> QuerySet:
+        return self.rows()
+
+    def read(self, rows: QuerySet) -> list[_Owed]:
+        own = self.user.departments_of(one for one in self.user.assignments_today if one.role in _DEPARTMENT)
+        scopes = [Scope(year, self.day, own) for year in rows.values_list("fiscal_year", flat=True)]
+        found = [one for scope in scopes for read in (_handlers, _absentees, _logs) for one in read(scope)]
+        return sorted(found, key=lambda one: (one.due_on, one.pk))
+
+    def task(self, row: _Owed) -> Task:
+        state, countdown = ("waiting", "未完了"), self.countdown(row.due_on)
+        return Task(row.title, row.url, row.detail, state, row.due_on, countdown, button=row.button)
+
+    def dates(self, row: _Owed) -> Iterator[Due]:
+        yield Due(row.due_on, _CALENDAR, row.title, row.url, [row.department], part=str(row.pk))
+
+
+def _key(kind: int, first: int, second: int) -> int:
+    """One number for what has no row of its own."""
+    return (first * 1_000_000 + second) * 10 + kind
+
+
+def _url(page: str, scope: Scope, section: Any) -> str:
+    return f"{reverse(page)}?year={scope.year}&section={section.pk}"
+
+
+def _handlers(scope: Scope) -> Iterator[_Owed]:
+    due_on = scope.plan.handlers_due_on
+    works = evidence.works(scope) if scope.plan.handlers else []
+    for section, line in scope.lines.items():
+        if due_on and (missing := [one.name for one in works if one.department_id in line and not one.has_handlers]):
+            url, names = _url("designate_staff", scope, section), "、".join(dict.fromkeys(missing))
+            yield _Owed(
+                _key(1, scope.year, section.pk), "事務取扱担当者の指定", names, due_on, url, "指定", str(section)
+            )
+
+
+def _absentees(scope: Scope) -> Iterator[_Owed]:
+    courses = evidence.courses(scope)
+    absent = [one for one in evidence.trainees(scope, courses) if one.state in (OPEN, OVERDUE)] if courses else []
+    for section, line in scope.lines.items():
+        for course in courses:
+            if count := sum(one.course is course and one.department_id in line for one in absent):
+                url, detail = _url("record_attendance", scope, section), f"{section.name}の未受講 {count:,}人"
+                yield _Owed(
+                    _key(2, course.pk, section.pk), course.title, detail, course.due_on, url, "登録", str(section)
+                )
+
+
+def _logs(scope: Scope) -> Iterator[_Owed]:
+    for one in evidence.periods(scope, evidence.systems(scope)):
+        if one.state != DONE and one.last < scope.today:
+            key, title = _key(3, one.system.pk, one.last.toordinal()), f"{one.system}のログの点検（{one.label}）"
+            yield _Owed(key, title, "", one.due_on, review_url(one), "記録", scope.name_of(one.department_id))

@@ -1,0 +1,226 @@
+"""The roster, and who has attended which course."""
+
+from typing import Any
+
+from django.db.models import F
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from common import fiscal_year
+from common.paging import ListPage
+from organization import rules
+from organization.department_names import full_name_of
+from organization.models import Department
+from organization.models.departments import with_predecessors
+from safeguards.board import evidence
+from safeguards.board.evidence import Trainee
+from safeguards.board.scopes import within_reach
+from safeguards.forms import people as forms
+from safeguards.models import Course, CourseAttendance, Designation, DesignationKind
+from safeguards.services import courses, roster
+from safeguards.views.base import (
+    SHOW,
+    STATE,
+    YEAR,
+    CancelView,
+    EvidenceListView,
+    SafeguardFormView,
+    TableFormView,
+    YearListView,
+    YearMixin,
+)
+from safeguards.views.board import PlanFormView
+from web.columns import DATE, Column, Kind
+from web.figures import NOT_APPLICABLE, OPEN, OVERDUE, SECTION
+from web.filters import ChipFilter, SearchFilter
+from web.forms import ReasonForm
+from web.routes import link_to
+
+
+class RosterView(YearListView):
+    """The designations of a day; its file can be imported again."""
+
+    template_name = "safeguards/roster.html"
+    title = "責任者・担当者の名簿"
+    caption = "{day}の責任者・担当者の名簿。所管課、事務、職員番号の順。"
+    queryset = Designation.objects.select_related("department__parent")
+    ordering = [F("department").asc(nulls_first=True), "work_name", "number", "pk"]
+    filters = [
+        SearchFilter(label="氏名・職員番号・事務で検索", fields=("name", "number", "work_name")),
+        SECTION,
+        ChipFilter("kind", choices=DesignationKind.choices),
+        ChipFilter("later", choices=[("1", "基準日より後の指定を含む")]),
+    ]
+    has_as_of = True
+
+    @cached_property
+    def year(self) -> int:
+        return min(fiscal_year.of(self.day), fiscal_year.of(self.today))
+
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("氏名", "name", link=rules.may(self.user, "edit_designation") and link_to("edit_designation")),
+            Column("職員番号", "number", "nowrap"),
+            Column("職名", "post"),
+            Column("区分", "get_kind_display", "nowrap"),
+            Column("事務", "work_name"),
+            Column(
+                "所管課",
+                lambda row: row.department and row.department.full_name,
+                expression=full_name_of("department"),
+                kind=Kind.CHOICE,
+            ),
+            Column("指定日", "valid_from", DATE),
+            Column("解除日", "valid_to", DATE),
+        ]
+
+    def get_queryset(self) -> Any:
+        rows = super().get_queryset()
+        return rows.lasting(self.day) if "later" in self.values else rows.as_of(self.day)
+
+    def filter_later(self, rows: Any, value: str) -> Any:
+        return rows
+
+    def filter_section(self, rows: Any, section: Department) -> Any:
+        return rows.filter(department__in=with_predecessors([section.pk], day=self.day))
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        works = evidence.works(self.scope) if "section" in self.values else []
+        unstaffed = list(dict.fromkeys(one.name for one in works if not one.has_handlers))
+        return {"unstaffed": unstaffed, "may_designate": rules.may(self.user, "designate_staff")}
+
+
+class DesignateView(YearMixin, TableFormView):
+    form_class = forms.DesignateForm
+    form_takes = {"actor": "user"}
+    service = roster.designate_staff
+    heading, submit_label = "名簿への登録", "登録"
+    template_name = "safeguards/wide_form.html"
+
+    def get_initial(self) -> dict[str, Any]:
+        """The first 事務 of the 課 that has no handlers."""
+        if len(self.scope.lines) != 1:
+            return {}
+        missing = [one.name for one in evidence.works(self.scope) if not one.has_handlers]
+        return {"department": self.section, "work": next(iter(missing), "")}
+
+    def get_next_url(self, result: Any) -> str:
+        if len(self.scope.lines) == 1 and self.scope.plan.pk:
+            return f"{reverse('safeguard_department')}?year={self.year}&section={self.section.pk}"
+        return f"{reverse('designation_list')}?later=1"
+
+
+class EditDesignationView(SafeguardFormView):
+    queryset = Designation.objects.select_related("department")
+    form_class = forms.DesignationForm
+    service = roster.edit_designation
+    heading = "指定の編集・解除"
+    explanation = (
+        "担当を外れた場合は、解除日を入力します。職員番号、区分または事務の誤りは、取り消してから登録し直します。"
+    )
+    template_name = "safeguards/designation_form.html"
+
+
+class CancelDesignationView(CancelView):
+    queryset = Designation.objects.all()
+    service = roster.cancel_designation
+    heading = "指定の取消し"
+
+
+class TraineeListView(EvidenceListView):
+    template_name = "safeguards/trainees.html"
+    title, unit = "研修の受講状況", "人"
+    caption = "{view.year_label}の研修の対象者。未受講、研修、所管課の順。"
+    filters = [YEAR, SECTION, ChipFilter("show", choices=[*SHOW.choices, (NOT_APPLICABLE, "免除")])]
+
+    @cached_property
+    def courses(self) -> list[Course]:
+        return evidence.courses(self.scope)
+
+    def get_lines(self) -> list[Trainee]:
+        return evidence.trainees(self.scope, self.courses)
+
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("氏名", "name", kind=Kind.TEXT),
+            Column("職員番号", "number", "nowrap", kind=Kind.TEXT),
+            self.department_column(),
+            Column("研修", "course.title", kind=Kind.CHOICE),
+            Column("受講状況", "result", "nowrap", kind=Kind.CHOICE),
+            Column("受講した日", "attended_on", DATE, below=self._cancel_link, kind=Kind.DATE),
+            STATE,
+        ]
+
+    @cached_property
+    def _may_cancel(self) -> set[int] | None:
+        return within_reach(self.user, "cancel_attendance")
+
+    def _cancel_link(self, line: Trainee) -> SafeString:
+        if not line.attendance or (self._may_cancel is not None and line.recorded_by not in self._may_cancel):
+            return SafeString()
+        url = link_to("cancel_attendance", "attendance")(line)
+        return format_html('　<a href="{}">取消し<span class="vh">：{}</span></a>', url, line.name)
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        first = next((one.course for one in self.lines if one.state in (OPEN, OVERDUE)), None)
+        may_record = rules.may(self.user, "record_attendance")
+        return super().page_context(page) | {"courses": self.courses, "first": first, "may_record": may_record}
+
+
+class PlanCourseView(PlanFormView):
+    form_class = forms.CourseForm
+    service = courses.plan_course
+    heading, submit_label = "{object.year_label}の研修の計画", "登録"
+    explanation = "対象者は、責任者・担当者の名簿から決まります。名簿が変わると、対象者も変わります。"
+
+
+class CourseFormView(SafeguardFormView):
+    queryset = Course.objects.select_related("plan")
+
+
+class EditCourseView(CourseFormView):
+    form_class = forms.EditCourseForm
+    service = courses.edit_course
+    heading = "研修の計画の編集"
+
+
+class CancelCourseView(CourseFormView):
+    form_class = ReasonForm
+    service = courses.cancel_course
+    heading, submit_label, is_destructive = "研修の計画の取消し", "取消し", True
+    explanation = "この研修の受講記録は、集計されなくなります。"
+
+
+class ImportAttendanceView(TableFormView, CourseFormView):
+    form_class = forms.ImportAttendanceForm
+    service = courses.import_attendance
+    heading, submit_label = "受講記録の取込み", "取込み"
+    explanation = "「{object}」の受講者を、名簿の職員番号と照合して登録します。同じ一覧を繰り返し取り込めます。"
+
+
+class RecordAttendanceView(YearMixin, SafeguardFormView):
+    form_class = forms.TickAttendanceForm
+    service = courses.record_attendance
+    submit_label, success_message = "登録", "{result:,}件を登録しました。"
+    template_name = "safeguards/wide_form.html"
+
+    @property
+    def title(self) -> str:
+        return f"受講の登録（{self.section.name}）"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"trainees": evidence.trainees(self.section_scope, evidence.courses(self.section_scope))}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"explanation": "受講した職員を選択してください。" if form.courses else "未受講の職員はいません。"}
+
+    def get_next_url(self, result: Any) -> str:
+        return f"{reverse('safeguard_department')}?year={self.year}&section={self.section.pk}"
+
+
+class CancelAttendanceView(CancelView):
+    queryset = CourseAttendance.objects.select_related("course__plan")
+    service = courses.cancel_attendance
+    heading = "受講記録の取消し"

@@ -1,0 +1,180 @@
+"""The board, the draft and the command say the same as the lists that they open."""
+
+import json
+from datetime import date, timedelta
+from io import StringIO
+
+import pytest
+from django.core.management import CommandError, call_command
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+
+from audits.rotation.schedule import Schedule
+from history.errors import DomainError
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization import reassignment
+from organization.reorganizing import NewDepartment, reorganize
+from safeguards.board.report import draft
+from safeguards.board.rows import read_board
+from safeguards.models import Designation, Duty, SafeguardReminder
+from safeguards.services import plans, reminders
+from tests.audits.factories import found
+from tests.home.dashboards import groups
+from tests.organization.factories import DepartmentFactory
+from tests.printing.papers import text_of
+from tests.safeguards import factories as made
+from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
+from tests.writes import refused
+
+NA = "not_applicable"
+LISTS = ["designation_list", "trainee_list", "self_check_list", "remedy_list", "log_period_list", "log_review_list"]
+
+
+def states(year=YEAR):
+    call_command("safeguards_status", str(year), "--format", "json", stdout=(out := StringIO()))
+    return {
+        one["name"]: [one[duty]["state"] for duty in Duty.values] for one in json.loads(out.getvalue())["departments"]
+    }
+
+
+def test_the_command_gives_each_state_and_a_duty_counts_only_while_it_is_switched_on(ward):
+    assert states() == {
+        "税務課": ["done", "done", "done", "done", NA, NA],
+        "収納課": ["overdue", "overdue", "overdue", "overdue", NA, NA],
+        "保育課": [NA, NA, "overdue", NA, NA, NA],
+        "情報公開課": [NA, NA, "overdue", NA, NA, NA],
+    }
+    assert states(YEAR - 1)["収納課"] == [NA] * 6
+    assert len(groups(ward.clerk, only="s")) == 2
+    plans.plan_safeguards(ward.plan, values=dict.fromkeys(Duty.values, False), lock=1, actor=ward.office, on=TODAY)
+    assert (states()["収納課"], groups(ward.clerk, only="s")) == ([NA] * 6, [])
+    with pytest.raises(CommandError, match="まだ始まっていません"):
+        states(YEAR + 1)
+
+
+def assert_figures_equal_their_lists(client):
+    board = read_board(YEAR, TODAY)
+    figures = {cell.listed for row in board.rows for cell in row.cells.values()}
+    figures |= {fact.figure for answer in draft(board) for fact in answer.facts}
+    assert figures >= {figure for total in board.totals.values() for figure in total[:4]}
+    assert {one.url: client.get(f"{one.url}&format=json").json()["count"] for one in figures} == {
+        one.url: one.count for one in figures
+    }
+    return board
+
+
+DECEMBER = {"on": date(YEAR, 12, 1), "actor": SYSTEM, "reason": "組織改正"}
+
+
+def test_each_figure_equals_its_list_after_a_merger(ward):
+    found(ward.tax)
+    before = read_board(YEAR, TODAY).totals[Duty.TRAINING]
+    reorganize([ward.tax, ward.late], [NewDepartment("税務収納課", ward.tax.parent)], **DECEMBER)
+    merged = assert_figures_equal_their_lists(signed_in(ward.office)).totals[Duty.TRAINING]
+    assert [(one.done.count, one.due.count) for one in (before, merged)] == [(3, 5), (2, 4)]  # one served both
+    assert states()["税務収納課"][:4] == ["overdue"] * 4
+
+
+@pytest.mark.sweep
+@pytest.mark.both_engines
+def test_so_it_does_before_and_after_a_split(ward):
+    found(ward.tax)
+    assert_figures_equal_their_lists(client := signed_in(ward.office))
+    key = reassignment.key_of(Designation, "department")
+    choices = {f"{key}:{pk}": 0 for pk in Designation.objects.values_list("pk", flat=True)}
+    choices[f"organization.Assignment.department:{ward.tax_clerk.assignments.get().pk}"] = 0
+    parts = [NewDepartment(name, ward.tax.parent) for name in ("課税課", "税制課")]
+    reorganize([ward.tax], parts, choices=choices, **DECEMBER)
+    assert_figures_equal_their_lists(client)
+    assert (states()["課税課"][:4], states()["税制課"][:4]) == (["done"] * 4, [NA, NA, "done", "done"])
+
+
+def test_the_draft_answers_only_what_its_figures_say(ward):
+    answers = {one.question: one.answer for one in draft(read_board(YEAR, TODAY))}
+    assert [answers[one] for one in ("研修の実施", "監査の実施", "責任者の設置")] == ["一部未完了", "要確認", "要確認"]
+    assert {one.answer for one in draft(read_board(YEAR - 1, TODAY))} == {"要確認"}
+
+
+def test_a_department_sees_its_own_row_and_people_only(ward):
+    client = signed_in(ward.head)
+    for name in ("safeguard_board", *LISTS):
+        rows = client.get(reverse(name), {"format": "json"}).json()["rows"]
+        assert all("収納課" in row["所管課"] for row in rows), name
+        if name != "safeguard_board":
+            assert client.get(reverse(name), {"format": "json", "section": ward.tax.pk}).json()["count"] == 0
+    assert "実施済／対象" not in client.get(reverse("safeguard_board")).text
+    for url in (
+        reverse("safeguard_department"),
+        reverse("record_attendance"),
+        reverse("print_designations", args=[YEAR]),
+    ):
+        assert client.get(url, {"section": ward.tax.pk}).status_code == 404
+
+
+def test_the_queries_do_not_grow_with_departments_people_or_courses(ward):
+    client = signed_in(ward.office)
+
+    def counts():
+        found = {}
+        for name in ("safeguard_board", *LISTS):
+            with CaptureQueriesContext(connection) as queries:
+                assert client.get(reverse(name)).status_code == 200
+            found[name] = len(queries)
+        return found
+
+    client.get(reverse("safeguard_board"))
+    made.designate(ward.nursery, "0031")  # the board is not kept while this transaction has written
+    few = counts()
+    for at in range(2):
+        section = DepartmentFactory(name=f"第{at}課", parent=ward.tax.parent)
+        plans.send_self_checks(ward.plan, actor=SYSTEM, on=TODAY)
+        made.designate(section, f"9{at}")
+        made.attend(made.course(ward.plan, title=f"研修{at}"), f"9{at}")
+        made.answered(ward.plan, section, unmet=1)
+        made.review(made.system(section), date(YEAR, 10, 31))
+    assert counts() == few
+
+
+def test_who_is_behind_is_reminded_once_a_day_and_absentees_each_week_until_the_make_up(ward):
+    client, url = signed_in(ward.office), reverse("remind_safeguards", args=[YEAR])
+    assert ward.late.pk in client.get(url).context["form"]["departments"].initial
+    assert "1課に督促しました" in page_after(client, url, {"departments": [ward.late.pk], "note": "至急"}).text
+    text = Notice.objects.filter(user=ward.head).latest("pk").text
+    assert all(words in text for words in ("未受講 2人", "10月分", "至急"))
+    assert "本日既に督促" in client.post(url, {"departments": [ward.late.pk]}).text
+    sent = []
+    for days in (6, 7, 14):
+        if days == 14:
+            made.attend(ward.course, "0021", "0022", actor=ward.clerk)
+        reminders.follow_up(timezone.now() + timedelta(days=days))
+        sent.append(SafeguardReminder.objects.count())
+    assert sent == [1, 2, 2]
+
+
+def test_a_closed_year_takes_nothing_until_it_is_reopened(ward):
+    plans.close_safeguards(ward.plan, actor=ward.office, on=TODAY)
+    assert groups(ward.clerk, only="s") == []
+    with refused(DomainError, "締め切られています"):
+        made.attend(ward.course, "0021")
+    plans.reopen_safeguards(ward.plan, reason="追加の受講", actor=ward.office)
+    assert made.attend(ward.course, "0021") == 1
+
+
+def test_the_rotation_learns_of_a_no(ward):
+    lines = Schedule(TODAY).lines(with_concerns=True)
+    assert {line.department.name: line.concerns for line in lines if line.concerns} == {"税務課": {"自己点検の否": 1}}
+
+
+def test_the_papers_hold_the_evidence_of_whom_the_reader_may_see(ward):
+    def printed(user, name):
+        content = signed_in(user).get(reverse(name, args=[YEAR])).content
+        return "".join(text_of(content).split())
+
+    whole, own = printed(ward.office, "print_safeguard_evidence"), printed(ward.clerk, "print_safeguard_evidence")
+    assert [one for one in ("概要", "見本0012", "見本0021", "記録簿を作成する", "突合") if one not in whole] == []
+    assert ("見本0021" in own, "見本0012" in own, "概要" in own) == (True, False, False)
+    paper = printed(ward.tax_clerk, "print_designations")
+    assert all(one in paper for one in ("事務取扱担当者指定書", "税務課長", made.WORK, "見本0013"))

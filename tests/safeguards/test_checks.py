@@ -1,0 +1,114 @@
+"""Self-checks with their remedies, and log reviews."""
+
+import uuid
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from history.errors import DomainError
+from organization.rules import NotPermitted
+from safeguards.board import evidence
+from safeguards.board.scopes import Scope
+from safeguards.models import SelfCheckItem
+from safeguards.services import logs, self_checks
+from tests.audits.factories import picture
+from tests.home.dashboards import groups
+from tests.incidents.factories import reported
+from tests.safeguards import factories as made
+from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
+from tests.writes import nothing_written, refused, rolled_back
+
+
+def test_a_department_starts_from_last_year_beside_the_registers_and_a_no_needs_measure_and_day(ward):
+    last = date(YEAR - 1, 10, 1)
+    made.answered(made.plan(on=last), ward.late, unmet=1, on=last)
+    client, sheet = signed_in(ward.clerk), ward.plan.sheets.get(department=ward.late)
+    url, first = reverse("answer_self_check", args=[sheet.pk]), SelfCheckItem.objects.first().pk
+    page = client.get(url)
+    assert all(words in page.text for words in ("前年度：否（改善待ち）", "未受講 2人", "外部委託の台帳に"))
+    sent = {name: value for name, value in page.context["form"].initial.items() if value is not None}
+    sent["requests_approval"] = "1"
+    with nothing_written():
+        refusal = client.post(url, sent | {f"measure_{first}": ""})
+    assert set(refusal.context["form"].errors) == {f"measure_{first}", f"due_{first}"}
+    assert client.post(url, sent | {f"due_{first}": "1/31"}).status_code == 303
+    with refused(NotPermitted):
+        self_checks.approve_self_check(sheet, actor=ward.clerk, on=TODAY)
+    assert (
+        "承認し、提出しました" in page_after(signed_in(ward.head), reverse("approve_self_check", args=[sheet.pk])).text
+    )
+    assert sheet.answers.unmet().values_list("status", "due_on").get() == ("open", date(YEAR + 1, 1, 31))
+
+
+def test_a_late_save_is_refused_and_the_items_are_fixed_by_the_first(ward):
+    client, sheet = signed_in(ward.clerk), ward.plan.sheets.get(department=ward.late)
+    url, count = reverse("answer_self_check", args=[sheet.pk]), SelfCheckItem.objects.count()
+    assert [client.post(url, {"lock": 0}).status_code for _ in range(2)] == [303, 422]
+    SelfCheckItem(text="追加", position=1).save_as(ward.office, action="edit_reference")
+    assert len(self_checks.answers_of(sheet, TODAY)) == count
+    with refused(ValidationError, "項目1の回答"):
+        self_checks.submit_self_check(sheet, actor=ward.clerk, on=TODAY)
+
+
+def test_a_no_is_followed_up_and_each_step_goes_back(ward):
+    row = ward.sheet.answers.unmet().get()
+
+    def waits_for():
+        return [user for user in (ward.tax_clerk, ward.clerk, ward.office) if groups(user, only="remedies")]
+
+    assert waits_for() == [ward.tax_clerk, ward.office]
+    report = {"improvement": "作成した。", "improved_on": TODAY, "actor": ward.tax_clerk, "on": TODAY}
+    row = self_checks.report_remedy(row, proof=picture(), lock=0, **report)
+    download = reverse("download_file", args=[row.proof_id])
+    assert [signed_in(user).get(download).status_code for user in (ward.office, ward.clerk)] == [200, 404]
+    assert waits_for() == [ward.office]
+    self_checks.confirm_remedy(row, actor=ward.office)
+    assert waits_for() == []
+    self_checks.return_remedy(row, reason="不十分", actor=ward.office, on=TODAY)
+    assert ward.tax_clerk in waits_for()
+    self_checks.return_self_check(ward.sheet, reason="再点検", actor=ward.office, on=TODAY)
+    assert (waits_for(), len(groups(ward.tax_clerk, only="self_checks"))) == ([], 1)
+    with refused(DomainError, "差し戻されています"):
+        self_checks.report_remedy(row, lock=1, **report)
+
+
+def periods(ward, today=TODAY):
+    scope = Scope(YEAR, today, {ward.late.pk})
+    return [(one.label, one.state) for one in evidence.periods(scope, evidence.systems(scope))]
+
+
+def test_a_cycle_is_done_when_reviews_cover_each_of_its_days(ward):
+    assert periods(ward) == [("10月分", "overdue"), ("11月分", "open")]
+    made.review(ward.system, date(YEAR, 10, 15))
+    made.review(ward.system, date(YEAR, 11, 30), date(YEAR, 10, 17))
+    assert periods(ward) == [("10月分", "overdue"), ("11月分", "done")]
+    gap = made.review(ward.system, date(YEAR, 10, 16), date(YEAR, 10, 16))
+    assert periods(ward)[0] == ("10月分", "done")
+    logs.cancel_log_review(gap, reason="誤り", actor=ward.clerk)
+    assert periods(ward)[0] == ("10月分", "overdue")
+    assert periods(ward, date(YEAR + 1, 4, 15))[-2:] == [("2月分", "overdue"), ("3月分", "open")]
+    for months, expected in {3: [("10～12月分", "open")], 12: [("10～3月分", "open")], 0: []}.items():
+        with rolled_back(months):
+            ward.system.months = months
+            ward.system.save_as(ward.office, action="edit_reference")
+            assert periods(ward) == expected
+
+
+def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
+    client = signed_in(ward.clerk)
+    url = next(task.url for task in groups(ward.clerk, only="safeguards")[0].rows if "10月分" in task.title)
+    sent = {name: value for name, value in client.get(url).context["form"].initial.items() if value}
+    sent |= {"method": "突合", "token": uuid.uuid4()}
+    for wrong in ({"anomalies": "異常なし"}, {"anomalies": "深夜の照会"}, {"last_day": "12/20"}, {"first_day": "11/5"}):
+        assert client.post(url, sent | wrong).status_code == 422, wrong
+    review = page_after(client, url, sent | {"anomalies": "深夜の照会", "action_taken": "調査中"}).context["review"]
+    assert periods(ward)[0] == ("10月分", "done")
+    assert "深夜の照会" in client.get(reverse("report_log_incident", args=[review.pk])).text
+    like = reported()
+    values = {name: getattr(like, name) for name in ("title", "kind", "occurred_on", "summary", "actor")}
+    report = {"department": ward.late, "values": values, "figures": [], "actor": ward.clerk, "on": TODAY}
+    incident = logs.report_log_incident(review, token=uuid.uuid4(), **report)
+    assert incident.get_absolute_url() in client.get(review.get_absolute_url()).text
+    with refused(DomainError, "報告済み"):
+        logs.report_log_incident(review, token=uuid.uuid4(), **report)

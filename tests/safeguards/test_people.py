@@ -1,0 +1,183 @@
+"""The roster and attendance: tables as offices write them, moves, and the ways back."""
+
+import uuid
+from datetime import date, timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from common.tables.writing import xlsx_bytes
+from history.errors import DomainError
+from history.writing import SYSTEM, Write
+from organization.moves.followers import Move, followers
+from organization.reorganizing import NewDepartment, reorganize
+from organization.rules import NotPermitted
+from safeguards import imports
+from safeguards.models import CourseAttendance, Designation
+from safeguards.services import courses, roster
+from tests.safeguards import factories as made
+from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
+from tests.writes import refused, rolled_back
+
+LATER = TODAY + timedelta(days=20)
+
+
+def lines(text, headings=imports.ROSTER):
+    return imports.read_lines("a.csv", text.encode("cp932"), headings).rows
+
+
+def listed(day):
+    rows = Designation.objects.as_of(day).order_by("number", "department__name")
+    return list(rows.values_list("number", "department__name", "kind", "valid_to"))
+
+
+def test_a_file_keeps_number_name_and_post_and_says_what_it_left(ward):
+    table = xlsx_bytes(
+        ["No", "所属", "職員 番号", "姓", "名", "役職", "生年月日", "事務名"],
+        [["1", "区民部収納課", "２１", "見本", "0021", "主任", "S60.1.1", "収納に関する事務"],
+         ["2", "〃", "a7", "見本", "Ｂ", "", "", "給与事務"]],
+        "名簿",
+    )  # fmt: skip
+    client, sent = signed_in(ward.office), {"kind": "handler", "valid_from": "12/1", "token": uuid.uuid4()}
+
+    def send(name, content):
+        return page_after(client, reverse("designate_staff"), sent | {"file": SimpleUploadedFile(name, content)}).text
+
+    page = send("名簿.xlsx", table)
+    assert all(words in page for words in ("2件を登録しました", "「生年月日」は、保存していません", "「給与事務」は、"))
+    rows = Designation.objects.filter(token=sent["token"])
+    assert [(one.number, one.name, one.post, bool(one.work)) for one in rows] == [
+        ("0021", "見本 0021", "主任", True),
+        ("a7", "見本 Ｂ", "", False),
+    ]
+    exported = client.get(reverse("designation_list"), {"export": "csv-cp932"}).content
+    assert "8件は、指定済みのため" in send("名簿.csv", exported)
+    assert roster.cancel_designation(rows[0], reason="誤り", with_others=True, actor=ward.clerk) == 2
+
+
+def test_a_table_with_a_fault_saves_nothing_and_names_its_row(ward):
+    faults = {
+        "0021,別の 人,,,": "「見本 0021」の番号です",
+        "見本,0031,,,": "職員番号を英数字で",
+        "31,,,,": "氏名を入力",
+        "31,見本,税務課,,": "他の課の職員",
+        "31,見本,ない課,,": "ない課",
+        "31,見本,,総括責任者,": "登録できません",
+        "31,見本,,係長,": "区分「係長」",
+        "31,見本,,,令和8年4月": "年月日まで",
+        f"31,{'長' * 81},,,": "80文字以内",
+    }
+    for row, words in faults.items():
+        with refused(ValidationError, f"4行目：.*{words}"):
+            table = lines(f"名簿\n職員番号,氏名,所管課,区分,指定日\n30,見本,,,\n{row}")
+            made.designate(ward.late, lines=table, actor=ward.clerk)
+    with pytest.raises(ValueError, match="「職員番号」の見出し"):
+        lines("30,見本")
+
+
+def test_an_end_is_entered_and_taken_back_but_never_overlaps(ward):
+    row = Designation.objects.get(number="0012")
+    with refused(NotPermitted):
+        roster.edit_designation(row, values={"valid_to": TODAY}, lock=0, actor=ward.clerk)
+    roster.edit_designation(row, values={"valid_to": TODAY}, lock=0, actor=ward.tax_clerk)
+    with rolled_back():
+        made.designate(ward.tax, "0012", valid_from=LATER)
+        with refused(ValidationError, "重複"):
+            roster.edit_designation(row, values={"valid_to": None}, lock=1, actor=ward.tax_clerk)
+    assert roster.edit_designation(row, values={"valid_to": None}, lock=1, actor=ward.tax_clerk).valid_to is None
+
+
+def test_the_roster_follows_moves_and_their_cancellation(ward):
+    follower, before = next(one for one in followers() if one.code == "safeguards"), listed(LATER)
+    moves = [
+        Move("11", "", None, (ward.tax,)),
+        Move("0012", "", None, ()),
+        Move("0013", "", None, (ward.nursery,), keeps=True),
+        Move("0021", "", None, (ward.nursery,)),
+    ]
+    write = Write(SYSTEM, "edit_organization", "異動")
+    assert (follower.known(["11", "99"], LATER), len(follower.preview(moves, LATER))) == ({"11": "見本 0011"}, 3)
+    saved = follower.save(moves, LATER, write)
+    assert [row[:2] for row in listed(LATER)] == [
+        ("0011", "税務課"),
+        ("0013", "税務課"),
+        ("0021", "保育課"),
+        ("0022", "収納課"),
+    ]
+    assert len(listed(TODAY)) == len(before)
+    follower.cancel(saved, LATER, write)
+    assert listed(LATER) == before
+
+
+def test_a_cancelled_reorganisation_gives_the_roster_back(ward):
+    from organization.models import OrganizationChange
+    from organization.moves.cancellations import cancel_change
+
+    made.designate(ward.late, "0012")
+    made.designate(ward.tax, "0014", valid_from=LATER + timedelta(days=5))
+    day = LATER + timedelta(days=9)
+    before = listed(day)
+    reorganize(
+        [ward.tax, ward.late], [NewDepartment("税務収納課", ward.tax.parent)], on=LATER, actor=SYSTEM, reason="統合"
+    )
+    assert ({row[1] for row in listed(day)}, len(listed(day))) == ({"税務収納課"}, len(before) - 1)
+    cancel_change(OrganizationChange.objects.get(), actor=SYSTEM, reason="中止")
+    assert listed(day) == before
+
+
+def imported(ward, text, attended_on=None):
+    table = lines(text, imports.ATTENDANCE)
+    return courses.import_attendance(
+        ward.course, lines=table, attended_on=attended_on, token=uuid.uuid4(), actor=ward.office, on=TODAY
+    )
+
+
+def test_e_learning_lists_of_several_shapes_enter_those_who_finished(ward):
+    day = date(YEAR, 12, 3)
+    tables = [
+        f"受講者一覧\nユーザーID,氏名,ステータス,修了日時\n21,見本　0021,修了,{YEAR}/12/03 10:15:00\n"
+        "22,見本 0022,受講中,\n99,他,修了,",
+        "職員番号\t受講日\n0021\t12月3日\n0022\t-\n0011\t12/1",
+        "職員番号,合否,受講日\n0021,合格,12/3\n0022,不合格,12/3\n0021,合格,12/4",
+        "職員番号,研修名,進捗率\n0021,基礎研修,100%\n0022,基礎研修,80%\n0022,別の研修,100%",
+        "職員番号,受講状況\n0021,受講済み\n0022,",
+        "職員番号\n0021",
+    ]
+    for text in tables:
+        with rolled_back(text):
+            assert imported(ward, text, day).saved == 1
+            assert CourseAttendance.objects.values_list("number", "attended_on").last() == ("0021", day)
+    assert "名簿にない職員番号：99" in imported(ward, tables[0]).notes
+    courses.cancel_attendance(CourseAttendance.objects.last(), reason="誤り", actor=ward.clerk)
+    assert imported(ward, tables[0]).saved == 1
+
+
+def test_attendance_is_never_guessed(ward):
+    faults = {
+        "職員番号,受講状況,受講日\n0021,保留,12/3": "受講状況「保留」",
+        "職員番号,氏名,受講日\n0021,別人,12/3": "名簿の「見本 0021」",
+        "職員番号,受講日\n0021,12/11": "本日までの日",
+        f"職員番号,受講日\n0021,{YEAR}/3/31": "年度の初日から",
+        "職員番号\n0021": "受講した日がありません",
+        "職員番号,研修名\n0021,甲\n0022,乙": "複数の研修",
+    }
+    for text, words in faults.items():
+        with refused((ValidationError, DomainError), words):
+            imported(ward, text)
+
+
+def test_a_department_ticks_its_own_absentees(ward):
+    client, name = signed_in(ward.clerk), f"course_{ward.course.pk}"
+    url, sent = reverse("record_attendance"), {"attended_on": "12/10", "token": uuid.uuid4()}
+    assert [number for number, _ in client.get(url).context["form"].fields[name].choices] == ["0021", "0022"]
+    assert [client.post(url, sent | {name: one}).status_code for one in ([], "0012", "0021", "0021")] == [
+        422,
+        422,
+        303,
+        303,
+    ]
+    assert "受講済（期限後）" in client.get(reverse("trainee_list")).text
+    with refused(NotPermitted):
+        made.attend(ward.course, "0022", actor=ward.tax_clerk)

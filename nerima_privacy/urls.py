@@ -16,6 +16,7 @@ urlpatterns = [
     path("reports/", include("reports.urls")),
     path("audits/", include("audits.urls")),
     path("safeguards/", include("safeguards.urls")),
+    path("complaints/", include("complaints.urls")),
     path("disposal/", include("disposal.urls")),
     path("dispatches/", include("dispatches.urls")),
     path("public/", include("public.urls")),

@@ -109,9 +109,10 @@ def trainee_counts(scope: Scope, asked: Sequence[Course]) -> dict[int, Counter[s
         for state, condition in ((DONE, attended), (scope.state(False, course.due_on), ~entered)):
             counted[f"{state}_{course.pk}"] = Count("number", distinct=True, filter=course.asked & condition)
     found: dict[int, Counter[str]] = defaultdict(Counter)
-    for row in roster(scope).values("department").annotate(**counted) if asked else ():
-        for name in counted:
-            found[row["department"]][name.rpartition("_")[0]] += row[name]
+    grouped = roster(scope).values("department").annotate(**counted).values_list("department", *counted)
+    for department, *counts in grouped if asked else ():
+        for name, count in zip(counted, counts, strict=True):
+            found[department][name.rpartition("_")[0]] += count
     return found
 
 

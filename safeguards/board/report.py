@@ -11,6 +11,7 @@ from django.db.models import Count
 from django.urls import reverse
 
 from audits.models import FindingStatus, Training
+from audits.rotation.status import audit_status
 from common import fiscal_year
 from records.models import OutsourcingVersion
 from records.models.grounds import NumberData
@@ -18,7 +19,7 @@ from safeguards.board import evidence
 from safeguards.board.columns import Total
 from safeguards.board.rows import Board
 from safeguards.models import Designation, DesignationKind, Duty
-from web.figures import Figure
+from web.figures import WARD, Figure
 
 UNKNOWN = "要確認"
 _QUESTIONS = {
@@ -88,6 +89,9 @@ def _further_facts(duty: Duty, board: Board) -> Iterator[Fact]:
         unmet = evidence.unmet_answers(year)
         yield fact("「否」の回答", unmet.count(), "remedy_list")
         yield fact("うち改善済", unmet.filter(status=FindingStatus.DONE).count(), "remedy_list", "&status=done")
+    elif duty == Duty.AUDIT and duty in board.totals:  # 実施済 also waits for the findings
+        ward = audit_status(year, board.scope.today)[WARD]
+        yield from (Fact("監査の結果が確定した課", ward.audited, "課"), Fact("未改善の指摘事項", ward.findings, "件"))
     elif duty == Duty.LOG_REVIEW and duty in board.totals:
         reviews = evidence.reviews(year)
         yield fact("点検の記録", reviews.count(), "log_review_list")

@@ -57,7 +57,12 @@ class DesignateForm(CaseForm):
             fields["department"].required, fields["department"].empty_label = True, None
             fields["kind"].choices = [one for one in DesignationKind.choices if one[0] not in WARD_POSTS]
             works = works.filter(AssessedWork.owned_by(actor.department_ids_today))
-        fields["work"].choices = [("", "一覧にない事務・指定しない"), *works.values_list("name", "name")]
+        listed = rules.permitted(Designation.objects.lasting(timezone.localdate()), actor, "designate_staff")
+        others = (
+            listed.filter(work=None).exclude(work_name="").order_by("work_name").values_list("work_name", flat=True)
+        )
+        names = dict.fromkeys([*works.values_list("name", flat=True), *others.distinct()])
+        fields["work"].choices = [("", "一覧にない事務・指定しない"), *((name, name) for name in names)]
 
     def clean(self) -> dict[str, Any]:
         """One source of people, and one name of the 事務."""

@@ -11,6 +11,8 @@ from django.urls import reverse
 from common.tables.writing import xlsx_bytes
 from history.errors import DomainError
 from history.writing import SYSTEM, Write
+from organization.models import OrganizationChange
+from organization.moves.cancellations import cancel_change
 from organization.moves.followers import Move, followers
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
@@ -112,9 +114,6 @@ def test_the_roster_follows_moves_and_their_cancellation(ward):
 
 
 def test_a_cancelled_reorganisation_gives_the_roster_back(ward):
-    from organization.models import OrganizationChange
-    from organization.moves.cancellations import cancel_change
-
     made.designate(ward.late, "0012")
     made.designate(ward.tax, "0014", valid_from=LATER + timedelta(days=5))
     day = LATER + timedelta(days=9)

@@ -55,6 +55,7 @@ INSTALLED_APPS = [
     "assessments",
     "audits",
     "complaints",
+    "safeguards",
     "councils",
     "public",
     "reports",

@@ -74,7 +74,7 @@ FORMER_NAMES = {
 }
 # One name for each thing. What a pattern spares is the wording of the law or of the ward's own papers.
 SECOND_NAMES = {
-    "立入(調査|検査)": "実地検査",
+    "立入調査|(?<!実地調査・)立入検査(?!（番号法)": "実地検査",
     "(?<!移送を受けた)(?<!当該)(?<!漏えい等)事案(?![のを]移送)": "事故、請求",
     "(?<!個人情報に係る)事務処理ミス": "事故",
     "要注意情報": "要配慮個人情報; regime.Rules.sensitive_data under the former ordinance",

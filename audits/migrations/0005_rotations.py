@@ -6,6 +6,8 @@ import history.locking
 import simple_history.models
 from django.db import migrations, models
 
+from common.migrating import CreateModels
+
 
 class Migration(migrations.Migration):
 
@@ -15,89 +17,91 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name='HistoricalAuditRotation',
-            fields=[
-                ('id', models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name='ID')),
-                ('action', models.CharField(max_length=60, verbose_name='操作')),
-                ('action_label', models.CharField(max_length=100, verbose_name='操作の名称')),
-                ('actor_name', models.CharField(max_length=100, verbose_name='操作者')),
-                ('actor_department', models.CharField(blank=True, max_length=200, verbose_name='操作者の所属')),
-                ('actor_role', models.CharField(max_length=200, verbose_name='操作者の役割')),
-                ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
-                ('first_year', models.PositiveSmallIntegerField(verbose_name='開始年度')),
-                ('years', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(10)], verbose_name='一巡する年数')),
-                ('is_cancelled', models.BooleanField(default=False, verbose_name='取消し')),
-                ('history_id', models.AutoField(primary_key=True, serialize=False)),
-                ('history_date', models.DateTimeField(db_index=True)),
-                ('history_change_reason', models.TextField(null=True)),
-                ('history_type', models.CharField(choices=[('+', 'Created'), ('~', 'Changed'), ('-', 'Deleted')], max_length=1)),
-                ('history_user_id', models.BigIntegerField(null=True, verbose_name='操作者の番号')),
-            ],
-            options={
-                'verbose_name': 'historical 中期監査計画',
-                'verbose_name_plural': 'historical 中期監査計画',
-                'ordering': ('-history_date', '-history_id'),
-                'get_latest_by': ('history_date', 'history_id'),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name='AuditRotation',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('first_year', models.PositiveSmallIntegerField(verbose_name='開始年度')),
-                ('years', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(10)], verbose_name='一巡する年数')),
-                ('is_cancelled', models.BooleanField(default=False, verbose_name='取消し')),
-            ],
-            options={
-                'verbose_name': '中期監査計画',
-                'verbose_name_plural': '中期監査計画',
-                'constraints': [models.UniqueConstraint(condition=models.Q(('is_cancelled', False)), fields=('first_year',), name='auditrotation_one_a_start', violation_error_message='この年度から始まる中期監査計画は、作成済みです。')],
-            },
-        ),
-        migrations.CreateModel(
-            name='HistoricalAuditTurn',
-            fields=[
-                ('id', models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name='ID')),
-                ('action', models.CharField(max_length=60, verbose_name='操作')),
-                ('action_label', models.CharField(max_length=100, verbose_name='操作の名称')),
-                ('actor_name', models.CharField(max_length=100, verbose_name='操作者')),
-                ('actor_department', models.CharField(blank=True, max_length=200, verbose_name='操作者の所属')),
-                ('actor_role', models.CharField(max_length=200, verbose_name='操作者の役割')),
-                ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
-                ('fiscal_year', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='割当年度')),
-                ('lock', models.PositiveIntegerField(default=0, verbose_name='保存回数')),
-                ('history_id', models.AutoField(primary_key=True, serialize=False)),
-                ('history_date', models.DateTimeField(db_index=True)),
-                ('history_change_reason', models.TextField(null=True)),
-                ('history_type', models.CharField(choices=[('+', 'Created'), ('~', 'Changed'), ('-', 'Deleted')], max_length=1)),
-                ('history_user_id', models.BigIntegerField(null=True, verbose_name='操作者の番号')),
-                ('department', models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='organization.department', verbose_name='監査対象')),
-                ('rotation', models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='audits.auditrotation', verbose_name='中期監査計画')),
-            ],
-            options={
-                'verbose_name': 'historical 監査の割当て',
-                'verbose_name_plural': 'historical 監査の割当て',
-                'ordering': ('-history_date', '-history_id'),
-                'get_latest_by': ('history_date', 'history_id'),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name='AuditTurn',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('fiscal_year', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='割当年度')),
-                ('lock', models.PositiveIntegerField(default=0, verbose_name='保存回数')),
-                ('department', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organization.department', verbose_name='監査対象')),
-                ('rotation', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='turns', to='audits.auditrotation', verbose_name='中期監査計画')),
-            ],
-            options={
-                'verbose_name': '監査の割当て',
-                'verbose_name_plural': '監査の割当て',
-                'constraints': [models.UniqueConstraint(fields=('rotation', 'department'), name='auditturn_once')],
-            },
-            bases=(history.locking.CountedSaves, models.Model),
-        ),
+        CreateModels([
+            migrations.CreateModel(
+                name='HistoricalAuditRotation',
+                fields=[
+                    ('id', models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name='ID')),
+                    ('action', models.CharField(max_length=60, verbose_name='操作')),
+                    ('action_label', models.CharField(max_length=100, verbose_name='操作の名称')),
+                    ('actor_name', models.CharField(max_length=100, verbose_name='操作者')),
+                    ('actor_department', models.CharField(blank=True, max_length=200, verbose_name='操作者の所属')),
+                    ('actor_role', models.CharField(max_length=200, verbose_name='操作者の役割')),
+                    ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
+                    ('first_year', models.PositiveSmallIntegerField(verbose_name='開始年度')),
+                    ('years', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(10)], verbose_name='一巡する年数')),
+                    ('is_cancelled', models.BooleanField(default=False, verbose_name='取消し')),
+                    ('history_id', models.AutoField(primary_key=True, serialize=False)),
+                    ('history_date', models.DateTimeField(db_index=True)),
+                    ('history_change_reason', models.TextField(null=True)),
+                    ('history_type', models.CharField(choices=[('+', 'Created'), ('~', 'Changed'), ('-', 'Deleted')], max_length=1)),
+                    ('history_user_id', models.BigIntegerField(null=True, verbose_name='操作者の番号')),
+                ],
+                options={
+                    'verbose_name': 'historical 中期監査計画',
+                    'verbose_name_plural': 'historical 中期監査計画',
+                    'ordering': ('-history_date', '-history_id'),
+                    'get_latest_by': ('history_date', 'history_id'),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name='AuditRotation',
+                fields=[
+                    ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                    ('first_year', models.PositiveSmallIntegerField(verbose_name='開始年度')),
+                    ('years', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(10)], verbose_name='一巡する年数')),
+                    ('is_cancelled', models.BooleanField(default=False, verbose_name='取消し')),
+                ],
+                options={
+                    'verbose_name': '中期監査計画',
+                    'verbose_name_plural': '中期監査計画',
+                    'constraints': [models.UniqueConstraint(condition=models.Q(('is_cancelled', False)), fields=('first_year',), name='auditrotation_one_a_start', violation_error_message='この年度から始まる中期監査計画は、作成済みです。')],
+                },
+            ),
+            migrations.CreateModel(
+                name='HistoricalAuditTurn',
+                fields=[
+                    ('id', models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name='ID')),
+                    ('action', models.CharField(max_length=60, verbose_name='操作')),
+                    ('action_label', models.CharField(max_length=100, verbose_name='操作の名称')),
+                    ('actor_name', models.CharField(max_length=100, verbose_name='操作者')),
+                    ('actor_department', models.CharField(blank=True, max_length=200, verbose_name='操作者の所属')),
+                    ('actor_role', models.CharField(max_length=200, verbose_name='操作者の役割')),
+                    ('request_id', models.CharField(blank=True, db_index=True, max_length=32, verbose_name='要求番号')),
+                    ('fiscal_year', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='割当年度')),
+                    ('lock', models.PositiveIntegerField(default=0, verbose_name='保存回数')),
+                    ('history_id', models.AutoField(primary_key=True, serialize=False)),
+                    ('history_date', models.DateTimeField(db_index=True)),
+                    ('history_change_reason', models.TextField(null=True)),
+                    ('history_type', models.CharField(choices=[('+', 'Created'), ('~', 'Changed'), ('-', 'Deleted')], max_length=1)),
+                    ('history_user_id', models.BigIntegerField(null=True, verbose_name='操作者の番号')),
+                    ('department', models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='organization.department', verbose_name='監査対象')),
+                    ('rotation', models.ForeignKey(blank=True, db_constraint=False, null=True, on_delete=django.db.models.deletion.DO_NOTHING, related_name='+', to='audits.auditrotation', verbose_name='中期監査計画')),
+                ],
+                options={
+                    'verbose_name': 'historical 監査の割当て',
+                    'verbose_name_plural': 'historical 監査の割当て',
+                    'ordering': ('-history_date', '-history_id'),
+                    'get_latest_by': ('history_date', 'history_id'),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name='AuditTurn',
+                fields=[
+                    ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                    ('fiscal_year', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='割当年度')),
+                    ('lock', models.PositiveIntegerField(default=0, verbose_name='保存回数')),
+                    ('department', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organization.department', verbose_name='監査対象')),
+                    ('rotation', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='turns', to='audits.auditrotation', verbose_name='中期監査計画')),
+                ],
+                options={
+                    'verbose_name': '監査の割当て',
+                    'verbose_name_plural': '監査の割当て',
+                    'constraints': [models.UniqueConstraint(fields=('rotation', 'department'), name='auditturn_once')],
+                },
+                bases=(history.locking.CountedSaves, models.Model),
+            ),
+        ]),
     ]

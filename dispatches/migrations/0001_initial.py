@@ -9,6 +9,8 @@ from django.db import migrations, models
 import history.sealed
 import organization.scoping
 
+from common.migrating import CreateModels
+
 
 class Migration(migrations.Migration):
     initial = True
@@ -20,383 +22,385 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name="ApprovalPolicy",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("only", models.BooleanField(default=True, editable=False, unique=True)),
-                (
-                    "mode",
-                    models.CharField(
-                        choices=[
-                            ("in_application", "このシステムで決裁する"),
-                            ("recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"),
-                            ("none", "このシステムでは決裁を扱わない"),
-                        ],
-                        help_text="通知書等、事故の書類、監査の資料、開催通知、運用状況および会議要録の公開に適用します。",
-                        max_length=16,
-                        verbose_name="決裁の方法",
+        CreateModels([
+            migrations.CreateModel(
+                name="ApprovalPolicy",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("only", models.BooleanField(default=True, editable=False, unique=True)),
+                    (
+                        "mode",
+                        models.CharField(
+                            choices=[
+                                ("in_application", "このシステムで決裁する"),
+                                ("recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"),
+                                ("none", "このシステムでは決裁を扱わない"),
+                            ],
+                            help_text="通知書等、事故の書類、監査の資料、開催通知、運用状況および会議要録の公開に適用します。",
+                            max_length=16,
+                            verbose_name="決裁の方法",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "verbose_name": "決裁の方法",
-                "verbose_name_plural": "決裁の方法",
-            },
-        ),
-        migrations.CreateModel(
-            name="HistoricalApprovalPolicy",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                ("only", models.BooleanField(db_index=True, default=True, editable=False)),
-                (
-                    "mode",
-                    models.CharField(
-                        choices=[
-                            ("in_application", "このシステムで決裁する"),
-                            ("recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"),
-                            ("none", "このシステムでは決裁を扱わない"),
-                        ],
-                        help_text="通知書等、事故の書類、監査の資料、開催通知、運用状況および会議要録の公開に適用します。",
-                        max_length=16,
-                        verbose_name="決裁の方法",
+                ],
+                options={
+                    "verbose_name": "決裁の方法",
+                    "verbose_name_plural": "決裁の方法",
+                },
+            ),
+            migrations.CreateModel(
+                name="HistoricalApprovalPolicy",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    ("only", models.BooleanField(db_index=True, default=True, editable=False)),
+                    (
+                        "mode",
+                        models.CharField(
+                            choices=[
+                                ("in_application", "このシステムで決裁する"),
+                                ("recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"),
+                                ("none", "このシステムでは決裁を扱わない"),
+                            ],
+                            help_text="通知書等、事故の書類、監査の資料、開催通知、運用状況および会議要録の公開に適用します。",
+                            max_length=16,
+                            verbose_name="決裁の方法",
+                        ),
                     ),
-                ),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-            ],
-            options={
-                "verbose_name": "historical 決裁の方法",
-                "verbose_name_plural": "historical 決裁の方法",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="Dispatch",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("sealed", models.TextField(blank=True, editable=False, verbose_name="文面（暗号化）")),
-                ("kind", models.CharField(max_length=20, verbose_name="種類")),
-                ("row", models.PositiveBigIntegerField(verbose_name="書類の番号")),
-                ("case", models.PositiveBigIntegerField(blank=True, null=True, verbose_name="事案の番号")),
-                ("title", models.CharField(max_length=300, verbose_name="件名")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("draft", "下書き"),
-                            ("dropped", "取りやめ"),
-                            ("issued", "未送付"),
-                            ("sent", "送付済"),
-                            ("replaced", "訂正済"),
-                            ("cancelled", "取消し"),
-                        ],
-                        default="draft",
-                        max_length=10,
-                        verbose_name="状態",
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                ("organ", models.CharField(max_length=130, verbose_name="実施機関")),
-                ("paper_day", models.DateField(verbose_name="書類の日付")),
-                ("number", models.CharField(blank=True, max_length=60, verbose_name="文書番号")),
-                ("private_number", models.CharField(blank=True, max_length=60, verbose_name="文書番号（暗号化）")),
-                ("options", models.JSONField(blank=True, default=dict, verbose_name="発出時の入力")),
-                (
-                    "approval",
-                    models.CharField(
-                        blank=True,
-                        choices=[
-                            ("requested", "決裁待ち"),
-                            ("returned", "差戻し"),
-                            ("approved", "決裁済"),
-                            ("recorded", "決裁済（記録）"),
-                            ("owed", "事後決裁の記録待ち"),
-                        ],
-                        max_length=10,
-                        verbose_name="決裁",
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                ],
+                options={
+                    "verbose_name": "historical 決裁の方法",
+                    "verbose_name_plural": "historical 決裁の方法",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="Dispatch",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("sealed", models.TextField(blank=True, editable=False, verbose_name="文面（暗号化）")),
+                    ("kind", models.CharField(max_length=20, verbose_name="種類")),
+                    ("row", models.PositiveBigIntegerField(verbose_name="書類の番号")),
+                    ("case", models.PositiveBigIntegerField(blank=True, null=True, verbose_name="事案の番号")),
+                    ("title", models.CharField(max_length=300, verbose_name="件名")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("draft", "下書き"),
+                                ("dropped", "取りやめ"),
+                                ("issued", "未送付"),
+                                ("sent", "送付済"),
+                                ("replaced", "訂正済"),
+                                ("cancelled", "取消し"),
+                            ],
+                            default="draft",
+                            max_length=10,
+                            verbose_name="状態",
+                        ),
                     ),
-                ),
-                ("digest", models.CharField(blank=True, max_length=128, verbose_name="決裁の対象のハッシュ値")),
-                ("approved_on", models.DateField(blank=True, null=True, verbose_name="決裁日")),
-                ("approved_by", models.CharField(blank=True, max_length=300, verbose_name="決裁者")),
-                ("recorded_approver", models.CharField(blank=True, max_length=100, verbose_name="決裁者（記録）")),
-                (
-                    "comment",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="決裁者のコメント",
+                    ("organ", models.CharField(max_length=130, verbose_name="実施機関")),
+                    ("paper_day", models.DateField(verbose_name="書類の日付")),
+                    ("number", models.CharField(blank=True, max_length=60, verbose_name="文書番号")),
+                    ("private_number", models.CharField(blank=True, max_length=60, verbose_name="文書番号（暗号化）")),
+                    ("options", models.JSONField(blank=True, default=dict, verbose_name="発出時の入力")),
+                    (
+                        "approval",
+                        models.CharField(
+                            blank=True,
+                            choices=[
+                                ("requested", "決裁待ち"),
+                                ("returned", "差戻し"),
+                                ("approved", "決裁済"),
+                                ("recorded", "決裁済（記録）"),
+                                ("owed", "事後決裁の記録待ち"),
+                            ],
+                            max_length=10,
+                            verbose_name="決裁",
+                        ),
                     ),
-                ),
-                ("issued_on", models.DateField(blank=True, null=True, verbose_name="発出日")),
-                ("sent_on", models.DateField(blank=True, null=True, verbose_name="送付日")),
-                (
-                    "way",
-                    models.CharField(
-                        blank=True,
-                        choices=[
-                            ("letter", "郵送"),
-                            ("visit", "手渡し・訪問"),
-                            ("mail", "電子メール"),
-                            ("form", "報告フォーム"),
-                            ("web", "ホームページ"),
-                            ("meeting", "会議での配付"),
-                            ("phone", "電話"),
-                            ("other", "その他"),
-                        ],
-                        max_length=10,
-                        verbose_name="送付の方法",
+                    ("digest", models.CharField(blank=True, max_length=128, verbose_name="決裁の対象のハッシュ値")),
+                    ("approved_on", models.DateField(blank=True, null=True, verbose_name="決裁日")),
+                    ("approved_by", models.CharField(blank=True, max_length=300, verbose_name="決裁者")),
+                    ("recorded_approver", models.CharField(blank=True, max_length=100, verbose_name="決裁者（記録）")),
+                    (
+                        "comment",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="決裁者のコメント",
+                        ),
                     ),
-                ),
-                ("cancelled_on", models.DateField(blank=True, null=True, verbose_name="取り消した日")),
-                (
-                    "reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="取消しの理由",
+                    ("issued_on", models.DateField(blank=True, null=True, verbose_name="発出日")),
+                    ("sent_on", models.DateField(blank=True, null=True, verbose_name="送付日")),
+                    (
+                        "way",
+                        models.CharField(
+                            blank=True,
+                            choices=[
+                                ("letter", "郵送"),
+                                ("visit", "手渡し・訪問"),
+                                ("mail", "電子メール"),
+                                ("form", "報告フォーム"),
+                                ("web", "ホームページ"),
+                                ("meeting", "会議での配付"),
+                                ("phone", "電話"),
+                                ("other", "その他"),
+                            ],
+                            max_length=10,
+                            verbose_name="送付の方法",
+                        ),
                     ),
-                ),
-                (
-                    "department",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="起案した課",
+                    ("cancelled_on", models.DateField(blank=True, null=True, verbose_name="取り消した日")),
+                    (
+                        "reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="取消しの理由",
+                        ),
                     ),
-                ),
-                (
-                    "key",
-                    models.ForeignKey(
-                        blank=True,
-                        editable=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="history.casekey",
-                        verbose_name="鍵",
+                    (
+                        "department",
+                        models.ForeignKey(
+                            blank=True,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="起案した課",
+                        ),
                     ),
-                ),
-                (
-                    "replaces",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="corrections",
-                        to="dispatches.dispatch",
-                        verbose_name="訂正する書類",
+                    (
+                        "key",
+                        models.ForeignKey(
+                            blank=True,
+                            editable=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="+",
+                            to="history.casekey",
+                            verbose_name="鍵",
+                        ),
                     ),
-                ),
-                (
-                    "requested_by",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to=settings.AUTH_USER_MODEL,
-                        verbose_name="起案者",
+                    (
+                        "replaces",
+                        models.ForeignKey(
+                            blank=True,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="corrections",
+                            to="dispatches.dispatch",
+                            verbose_name="訂正する書類",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "verbose_name": "決裁・発出の記録",
-                "verbose_name_plural": "決裁・発出の記録",
-            },
-            bases=(organization.scoping.DepartmentScoped, history.sealed.HoldsSealed, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalDispatch",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                ("sealed", models.TextField(blank=True, editable=False, verbose_name="文面（暗号化）")),
-                ("kind", models.CharField(max_length=20, verbose_name="種類")),
-                ("row", models.PositiveBigIntegerField(verbose_name="書類の番号")),
-                ("case", models.PositiveBigIntegerField(blank=True, null=True, verbose_name="事案の番号")),
-                ("title", models.CharField(max_length=300, verbose_name="件名")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("draft", "下書き"),
-                            ("dropped", "取りやめ"),
-                            ("issued", "未送付"),
-                            ("sent", "送付済"),
-                            ("replaced", "訂正済"),
-                            ("cancelled", "取消し"),
-                        ],
-                        default="draft",
-                        max_length=10,
-                        verbose_name="状態",
+                    (
+                        "requested_by",
+                        models.ForeignKey(
+                            blank=True,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="+",
+                            to=settings.AUTH_USER_MODEL,
+                            verbose_name="起案者",
+                        ),
                     ),
-                ),
-                ("organ", models.CharField(max_length=130, verbose_name="実施機関")),
-                ("paper_day", models.DateField(verbose_name="書類の日付")),
-                ("number", models.CharField(blank=True, max_length=60, verbose_name="文書番号")),
-                ("private_number", models.CharField(blank=True, max_length=60, verbose_name="文書番号（暗号化）")),
-                ("options", models.JSONField(blank=True, default=dict, verbose_name="発出時の入力")),
-                (
-                    "approval",
-                    models.CharField(
-                        blank=True,
-                        choices=[
-                            ("requested", "決裁待ち"),
-                            ("returned", "差戻し"),
-                            ("approved", "決裁済"),
-                            ("recorded", "決裁済（記録）"),
-                            ("owed", "事後決裁の記録待ち"),
-                        ],
-                        max_length=10,
-                        verbose_name="決裁",
+                ],
+                options={
+                    "verbose_name": "決裁・発出の記録",
+                    "verbose_name_plural": "決裁・発出の記録",
+                },
+                bases=(organization.scoping.DepartmentScoped, history.sealed.HoldsSealed, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalDispatch",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    ("sealed", models.TextField(blank=True, editable=False, verbose_name="文面（暗号化）")),
+                    ("kind", models.CharField(max_length=20, verbose_name="種類")),
+                    ("row", models.PositiveBigIntegerField(verbose_name="書類の番号")),
+                    ("case", models.PositiveBigIntegerField(blank=True, null=True, verbose_name="事案の番号")),
+                    ("title", models.CharField(max_length=300, verbose_name="件名")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("draft", "下書き"),
+                                ("dropped", "取りやめ"),
+                                ("issued", "未送付"),
+                                ("sent", "送付済"),
+                                ("replaced", "訂正済"),
+                                ("cancelled", "取消し"),
+                            ],
+                            default="draft",
+                            max_length=10,
+                            verbose_name="状態",
+                        ),
                     ),
-                ),
-                ("digest", models.CharField(blank=True, max_length=128, verbose_name="決裁の対象のハッシュ値")),
-                ("approved_on", models.DateField(blank=True, null=True, verbose_name="決裁日")),
-                ("approved_by", models.CharField(blank=True, max_length=300, verbose_name="決裁者")),
-                ("recorded_approver", models.CharField(blank=True, max_length=100, verbose_name="決裁者（記録）")),
-                (
-                    "comment",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="決裁者のコメント",
+                    ("organ", models.CharField(max_length=130, verbose_name="実施機関")),
+                    ("paper_day", models.DateField(verbose_name="書類の日付")),
+                    ("number", models.CharField(blank=True, max_length=60, verbose_name="文書番号")),
+                    ("private_number", models.CharField(blank=True, max_length=60, verbose_name="文書番号（暗号化）")),
+                    ("options", models.JSONField(blank=True, default=dict, verbose_name="発出時の入力")),
+                    (
+                        "approval",
+                        models.CharField(
+                            blank=True,
+                            choices=[
+                                ("requested", "決裁待ち"),
+                                ("returned", "差戻し"),
+                                ("approved", "決裁済"),
+                                ("recorded", "決裁済（記録）"),
+                                ("owed", "事後決裁の記録待ち"),
+                            ],
+                            max_length=10,
+                            verbose_name="決裁",
+                        ),
                     ),
-                ),
-                ("issued_on", models.DateField(blank=True, null=True, verbose_name="発出日")),
-                ("sent_on", models.DateField(blank=True, null=True, verbose_name="送付日")),
-                (
-                    "way",
-                    models.CharField(
-                        blank=True,
-                        choices=[
-                            ("letter", "郵送"),
-                            ("visit", "手渡し・訪問"),
-                            ("mail", "電子メール"),
-                            ("form", "報告フォーム"),
-                            ("web", "ホームページ"),
-                            ("meeting", "会議での配付"),
-                            ("phone", "電話"),
-                            ("other", "その他"),
-                        ],
-                        max_length=10,
-                        verbose_name="送付の方法",
+                    ("digest", models.CharField(blank=True, max_length=128, verbose_name="決裁の対象のハッシュ値")),
+                    ("approved_on", models.DateField(blank=True, null=True, verbose_name="決裁日")),
+                    ("approved_by", models.CharField(blank=True, max_length=300, verbose_name="決裁者")),
+                    ("recorded_approver", models.CharField(blank=True, max_length=100, verbose_name="決裁者（記録）")),
+                    (
+                        "comment",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="決裁者のコメント",
+                        ),
                     ),
-                ),
-                ("cancelled_on", models.DateField(blank=True, null=True, verbose_name="取り消した日")),
-                (
-                    "reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="取消しの理由",
+                    ("issued_on", models.DateField(blank=True, null=True, verbose_name="発出日")),
+                    ("sent_on", models.DateField(blank=True, null=True, verbose_name="送付日")),
+                    (
+                        "way",
+                        models.CharField(
+                            blank=True,
+                            choices=[
+                                ("letter", "郵送"),
+                                ("visit", "手渡し・訪問"),
+                                ("mail", "電子メール"),
+                                ("form", "報告フォーム"),
+                                ("web", "ホームページ"),
+                                ("meeting", "会議での配付"),
+                                ("phone", "電話"),
+                                ("other", "その他"),
+                            ],
+                            max_length=10,
+                            verbose_name="送付の方法",
+                        ),
                     ),
-                ),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-                (
-                    "department",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="起案した課",
+                    ("cancelled_on", models.DateField(blank=True, null=True, verbose_name="取り消した日")),
+                    (
+                        "reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="取消しの理由",
+                        ),
                     ),
-                ),
-                (
-                    "key",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        editable=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="history.casekey",
-                        verbose_name="鍵",
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                (
-                    "replaces",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="dispatches.dispatch",
-                        verbose_name="訂正する書類",
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                    (
+                        "department",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="起案した課",
+                        ),
                     ),
-                ),
-                (
-                    "requested_by",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to=settings.AUTH_USER_MODEL,
-                        verbose_name="起案者",
+                    (
+                        "key",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            editable=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="history.casekey",
+                            verbose_name="鍵",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical 決裁・発出の記録",
-                "verbose_name_plural": "historical 決裁・発出の記録",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
+                    (
+                        "replaces",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="dispatches.dispatch",
+                            verbose_name="訂正する書類",
+                        ),
+                    ),
+                    (
+                        "requested_by",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to=settings.AUTH_USER_MODEL,
+                            verbose_name="起案者",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical 決裁・発出の記録",
+                    "verbose_name_plural": "historical 決裁・発出の記録",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+        ]),
         migrations.AddIndex(
             model_name="dispatch",
             index=models.Index(fields=["kind", "row"], name="dispatch_of_paper"),

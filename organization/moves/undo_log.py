@@ -72,6 +72,8 @@ def _log(written: dict[Any, Counter[int]]) -> dict[str, Any]:
             if model is Assignment:
                 (leavers if before else users).add(after.user_id)
                 departments |= {after.department_id, (before or after).department_id}
+            elif model is HandOver:
+                users |= {after.before_id, after.after_id}
             elif model is not Department:
-                (users if model is HandOver else departments).update([after.before_id, after.after_id])
+                departments |= {after.before_id, after.after_id}
     return log | {"users": sorted(users | leavers), "leavers": sorted(leavers), "departments": sorted(departments)}

@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -9,118 +11,120 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name="historicallinkageversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+        Relabel([
+            migrations.AlterField(
+                model_name="historicallinkageversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicaloutofpurposeuseversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="historicaloutofpurposeuseversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicaloutsourcingversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="historicaloutsourcingversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalprovisionversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="historicalprovisionversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="historicalsupervisionentry",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("manager", "業務責任者"),
-                    ("pledge", "誓約書"),
-                    ("log_check", "ログ点検"),
-                    ("inspection", "実地検査"),
-                    ("staff_change", "従事者の交代"),
-                    ("complaint", "苦情"),
-                    ("review", "年次検証"),
-                ],
-                max_length=16,
-                verbose_name="種類",
+            migrations.AlterField(
+                model_name="historicalsupervisionentry",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("manager", "業務責任者"),
+                        ("pledge", "誓約書"),
+                        ("log_check", "ログ点検"),
+                        ("inspection", "実地検査"),
+                        ("staff_change", "従事者の交代"),
+                        ("complaint", "苦情"),
+                        ("review", "年次検証"),
+                    ],
+                    max_length=16,
+                    verbose_name="種類",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="linkageversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="linkageversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="outofpurposeuseversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="outofpurposeuseversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="outsourcingversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="outsourcingversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="provisionversion",
-            name="route",
-            field=models.CharField(
-                choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
-                default="consultation",
-                max_length=16,
-                verbose_name="手続区分",
+            migrations.AlterField(
+                model_name="provisionversion",
+                name="route",
+                field=models.CharField(
+                    choices=[("consultation", "諮問"), ("report", "報告"), ("notification", "届出"), ("migration", "移行")],
+                    default="consultation",
+                    max_length=16,
+                    verbose_name="手続区分",
+                ),
             ),
-        ),
-        migrations.AlterField(
-            model_name="supervisionentry",
-            name="kind",
-            field=models.CharField(
-                choices=[
-                    ("manager", "業務責任者"),
-                    ("pledge", "誓約書"),
-                    ("log_check", "ログ点検"),
-                    ("inspection", "実地検査"),
-                    ("staff_change", "従事者の交代"),
-                    ("complaint", "苦情"),
-                    ("review", "年次検証"),
-                ],
-                max_length=16,
-                verbose_name="種類",
+            migrations.AlterField(
+                model_name="supervisionentry",
+                name="kind",
+                field=models.CharField(
+                    choices=[
+                        ("manager", "業務責任者"),
+                        ("pledge", "誓約書"),
+                        ("log_check", "ログ点検"),
+                        ("inspection", "実地検査"),
+                        ("staff_change", "従事者の交代"),
+                        ("complaint", "苦情"),
+                        ("review", "年次検証"),
+                    ],
+                    max_length=16,
+                    verbose_name="種類",
+                ),
             ),
-        ),
+        ]),
     ]

@@ -9,6 +9,8 @@ from django.db import migrations, models
 import history.locking
 import organization.scoping
 
+from common.migrating import CreateModels
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -19,193 +21,195 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.CreateModel(
-            name="HistoricalRenewalBatch",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                ("fiscal_year", models.PositiveSmallIntegerField(verbose_name="年度")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("draft", "下書き"),
-                            ("awaiting_head", "課長承認待ち"),
-                            ("approved", "承認済"),
-                            ("withdrawn", "取下げ"),
-                        ],
-                        default="draft",
-                        max_length=16,
-                        verbose_name="状態",
+        CreateModels([
+            migrations.CreateModel(
+                name="HistoricalRenewalBatch",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    ("fiscal_year", models.PositiveSmallIntegerField(verbose_name="年度")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("draft", "下書き"),
+                                ("awaiting_head", "課長承認待ち"),
+                                ("approved", "承認済"),
+                                ("withdrawn", "取下げ"),
+                            ],
+                            default="draft",
+                            max_length=16,
+                            verbose_name="状態",
+                        ),
                     ),
-                ),
-                ("approved_on", models.DateField(blank=True, null=True, verbose_name="承認日")),
-                (
-                    "return_reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="差戻しの理由",
+                    ("approved_on", models.DateField(blank=True, null=True, verbose_name="承認日")),
+                    (
+                        "return_reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="差戻しの理由",
+                        ),
                     ),
-                ),
-                (
-                    "late_reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="事後届出の理由",
+                    (
+                        "late_reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="事後届出の理由",
+                        ),
                     ),
-                ),
-                ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-            ],
-            options={
-                "verbose_name": "historical 年度更新",
-                "verbose_name_plural": "historical 年度更新",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalRenewalLine",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                ("last_day", models.DateField(verbose_name="現在の契約の末日")),
-                (
-                    "choice",
-                    models.CharField(
-                        blank=True,
-                        choices=[("", "未選択"), ("renew", "そのまま更新"), ("change", "変更"), ("end", "終了")],
-                        max_length=8,
-                        verbose_name="扱い",
+                    ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                ("contract_number", models.CharField(blank=True, max_length=100, verbose_name="新しい契約番号")),
-                ("starts_on", models.DateField(blank=True, null=True, verbose_name="新しい初日")),
-                ("ends_on", models.DateField(blank=True, null=True, verbose_name="新しい末日")),
-                ("note", models.CharField(blank=True, max_length=200, verbose_name="変更・終了の理由")),
-                ("exclusion", models.CharField(blank=True, max_length=200, verbose_name="対象外の理由")),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-            ],
-            options={
-                "verbose_name": "historical 年度更新の契約",
-                "verbose_name_plural": "historical 年度更新の契約",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="RenewalBatch",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("fiscal_year", models.PositiveSmallIntegerField(verbose_name="年度")),
-                (
-                    "status",
-                    models.CharField(
-                        choices=[
-                            ("draft", "下書き"),
-                            ("awaiting_head", "課長承認待ち"),
-                            ("approved", "承認済"),
-                            ("withdrawn", "取下げ"),
-                        ],
-                        default="draft",
-                        max_length=16,
-                        verbose_name="状態",
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                ],
+                options={
+                    "verbose_name": "historical 年度更新",
+                    "verbose_name_plural": "historical 年度更新",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalRenewalLine",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    ("last_day", models.DateField(verbose_name="現在の契約の末日")),
+                    (
+                        "choice",
+                        models.CharField(
+                            blank=True,
+                            choices=[("", "未選択"), ("renew", "そのまま更新"), ("change", "変更"), ("end", "終了")],
+                            max_length=8,
+                            verbose_name="扱い",
+                        ),
                     ),
-                ),
-                ("approved_on", models.DateField(blank=True, null=True, verbose_name="承認日")),
-                (
-                    "return_reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="差戻しの理由",
+                    ("contract_number", models.CharField(blank=True, max_length=100, verbose_name="新しい契約番号")),
+                    ("starts_on", models.DateField(blank=True, null=True, verbose_name="新しい初日")),
+                    ("ends_on", models.DateField(blank=True, null=True, verbose_name="新しい末日")),
+                    ("note", models.CharField(blank=True, max_length=200, verbose_name="変更・終了の理由")),
+                    ("exclusion", models.CharField(blank=True, max_length=200, verbose_name="対象外の理由")),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                (
-                    "late_reason",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="事後届出の理由",
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                ],
+                options={
+                    "verbose_name": "historical 年度更新の契約",
+                    "verbose_name_plural": "historical 年度更新の契約",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="RenewalBatch",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("fiscal_year", models.PositiveSmallIntegerField(verbose_name="年度")),
+                    (
+                        "status",
+                        models.CharField(
+                            choices=[
+                                ("draft", "下書き"),
+                                ("awaiting_head", "課長承認待ち"),
+                                ("approved", "承認済"),
+                                ("withdrawn", "取下げ"),
+                            ],
+                            default="draft",
+                            max_length=16,
+                            verbose_name="状態",
+                        ),
                     ),
-                ),
-                ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
-            ],
-            options={
-                "verbose_name": "年度更新",
-                "verbose_name_plural": "年度更新",
-            },
-            bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
-        ),
-        migrations.CreateModel(
-            name="RenewalLine",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("last_day", models.DateField(verbose_name="現在の契約の末日")),
-                (
-                    "choice",
-                    models.CharField(
-                        blank=True,
-                        choices=[("", "未選択"), ("renew", "そのまま更新"), ("change", "変更"), ("end", "終了")],
-                        max_length=8,
-                        verbose_name="扱い",
+                    ("approved_on", models.DateField(blank=True, null=True, verbose_name="承認日")),
+                    (
+                        "return_reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="差戻しの理由",
+                        ),
                     ),
-                ),
-                ("contract_number", models.CharField(blank=True, max_length=100, verbose_name="新しい契約番号")),
-                ("starts_on", models.DateField(blank=True, null=True, verbose_name="新しい初日")),
-                ("ends_on", models.DateField(blank=True, null=True, verbose_name="新しい末日")),
-                ("note", models.CharField(blank=True, max_length=200, verbose_name="変更・終了の理由")),
-                ("exclusion", models.CharField(blank=True, max_length=200, verbose_name="対象外の理由")),
-            ],
-            options={
-                "verbose_name": "年度更新の契約",
-                "verbose_name_plural": "年度更新の契約",
-            },
-        ),
+                    (
+                        "late_reason",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="事後届出の理由",
+                        ),
+                    ),
+                    ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
+                ],
+                options={
+                    "verbose_name": "年度更新",
+                    "verbose_name_plural": "年度更新",
+                },
+                bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+            ),
+            migrations.CreateModel(
+                name="RenewalLine",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("last_day", models.DateField(verbose_name="現在の契約の末日")),
+                    (
+                        "choice",
+                        models.CharField(
+                            blank=True,
+                            choices=[("", "未選択"), ("renew", "そのまま更新"), ("change", "変更"), ("end", "終了")],
+                            max_length=8,
+                            verbose_name="扱い",
+                        ),
+                    ),
+                    ("contract_number", models.CharField(blank=True, max_length=100, verbose_name="新しい契約番号")),
+                    ("starts_on", models.DateField(blank=True, null=True, verbose_name="新しい初日")),
+                    ("ends_on", models.DateField(blank=True, null=True, verbose_name="新しい末日")),
+                    ("note", models.CharField(blank=True, max_length=200, verbose_name="変更・終了の理由")),
+                    ("exclusion", models.CharField(blank=True, max_length=200, verbose_name="対象外の理由")),
+                ],
+                options={
+                    "verbose_name": "年度更新の契約",
+                    "verbose_name_plural": "年度更新の契約",
+                },
+            ),
+        ]),
         migrations.RemoveConstraint(
             model_name="linkageversion",
             name="linkageversion_period_is_not_empty",

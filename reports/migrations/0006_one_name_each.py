@@ -2,6 +2,8 @@
 
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -9,74 +11,76 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name="carriedoveryear",
-            name="incidents",
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name="事故の件数"),
-        ),
-        migrations.AlterField(
-            model_name="historicalcarriedoveryear",
-            name="incidents",
-            field=models.PositiveIntegerField(blank=True, null=True, verbose_name="事故の件数"),
-        ),
-        migrations.AlterField(
-            model_name="historicalregistercompletion",
-            name="register",
-            field=models.CharField(
-                choices=[
-                    ("requests", "開示等請求"),
-                    ("activities", "業務登録"),
-                    ("files", "個人情報ファイル"),
-                    ("outsourcings", "外部委託"),
-                    ("out_of_purpose_uses", "目的外利用"),
-                    ("provisions", "外部提供"),
-                    ("linkages", "電算結合"),
-                    ("reviews", "第三者点検"),
-                    ("incidents", "事故"),
-                ],
-                db_index=True,
-                max_length=24,
-                verbose_name="台帳",
+        Relabel([
+            migrations.AlterField(
+                model_name="carriedoveryear",
+                name="incidents",
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name="事故の件数"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="presumedcompletion",
-            name="register",
-            field=models.CharField(
-                choices=[
-                    ("requests", "開示等請求"),
-                    ("activities", "業務登録"),
-                    ("files", "個人情報ファイル"),
-                    ("outsourcings", "外部委託"),
-                    ("out_of_purpose_uses", "目的外利用"),
-                    ("provisions", "外部提供"),
-                    ("linkages", "電算結合"),
-                    ("reviews", "第三者点検"),
-                    ("incidents", "事故"),
-                ],
-                max_length=24,
-                unique=True,
-                verbose_name="台帳",
+            migrations.AlterField(
+                model_name="historicalcarriedoveryear",
+                name="incidents",
+                field=models.PositiveIntegerField(blank=True, null=True, verbose_name="事故の件数"),
             ),
-        ),
-        migrations.AlterField(
-            model_name="registercompletion",
-            name="register",
-            field=models.CharField(
-                choices=[
-                    ("requests", "開示等請求"),
-                    ("activities", "業務登録"),
-                    ("files", "個人情報ファイル"),
-                    ("outsourcings", "外部委託"),
-                    ("out_of_purpose_uses", "目的外利用"),
-                    ("provisions", "外部提供"),
-                    ("linkages", "電算結合"),
-                    ("reviews", "第三者点検"),
-                    ("incidents", "事故"),
-                ],
-                max_length=24,
-                unique=True,
-                verbose_name="台帳",
+            migrations.AlterField(
+                model_name="historicalregistercompletion",
+                name="register",
+                field=models.CharField(
+                    choices=[
+                        ("requests", "開示等請求"),
+                        ("activities", "業務登録"),
+                        ("files", "個人情報ファイル"),
+                        ("outsourcings", "外部委託"),
+                        ("out_of_purpose_uses", "目的外利用"),
+                        ("provisions", "外部提供"),
+                        ("linkages", "電算結合"),
+                        ("reviews", "第三者点検"),
+                        ("incidents", "事故"),
+                    ],
+                    db_index=True,
+                    max_length=24,
+                    verbose_name="台帳",
+                ),
             ),
-        ),
+            migrations.AlterField(
+                model_name="presumedcompletion",
+                name="register",
+                field=models.CharField(
+                    choices=[
+                        ("requests", "開示等請求"),
+                        ("activities", "業務登録"),
+                        ("files", "個人情報ファイル"),
+                        ("outsourcings", "外部委託"),
+                        ("out_of_purpose_uses", "目的外利用"),
+                        ("provisions", "外部提供"),
+                        ("linkages", "電算結合"),
+                        ("reviews", "第三者点検"),
+                        ("incidents", "事故"),
+                    ],
+                    max_length=24,
+                    unique=True,
+                    verbose_name="台帳",
+                ),
+            ),
+            migrations.AlterField(
+                model_name="registercompletion",
+                name="register",
+                field=models.CharField(
+                    choices=[
+                        ("requests", "開示等請求"),
+                        ("activities", "業務登録"),
+                        ("files", "個人情報ファイル"),
+                        ("outsourcings", "外部委託"),
+                        ("out_of_purpose_uses", "目的外利用"),
+                        ("provisions", "外部提供"),
+                        ("linkages", "電算結合"),
+                        ("reviews", "第三者点検"),
+                        ("incidents", "事故"),
+                    ],
+                    max_length=24,
+                    unique=True,
+                    verbose_name="台帳",
+                ),
+            ),
+        ]),
     ]

@@ -8,6 +8,8 @@ from django.db import migrations, models
 import history.locking
 import organization.scoping
 
+from common.migrating import CreateModels
+
 
 class Migration(migrations.Migration):
     dependencies = [
@@ -84,226 +86,228 @@ class Migration(migrations.Migration):
                 verbose_name="種類",
             ),
         ),
-        migrations.CreateModel(
-            name="HistoricalVisitedDepartment",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-                (
-                    "department",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="対象の課",
+        CreateModels([
+            migrations.CreateModel(
+                name="HistoricalVisitedDepartment",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
                     ),
-                ),
-                (
-                    "matter",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="reports.commissionmatter",
-                        verbose_name="調査",
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                    (
+                        "department",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="対象の課",
+                        ),
                     ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical 調査の対象の課",
-                "verbose_name_plural": "historical 調査の対象の課",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="HistoricalVisitFinding",
-            fields=[
-                ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
-                ("action", models.CharField(max_length=60, verbose_name="操作")),
-                ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
-                ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
-                ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
-                ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
-                ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
-                (
-                    "text",
-                    models.TextField(
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="指摘事項",
+                    (
+                        "matter",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="reports.commissionmatter",
+                            verbose_name="調査",
+                        ),
                     ),
-                ),
-                ("due_on", models.DateField(blank=True, null=True, verbose_name="改善の期限")),
-                (
-                    "improvement",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="改善の内容",
-                    ),
-                ),
-                ("improved_on", models.DateField(blank=True, null=True, verbose_name="改善した日")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
-                ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
-                ("history_id", models.AutoField(primary_key=True, serialize=False)),
-                ("history_date", models.DateTimeField(db_index=True)),
-                ("history_change_reason", models.TextField(null=True)),
-                (
-                    "history_type",
-                    models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
-                ),
-                ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
-                (
-                    "department",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="改善する課",
-                    ),
-                ),
-                (
-                    "matter",
-                    models.ForeignKey(
-                        blank=True,
-                        db_constraint=False,
-                        null=True,
-                        on_delete=django.db.models.deletion.DO_NOTHING,
-                        related_name="+",
-                        to="reports.commissionmatter",
-                        verbose_name="調査",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "historical 委員会の指摘事項",
-                "verbose_name_plural": "historical 委員会の指摘事項",
-                "ordering": ("-history_date", "-history_id"),
-                "get_latest_by": ("history_date", "history_id"),
-            },
-            bases=(simple_history.models.HistoricalChanges, models.Model),
-        ),
-        migrations.CreateModel(
-            name="VisitFinding",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                (
-                    "text",
-                    models.TextField(
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="指摘事項",
-                    ),
-                ),
-                ("due_on", models.DateField(blank=True, null=True, verbose_name="改善の期限")),
-                (
-                    "improvement",
-                    models.TextField(
-                        blank=True,
-                        validators=[
-                            django.core.validators.MaxLengthValidator(
-                                2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
-                            )
-                        ],
-                        verbose_name="改善の内容",
-                    ),
-                ),
-                ("improved_on", models.DateField(blank=True, null=True, verbose_name="改善した日")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
-                ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
-                (
-                    "department",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="改善する課",
-                    ),
-                ),
-                (
-                    "matter",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="findings",
-                        to="reports.commissionmatter",
-                        verbose_name="調査",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "委員会の指摘事項",
-                "verbose_name_plural": "委員会の指摘事項",
-                "ordering": ["pk"],
-            },
-            bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
-        ),
-        migrations.CreateModel(
-            name="VisitedDepartment",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
-                (
-                    "department",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="organization.department",
-                        verbose_name="対象の課",
-                    ),
-                ),
-                (
-                    "matter",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="visited",
-                        to="reports.commissionmatter",
-                        verbose_name="調査",
-                    ),
-                ),
-            ],
-            options={
-                "verbose_name": "調査の対象の課",
-                "verbose_name_plural": "調査の対象の課",
-                "ordering": ["pk"],
-                "constraints": [
-                    models.UniqueConstraint(fields=("matter", "department"), name="visiteddepartment_once")
                 ],
-            },
-        ),
+                options={
+                    "verbose_name": "historical 調査の対象の課",
+                    "verbose_name_plural": "historical 調査の対象の課",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="HistoricalVisitFinding",
+                fields=[
+                    ("id", models.BigIntegerField(auto_created=True, blank=True, db_index=True, verbose_name="ID")),
+                    ("action", models.CharField(max_length=60, verbose_name="操作")),
+                    ("action_label", models.CharField(max_length=100, verbose_name="操作の名称")),
+                    ("actor_name", models.CharField(max_length=100, verbose_name="操作者")),
+                    ("actor_department", models.CharField(blank=True, max_length=200, verbose_name="操作者の所属")),
+                    ("actor_role", models.CharField(max_length=200, verbose_name="操作者の役割")),
+                    ("request_id", models.CharField(blank=True, db_index=True, max_length=32, verbose_name="要求番号")),
+                    (
+                        "text",
+                        models.TextField(
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="指摘事項",
+                        ),
+                    ),
+                    ("due_on", models.DateField(blank=True, null=True, verbose_name="改善の期限")),
+                    (
+                        "improvement",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="改善の内容",
+                        ),
+                    ),
+                    ("improved_on", models.DateField(blank=True, null=True, verbose_name="改善した日")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
+                    ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
+                    ("history_id", models.AutoField(primary_key=True, serialize=False)),
+                    ("history_date", models.DateTimeField(db_index=True)),
+                    ("history_change_reason", models.TextField(null=True)),
+                    (
+                        "history_type",
+                        models.CharField(choices=[("+", "Created"), ("~", "Changed"), ("-", "Deleted")], max_length=1),
+                    ),
+                    ("history_user_id", models.BigIntegerField(null=True, verbose_name="操作者の番号")),
+                    (
+                        "department",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="改善する課",
+                        ),
+                    ),
+                    (
+                        "matter",
+                        models.ForeignKey(
+                            blank=True,
+                            db_constraint=False,
+                            null=True,
+                            on_delete=django.db.models.deletion.DO_NOTHING,
+                            related_name="+",
+                            to="reports.commissionmatter",
+                            verbose_name="調査",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "historical 委員会の指摘事項",
+                    "verbose_name_plural": "historical 委員会の指摘事項",
+                    "ordering": ("-history_date", "-history_id"),
+                    "get_latest_by": ("history_date", "history_id"),
+                },
+                bases=(simple_history.models.HistoricalChanges, models.Model),
+            ),
+            migrations.CreateModel(
+                name="VisitFinding",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    (
+                        "text",
+                        models.TextField(
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="指摘事項",
+                        ),
+                    ),
+                    ("due_on", models.DateField(blank=True, null=True, verbose_name="改善の期限")),
+                    (
+                        "improvement",
+                        models.TextField(
+                            blank=True,
+                            validators=[
+                                django.core.validators.MaxLengthValidator(
+                                    2000, "%(limit_value)d文字以内で入力してください（いま%(show_value)d文字です）。"
+                                )
+                            ],
+                            verbose_name="改善の内容",
+                        ),
+                    ),
+                    ("improved_on", models.DateField(blank=True, null=True, verbose_name="改善した日")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
+                    ("lock", models.PositiveIntegerField(default=0, verbose_name="保存回数")),
+                    (
+                        "department",
+                        models.ForeignKey(
+                            blank=True,
+                            null=True,
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="改善する課",
+                        ),
+                    ),
+                    (
+                        "matter",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="findings",
+                            to="reports.commissionmatter",
+                            verbose_name="調査",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "委員会の指摘事項",
+                    "verbose_name_plural": "委員会の指摘事項",
+                    "ordering": ["pk"],
+                },
+                bases=(history.locking.CountedSaves, organization.scoping.DepartmentScoped, models.Model),
+            ),
+            migrations.CreateModel(
+                name="VisitedDepartment",
+                fields=[
+                    ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                    ("is_removed", models.BooleanField(default=False, verbose_name="取消し")),
+                    (
+                        "department",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="+",
+                            to="organization.department",
+                            verbose_name="対象の課",
+                        ),
+                    ),
+                    (
+                        "matter",
+                        models.ForeignKey(
+                            on_delete=django.db.models.deletion.PROTECT,
+                            related_name="visited",
+                            to="reports.commissionmatter",
+                            verbose_name="調査",
+                        ),
+                    ),
+                ],
+                options={
+                    "verbose_name": "調査の対象の課",
+                    "verbose_name_plural": "調査の対象の課",
+                    "ordering": ["pk"],
+                    "constraints": [
+                        models.UniqueConstraint(fields=("matter", "department"), name="visiteddepartment_once")
+                    ],
+                },
+            ),
+        ]),
     ]

@@ -210,8 +210,10 @@ class TestTwoYears:
         assert few <= MOST
 
     def test_only_the_office_and_the_auditor_see_it(self):
-        people, department = set(Role) - {Role.SYSTEM}, DepartmentFactory()
-        allowed = {role for role in people if signed_in(role, department).get(URL).status_code == 200}
+        people = set(Role) - {Role.SYSTEM}  # each in a department of its own: the office's head reads them too
+        allowed = {
+            role for role in people if signed_in(role, DepartmentFactory(name=f"{role}課")).get(URL).status_code == 200
+        }
         assert allowed == {Role.OFFICE, Role.AUDITOR}
 
     def test_each_figure_leads_to_the_requests_that_it_counts(self, office):

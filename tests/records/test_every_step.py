@@ -113,7 +113,7 @@ NOT_TRIED_HERE = {
     "filing_text", "correct_paper", "carry_correction", "supervision", "add_supervision", "correct_supervision",
     "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
     "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
-    "attach_clauses", "remove_clauses",
+    "attach_clauses", "remove_clauses", "attach_supervision_file", "remove_supervision_file",
     "start_registration", "link_activity", "fulfil_conditions", "undo_fulfilment",
     "withdraw_consent", "undo_consent_withdrawal", "undo_provider_answer", "undo_record_removal", "undo_ending_answer",
     "undo_contract", "undo_completion", "undo_migration", "explain_late_filing", "confirm_data_categories",

@@ -148,7 +148,7 @@ def test_the_tables_are_files_too(ward):
 def test_the_page_asks_as_much_of_a_full_year_as_of_an_empty_one(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
     full, empty = (statements(lambda year=year: office.get(f"{URL}?year={year}")) for year in (2021, 2022))
-    assert empty <= full <= MOST_ON_THE_PAGE
+    assert empty - 1 <= full <= MOST_ON_THE_PAGE  # only a report that is still to be issued reads 決裁の方法
     assert statements(lambda: annual_report(2021)) <= MOST_IN_THE_DATA
 
 

@@ -198,7 +198,7 @@ class DepartmentName(Text):
         return self._book
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Department | None:
-        """The department on the last day of the row: the day before its abolition, else today.
+        """The department on the last day of the row: the day before its abolition, else today or its later 開始日.
 
         What the register already says is taken as it is, also when that department is gone.
         """
@@ -232,7 +232,7 @@ class DepartmentName(Text):
 
     def _last_day(self, row: Any) -> date:
         try:
-            ended = day_of(plain(row.get("廃止年月日")))
+            ended, begins = (day_of(plain(row.get(label))) for label in ("廃止年月日", "開始日"))
         except (ValueError, ValidationError):
             return self.today  # the wrong date is told at its own cell
-        return ended - timedelta(days=1) if ended else self.today
+        return ended - timedelta(days=1) if ended else max(self.today, begins or date.min)

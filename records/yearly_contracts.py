@@ -12,7 +12,7 @@ from organization.models import Department
 from organization.models.departments import with_predecessors
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
 from records.models.renewals import OPEN, RenewalChoice
-from records.states import Status
+from records.states import UNDECIDED, Status
 
 AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
 _YEAR, _DAY = timedelta(days=365), timedelta(days=1)
@@ -102,6 +102,14 @@ def contracts_of(department: Department, day: date) -> list[Contract]:
     """Those of a department, and of the ones whose work it took over."""
     owned = OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day))
     return due(candidates(day).filter(owned), day)
+
+
+def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
+    """The undecided changes and ends of its contracts that would be due without them."""
+    owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))
+    rows = OutsourcingVersion.objects.filter(replaces__in=owned, valid_from=None, status__in=UNDECIDED)
+    rows = rows.exclude(replaces__contract_renewal=Renewal.NONE).select_related("proposal", "replaces__proposal")
+    return [row for row in rows.order_by("pk") if _last_day(row.replaces, day)]
 
 
 def open_batch(department: Department, day: date) -> RenewalBatch | None:

@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, OuterRef, Subquery, Value, When
+from django.db.models import BigIntegerField, Case, OuterRef, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Replace
 
 from common.fields import StartTransform
-from incidents.models import Incident, IncidentDepartment
+from incidents.models import Incident, IncidentDepartment, Quantity
+from incidents.models.quantities import PERSONS, Counted
 from organization.department_names import full_name_of
 from web.columns import Kind, extra_column, field_columns
 
@@ -26,7 +27,16 @@ _SHARES = IncidentDepartment.objects.filter(incident=OuterRef("pk"), is_removed=
 DEPARTMENT = Coalesce(
     Subquery(_SHARES.order_by("position", "pk").values("department")[:1]), "department", output_field=BigIntegerField()
 )
+_PERSONS = Quantity.objects.filter(
+    incident=OuterRef("pk"), is_removed=False, counted=Counted.AFFECTED, unit=PERSONS, is_gross=False
+)
 EXTRA = [
+    extra_column(
+        "対象の人数",
+        Subquery(_PERSONS.order_by().values("incident").annotate(n=Sum("value")).values("n")),
+        Kind.NUMBER,
+        group="個人情報",
+    ),
     extra_column("年度", OCCURRED, Kind.YEAR),
     extra_column("筆頭の所管課", full_name_of(DEPARTMENT), Kind.CHOICE),
     extra_column("原因の分類", "cause_code__name", Kind.CHOICE, group="内容"),

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 
+from django.utils import timezone
+
 from common.municipality import localize
 from common.wareki import format_date
 from history.writing import Actor
@@ -226,18 +228,32 @@ class Plan:
             self._refuse(line, "後任には、本人以外の職員を入力してください。")
         elif any(other != successor for _, other in named):
             self._refuse(line, f"{user.name}さんの後任が、他の行と異なります。1人にしてください。")
+        elif not self._keeps_entered and self._has_other_successor(user, successor):
+            self._refuse(
+                line,
+                f"{user.name}さんには、この日の後任が登録済みです。後任を改めるには、「予定されている異動・改正」で"
+                "先の異動を取り消してください。",
+            )
         elif not heir.lines:
-            lasting = [row for row in self.staff.of(successor.pk) if self.staff.course(row)[-1].valid_to is None]
-            for row in left:
-                held = [one for one in (*lasting, *heir.beginning) if self.staff.has_begun(one)]
-                if not any(_post(one) == _post(row) for one in held):
-                    self._begin(heir, successor, row.department, row.role)
+            self._inherit(heir, successor, left)
         elif not heir.move.departments:
             self._refuse(line, f"後任の{successor.name}さんは、この日に退職します。別の職員を入力してください。")
         elif left and heir.move.leaves({row.department_id for row in left}):
             self.warnings.append(
                 f"{user.name}さんの後任の{successor.name}さんは、異動先が別の課のため、記録を引き継げません。"
             )
+
+    def _inherit(self, heir: Person, successor: User, left: list[Assignment]) -> None:
+        lasting = [row for row in self.staff.of(successor.pk) if self.staff.course(row)[-1].valid_to is None]
+        for row in left:
+            held = [one for one in (*lasting, *heir.beginning) if self.staff.has_begun(one)]
+            if not any(_post(one) == _post(row) for one in held):
+                self._begin(heir, successor, row.department, row.role)
+
+    def _has_other_successor(self, user: User, successor: User) -> bool:
+        """Who would keep the roles that they were given. From its day on, a table can no longer be cancelled."""
+        named = {after for after, before, on in self._handed if (before, on) == (user.pk, self.on)}
+        return self.on > timezone.localdate() and bool(named - {successor.pk})
 
     def _after(self) -> list[Assignment]:
         """Who holds what on the day, without deputies."""

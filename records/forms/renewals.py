@@ -11,7 +11,8 @@ from django.forms.boundfield import BoundField
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.validators import reason_text
-from common.wareki import format_date
+from common.values.dates import Around, Side
+from common.wareki import PartialDate, format_date
 from records.models import RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
 from records.services.completing import missing_fields
@@ -20,6 +21,17 @@ from records.yearly_contracts import Contract
 from web.forms import area
 
 NAMES = [field.name for field in fields(Mark)]
+
+
+class _DayNear(WholeDateField):
+    """「3/31」 is the one nearest to `expected`, which may be more than a year away."""
+
+    def __init__(self, expected: date) -> None:
+        super().__init__()
+        self.expected = expected
+
+    def parse(self, text: str, around: Around) -> PartialDate:
+        return super().parse(text, Around(self.expected, Side.EITHER))
 
 
 class RenewalForm(WardForm):
@@ -56,8 +68,8 @@ class RenewalForm(WardForm):
         row: dict[str, forms.Field] = {
             "choice": forms.ChoiceField(choices=RenewalChoice.choices),
             "contract_number": forms.CharField(max_length=100),
-            "starts_on": WholeDateField(),
-            "ends_on": WholeDateField(),
+            "starts_on": _DayNear(contract.next_period[0]),
+            "ends_on": _DayNear(contract.next_period[1]),
             "note": forms.CharField(max_length=200),
         }
         for name, field in row.items():

@@ -1,9 +1,11 @@
 """A department's answers on 要配慮個人情報 and 特定個人情報, for a record that has left the editor."""
 
+from collections.abc import Mapping
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
@@ -38,5 +40,21 @@ def confirm_data_categories(
         raise ValidationError({"number_data": _PRINTED})
     record.full_clean()
     record.save_as(actor, action=ACTION)
-    carry_into_change(record, changed, before, actor=actor, reason=rules.RULES[ACTION].label)
+    latest = _carry_into_coming(record, changed, before, actor)
+    carry_into_change(latest, changed, before, actor=actor, reason=rules.RULES[ACTION].label)
     return record
+
+
+def _carry_into_coming(record: Any, names: list[str], before: Mapping[str, Any], actor: Actor) -> RecordVersion:
+    """Versions that are accepted for a later day began as copies too. Returns the last one that took the answers."""
+    coming = record.replaced_by.select_for_update().filter(valid_from__gt=timezone.localdate()).first()
+    if coming is None or not (same := [name for name in names if getattr(coming, name) == before[name]]):
+        return record  # type: ignore[no-any-return]
+    printed = _printed(coming)
+    for name in same:
+        setattr(coming, name, getattr(record, name))
+    if _printed(coming) != printed:
+        return record  # type: ignore[no-any-return]
+    coming.lock += 1
+    coming.save_as(actor, action=ACTION)
+    return _carry_into_coming(coming, same, before, actor)

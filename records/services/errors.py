@@ -105,7 +105,10 @@ class AlreadyChanged(DomainError):
     """変更済み: a later version took effect; only the latest can be changed."""
 
     def __init__(self) -> None:
-        super().__init__("この記録票は既に変更されています。最新の記録票から変更を起案してください。")
+        super().__init__(
+            "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
+            "年度更新の効力発生より前に変更・終了する場合は、年度更新のページで「この契約のみ取消し」を行います。"
+        )
 
 
 class ChangeTooEarly(DomainError):

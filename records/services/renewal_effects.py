@@ -10,6 +10,7 @@ from django.utils import timezone
 from common.wareki import BLANK, PartialDate
 from history.errors import DomainError
 from organization.models import Department, User
+from organization.models.departments import successors_on
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Proposal, RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
 from records.services.amending import copy_for_change
@@ -40,6 +41,9 @@ def next_version(line: Any, proposal: Proposal, position: int = 1) -> Outsourcin
         draft.period_to = last
     draft.contract_from, draft.contract_to = PartialDate.of(line.starts_on), last
     draft.contract_number, draft.clauses_signed_on = line.contract_number, BLANK
+    owner = proposal.department
+    if not owner.exists_on(line.starts_on) and len(heirs := successors_on(owner, line.starts_on)) == 1:
+        draft.department_name, draft.responsible = heirs[0].full_name, heirs[0].head_title
     return draft  # type: ignore[no-any-return]
 
 
@@ -125,6 +129,21 @@ def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
             end.answer, end.note = EndingAnswer.NONE, ""
             end.save_as(actor, action=_UNDO, reason=reason)
         line.proposal, line.exclusion = None, ""
+
+
+def undo_line(line: RenewalLine, *, reason: str, actor: User) -> None:
+    """One renewed version was never in force; the others stay. Raises as `undo`."""
+    proposal = lock_proposal(line.proposal)
+    records = proposal.records()
+    if proposal.status != Status.NOTIFIED:
+        raise CannotUndo(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
+    if len(records) == 1:
+        _withdraw(proposal, True, reason, actor)
+    else:
+        for record in (one for one in records if one.replaces_id == line.record_id):
+            record.status = Status.WITHDRAWN
+            end_force(record, actor, _UNDO, reason)
+    line.proposal, line.exclusion = None, "承認の後に、この契約の更新を取り消しました。"
 
 
 def _withdraw(proposal: Proposal, is_renewal: bool, reason: str, actor: User) -> None:

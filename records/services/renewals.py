@@ -183,6 +183,20 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
     return _save(batch, "undo_renewal", actor, reason)
 
 
+@transaction.atomic
+def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: User) -> RenewalBatch:
+    """One unchanged contract is due again, and can be changed or ended. Raises as `undo_renewal`."""
+    batch = _lock(batch, "undo_renewal", actor)
+    found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
+    if found is None:
+        raise RenewalRefused("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")
+    renewal_effects.undo_line(found, reason=reason, actor=actor)
+    found.save_as(actor, action="undo_renewal", reason=reason)
+    words = f"「{batch}」のうち、「{found}」の更新が取り消されました。理由：{reason}"
+    notify([_department(batch, actor)], words, batch.get_absolute_url(), actor=actor, office=True)
+    return _save(batch, "undo_renewal", actor, reason)
+
+
 def summary(lines: Sequence[RenewalLine]) -> str:
     """「そのまま更新38件、変更1件、対象外1件」."""
     counts = Counter("対象外" if line.exclusion else line.get_choice_display() for line in lines)

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.utils.functional import cached_property
 
@@ -16,7 +16,7 @@ from organization.models import Department
 from organization.models.departments import heir_for, successors_on
 from records import yearly_contracts
 from records.forms.renewals import RenewalForm
-from records.models import RenewalBatch
+from records.models import RenewalBatch, RenewalLine
 from records.models.renewals import OPEN, BatchStatus, table_url
 from records.services import renewals
 from records.yearly_contracts import Contract
@@ -100,6 +100,7 @@ class RenewContractsView(ServiceFormView):
         return {
             "batch": self.batch,
             "rows": form.rows(),
+            "under_way": yearly_contracts.under_way(self.object, self.today),
             "left": len(self.contracts) - len(self.shown),
             "days": yearly_contracts.AHEAD.days,
             "others": [(one, table_url(one)) for one in self.departments if one != self.object],
@@ -164,3 +165,22 @@ class UndoRenewalView(RenewalStepView):
         "変更と終了の案件は、受理前のものを取り下げます。受理済みのものは残ります。"
     )
     success_message = "承認を取り消しました。"
+
+    @cached_property
+    def line(self) -> RenewalLine | None:
+        """`?line=` names the one contract whose renewal is undone."""
+        asked = self.request.GET.get("line")
+        return None if asked is None else get_object_or_404(self.object.lines, pk=row_number(asked) or 0)
+
+    def get_explanation(self) -> str:
+        if self.line is None:
+            return super().get_explanation()
+        return (
+            f"「{self.line}」の更新のみを取り消します。現在の記録票を変更・終了でき、改めて年度更新の対象になります。"
+        )
+
+    def perform(self, form: Any) -> Any:
+        if self.line is None:
+            return super().perform(form)
+        reason = form.cleaned_data["reason"]
+        return renewals.undo_renewal_line(self.object, line=self.line.pk, reason=reason, actor=self.user)

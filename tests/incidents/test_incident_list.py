@@ -151,3 +151,8 @@ class TestTwoCases:
         page = shown(office, reverse(LIST))
         assert len(page) == 3
         assert exported(office, reverse(LIST), "csv-utf8") == as_released(page)
+
+
+def test_the_persons_of_a_case_are_a_number_whatever_else_it_counts(office):
+    large, *_ = (reported(figures=figures) for figures in ("150名分", "300件", "2名分"))
+    assert cases(office, "?f.対象の人数.from=100") == [large]

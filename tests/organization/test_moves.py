@@ -105,6 +105,12 @@ def test_a_job_title_keeps_an_offices_role_at_home_and_never_takes_it_along(w):
     ]
 
 
+def test_a_successor_is_not_replaced_while_the_first_would_keep_the_role(w):
+    move_staff([Line(w.head, w.care, successor=w.a)], on=ON, **BY)
+    with refused(ValidationError, "後任が登録済み"):
+        move_staff([Line(w.head, w.care, successor=w.b)], on=ON, **BY)
+
+
 def test_what_is_refused_writes_nothing(w):
     admin, other = person(Role.ADMIN, w.tax), person(Role.ADMIN, w.tax)
     for lines, words in [

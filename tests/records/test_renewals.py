@@ -14,12 +14,14 @@ from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role, User
-from organization.reorganizing import reorganize
+from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
 from records.businesses import Business
+from records.forms.renewals import RenewalForm
 from records.late_filings import late_filing
 from records.models import OutsourcingVersion, Proposal, RenewalBatch
 from records.services import amending, record_ends, renewals, undoing
+from records.services.data_categories import confirm_data_categories
 from records.services.endings import answer_of
 from records.services.revisions import is_untouched
 from records.yearly_contracts import _last_day, contracts_of
@@ -141,6 +143,38 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
     assert [one.valid_to for one in due(ward.own)] == [None, NEXT, None]
     renewals.submit_renewal(batch, actor=ward.head)
     assert successor(ward.endless).valid_from == NEXT
+
+
+def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client):
+    batch = renewals.approve_renewal(requested(ward.own, ward.clerk), actor=ward.head)
+    client.force_login(ward.head)
+    url = f"{reverse('undo_renewal', args=[batch.pk])}?line={batch.lines.get(record=ward.endless).pk}"
+    assert url in client.get(batch.get_absolute_url()).text
+    assert [client.post(url, {"reason": WHY}).status_code for _ in range(2)] == [303, 422]
+    assert (due(ward.own), successor(ward.yearly).valid_from) == ([ward.endless], NEXT)
+    change = amending.revise_record(due(ward.own)[0], title="途中の変更", reason=WHY, token=token(), actor=ward.clerk)
+    assert due(ward.own) == []
+    assert successor(ward.endless).proposal.get_absolute_url() in client.get(TABLE).text, change
+
+
+def test_the_next_sheet_has_the_section_of_its_first_day_and_answers_given_since(ward):
+    new = NewDepartment("納税課", ward.own.parent, "納税課長")
+    reorganize([ward.own], [new], on=NEXT, actor=SYSTEM, reason="改称")
+    ward.own.refresh_from_db()
+    renewals.approve_renewal(requested(ward.own, ward.clerk), actor=ward.head)
+    running = OutsourcingVersion.objects.get(pk=ward.endless.pk)
+    confirm_data_categories(running, sensitive_data="yes", number_data="", lock=running.lock, actor=ward.clerk)
+    coming = successor(ward.endless)
+    assert (coming.department_name.endswith("納税課"), coming.responsible) == (True, "納税課長")
+    assert coming.sensitive_data == "yes"
+
+
+def test_days_without_a_year_are_those_of_the_next_contract(ward):
+    contracts = contracts_of(ward.own, TODAY)
+    fields = RenewalForm(contracts=contracts, batch=None, today=TODAY).fields
+    typed = zip(("starts_on", "ends_on"), contracts[0].next_period, strict=True)
+    days = [fields[f"{name}_{contracts[0].record.pk}"].clean(f"{day.month}/{day.day}") for name, day in typed]
+    assert tuple(days) == contracts[0].next_period
 
 
 def test_the_others_become_proposals_or_run_out(ward):

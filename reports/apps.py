@@ -16,7 +16,9 @@ class ReportsConfig(AppConfig):
         from reports.paper_kind import AnnualReports
         from reports.resources import register_resource
         from reports.sheets import register_annual_report
+        from reports.visits.evidence import finding_tables
         from reports.visits.shares import OPEN_FINDINGS
+        from safeguards.board import tables
 
         register_part(load_reports)
         register_annual_report()
@@ -24,3 +26,4 @@ class ReportsConfig(AppConfig):
         register_resource()
         reassignment.exempt(VisitedDepartment, "department", "調査を受けたときの課であり、改正ののちも変わらない")
         reassignment.register(VisitFinding, OPEN_FINDINGS)
+        tables.register(finding_tables)

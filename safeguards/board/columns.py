@@ -181,6 +181,7 @@ def _audit(scope: Scope) -> Column:
         note = f"{format_date(planned_on, 'short')}に予定" if planned_on else "監査の計画が必要"
         note = note if own.state in (OPEN, OVERDUE) else "この年度は対象外" if last and own.state != DONE else ""
         listed = Figure(1, f"{url_of('rotation_list')}?as_of={scope.day}&section={line.department.pk}")
+        last = f"前回 {last}" if last and own.state != DONE else last
         text = last or ("対象外" if own.state == NOT_APPLICABLE else "未実施")
         cells[line.department] = Cell(own.state, text, note, listed, is_offices=True)
     rule = f"{schedule.rotation.years}年で全課を一巡" if schedule.rotation else "中期監査計画なし"

@@ -1,40 +1,32 @@
 """The 指定書 of each 課, and the year's evidence for an inspector, as PDFs. They print the data as it stands."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import Any
 
+from django.db.models import QuerySet
 from django.template.loader import render_to_string
 
-from audits.models import AuditFinding, AuditStatus
+from audits.models import Audit, AuditFinding, AuditStatus
 from audits.rotation.schedule import Schedule
+from common import fiscal_year
 from common.batches import batched
 from common.wareki import format_date
 from organization.models import Department
 from printing import output, pdf
 from records.inspection_status import departments_of, state_in_year
-from records.inspections import next_inspections
-from records.models import OutsourcingVersion
+from records.inspections import INSPECTION, next_inspections
+from records.models import OutsourcingVersion, SupervisionEntry
+from records.models.supervision import CHECK_RESULTS, REPORT, UNMET
 from safeguards.board import evidence
 from safeguards.board.report import draft
 from safeguards.board.rows import Board
 from safeguards.board.scopes import Scope
-from safeguards.models import WARD_POSTS, Designation, DesignationKind, Duty, SelfCheckAnswer
+from safeguards.board.tables import FURTHER, Table, day_cell
+from safeguards.models import WARD_POSTS, CourseAttendance, Designation, DesignationKind, Duty, SelfCheckAnswer
 from web.figures import DONE, NOT_APPLICABLE, STATE_LABELS
 
 _NAMES_A_ROW = 40  # a row of a table is not broken across pages
-
-
-class Table(NamedTuple):
-    """A heading that ends in * makes a narrow column."""
-
-    title: str
-    headings: Sequence[str]
-    rows: Iterable[Sequence[Any]]
-
-
-def _day(day: Any) -> str:
-    return format_date(day, "short") if day else ""
 
 
 def _fragment(title: str, facts: Iterable[tuple[str, str]], tables: Iterable[Table], lead: str = "") -> str:
@@ -78,7 +70,7 @@ def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:
             ("所管課", section.full_name),
             (scope.plan.manager_title, manager(section, rosters[section])),
         ]
-        rows = ([row.work_name, row.number, row.name, row.post, _day(row.valid_from)] for row in handlers)
+        rows = ([row.work_name, row.number, row.name, row.post, day_cell(row.valid_from)] for row in handlers)
         table = Table("事務取扱担当者", ["事務", "職員番号*", "氏名*", "職名*", "指定日*"], rows)
         fragments.append(_fragment(title, facts, [table], "つぎの職員を、事務取扱担当者に指定する。"))
     return pdf.render(output.checked(fragments, allow_missing=allow_missing), title=title)
@@ -94,6 +86,7 @@ def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
         *[Table("概要", ["事項", "状況*", "件数", "備考"], answers)] * is_whole,
         Table("課別の実施状況", ["所管課", *(str(duty.label) for duty in duties)], states),
         *(table for duty in duties for table in _TABLES[duty](scope)),
+        *(table for source in FURTHER for table in source(scope)),
     ]
     facts = [
         ("基準日", format_date(scope.day)),
@@ -127,26 +120,46 @@ def _roster(scope: Scope) -> Iterator[Table]:
         for row in rows
     )
     yield Table("責任者と事務取扱担当者", ["所管課*", "事務・区分", "人数*", "氏名"], _in_groups(people))
+    if ended := _ended(scope).exclude(kind=DesignationKind.STAFF):
+        rows = (
+            [scope.name_of(one.department_id or 0), str(one), day_cell(one.valid_from), day_cell(one.valid_to)]
+            for one in ended
+        )
+        yield Table("年度内に解除した指定", ["所管課*", "氏名（事務・区分）", "指定日*", "解除日*"], rows)
+
+
+def _ended(scope: Scope) -> QuerySet[Designation]:
+    """Within the year so far, and not merely carried over by a reorganisation."""
+    rows = Designation.objects.standing()
+    within = rows.filter(valid_to__gt=fiscal_year.first_day(scope.year), valid_to__lte=scope.day)
+    carried = rows.exclude(continues=None).values("continues")
+    return within.filter(department__in=scope.departments).exclude(pk__in=carried)  # type: ignore[no-any-return]
 
 
 def _training(scope: Scope) -> Iterator[Table]:
     courses = evidence.courses(scope)
-    plan = ([one.title, one.get_audience_display(), _day(one.due_on)] for one in courses)
+    plan = ([one.title, one.get_audience_display(), day_cell(one.due_on)] for one in courses)
     yield Table("研修の計画", ["研修", "対象者", "受講の期限*"], plan)
     trainees = evidence.trainees(scope, courses)
     for course in courses:
         people = (
-            ((scope.name_of(one.department_id), one.result), f"{one.name} {_day(one.attended_on)}".strip())
+            ((scope.name_of(one.department_id), one.result), f"{one.name} {day_cell(one.attended_on)}".strip())
             for one in trainees
             if one.course is course
         )
         yield Table(f"受講の記録：{course}", ["所管課*", "状況*", "人数*", "氏名と日付"], _in_groups(people))
+    names = dict(
+        _ended(scope).exclude(number__in=evidence.roster(scope).values("number")).values_list("number", "name")
+    )
+    if former := CourseAttendance.objects.standing().filter(course__in=courses, number__in=names, is_excused=False):
+        rows = ([one.course, names[one.number], day_cell(one.attended_on)] for one in former.select_related("course"))
+        yield Table("年度内に名簿から外れた職員の受講", ["研修", "氏名", "受講した日*"], rows)
 
 
 def _self_checks(scope: Scope) -> Iterator[Table]:
     sheets = [one.sheet for one in evidence.checks(scope)]
     rows = (
-        [one.department.full_name, one.get_status_display(), _day(one.submitted_on), one.approver] for one in sheets
+        [one.department.full_name, one.get_status_display(), day_cell(one.submitted_on), one.approver] for one in sheets
     )
     yield Table("自己点検の提出", ["所管課", "状態", "承認日*", "承認者"], rows)
     answers = SelfCheckAnswer.objects.filter(sheet__in=[one for one in sheets if one.submitted_on])
@@ -157,13 +170,14 @@ def _self_checks(scope: Scope) -> Iterator[Table]:
     yield Table("自己点検の項目別の回答", ["点検項目", "適*", "否*", "該当なし*"], counts)
     unmet = evidence.unmet_answers(scope.year).filter(sheet__in=sheets).select_related("sheet__department__parent")
     rows = (
-        [one.department.full_name, one.text, f"{one.measure}（期限 {_day(one.due_on)}）", _remedy(one)] for one in unmet
+        [one.department.full_name, one.text, f"{one.measure}（期限 {day_cell(one.due_on)}）", _remedy(one)]
+        for one in unmet
     )
     yield Table("「否」の項目と改善", ["所管課*", "点検項目", "改善策", "改善の状況"], rows)
 
 
 def _remedy(answer: Any) -> str:
-    done = f"：{answer.improvement}（{_day(answer.improved_on)}）" if answer.improved_on else ""
+    done = f"：{answer.improvement}（{day_cell(answer.improved_on)}）" if answer.improved_on else ""
     return f"{answer.get_status_display()}{done}"
 
 
@@ -173,7 +187,7 @@ def _logs(scope: Scope) -> Iterator[Table]:
         [
             f"{scope.name_of(one.system.department_id)}\n{one.system}",
             one.period,
-            f"{_day(one.reviewed_on)}\n{one.reviewer}",
+            f"{day_cell(one.reviewed_on)}\n{one.reviewer}",
             one.method,
             f"{one.anomalies}\n対応：{one.action_taken}" if one.anomalies else "異常なし",
         ]
@@ -184,21 +198,43 @@ def _logs(scope: Scope) -> Iterator[Table]:
 
 def _inspections(scope: Scope) -> Iterator[Table]:
     rows = (
-        [one.department, f"{one.title}\n{one.partner}", _day(one.last_on), STATE_LABELS[state]]
+        [one.department, f"{one.title}\n{one.partner}", day_cell(one.last_on), STATE_LABELS[state]]
         for one in next_inspections(OutsourcingVersion.objects.all(), scope.day)
         if (state := state_in_year(one, scope.day)) != NOT_APPLICABLE
         and not scope.departments.isdisjoint(departments_of(one, scope.lineage))
     )
     yield Table("委託先の実地検査", ["所管課*", "件名・委託先", "前回の検査*", "状況*"], rows)
+    entries = SupervisionEntry.objects.as_of(scope.day).filter(
+        SupervisionEntry.owned_by(scope.departments),
+        kind__in=(INSPECTION, REPORT),
+        outsourcing__isnull=False,
+        on__gte=fiscal_year.first_day(scope.year),
+    )
+    versions = OutsourcingVersion.objects.filter(
+        outsourcing__in=entries.values("outsourcing"), valid_from__isnull=False
+    )
+    named = versions.order_by("valid_from").values_list("outsourcing", "subject", "activity_name", "partner_name")
+    titles = {pk: f"{subject or activity}\n{partner}" for pk, subject, activity, partner in named}
+    rows = (
+        [titles[one.outsourcing_id], f"{one}\n{day_cell(one.on)}\n{one.by_whom}", _result(one)]
+        for one in entries.order_by("on", "pk")
+    )
+    yield Table("実地検査と書面報告の記録", ["件名・委託先", "種類・実施日・実施者*", "結果"], rows)
+
+
+def _result(entry: SupervisionEntry) -> str:
+    return "\n".join([entry.text, *(line for line in entry.check_lines if line.startswith(CHECK_RESULTS[UNMET]))])
 
 
 def _audits(scope: Scope) -> Iterator[Table]:
     lines = [line for line in Schedule(scope.day).lines() if line.department in scope.lines]
-    rows = ([line.department.full_name, _day(line.last_on), STATE_LABELS[line.state]] for line in lines)
+    rows = ([line.department.full_name, day_cell(line.last_on), STATE_LABELS[line.state]] for line in lines)
     yield Table("監査", ["所管課", "前回の監査*", "年度内の監査*"], rows)
-    found = AuditFinding.objects.standing().filter(
-        audit__status=AuditStatus.SETTLED, audit__fiscal_year=scope.year, audit__department__in=scope.departments
+    held = Audit.objects.standing().filter(
+        status=AuditStatus.SETTLED, fiscal_year=scope.year, department__in=scope.departments
     )
+    yield Table("結果が確定した監査", ["監査対象", "実施日*"], ([one.name, day_cell(one.held_on)] for one in held))
+    found = AuditFinding.objects.standing().filter(audit__in=held)
     findings = ([one.audit.name, one.text, _remedy(one)] for one in found.select_related("audit"))
     yield Table("監査の指摘事項と改善", ["監査対象*", "指摘事項", "改善の状況"], findings)
 

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from django.db.models import Count
 from django.urls import reverse
 
-from audits.models import FindingStatus, Training
+from audits.models import Audit, FindingStatus, Training
 from audits.rotation.status import audit_status
 from common import fiscal_year
 from records.models import OutsourcingVersion
@@ -91,7 +91,8 @@ def _further_facts(duty: Duty, board: Board) -> Iterator[Fact]:
         yield fact("うち改善済", unmet.filter(status=FindingStatus.DONE).count(), "remedy_list", "&status=done")
     elif duty == Duty.AUDIT and duty in board.totals:  # 実施済 also waits for the findings
         ward = audit_status(year, board.scope.today)[WARD]
-        yield from (Fact("監査の結果が確定した課", ward.audited, "課"), Fact("未改善の指摘事項", ward.findings, "件"))
+        yield fact("計画・実施した監査", Audit.objects.standing().filter(fiscal_year=year).count(), "audit_list")
+        yield from (Fact("監査を終えた課", ward.audited, "課"), Fact("未改善の指摘事項", ward.findings, "件"))
     elif duty == Duty.LOG_REVIEW and duty in board.totals:
         reviews = evidence.reviews(year)
         yield fact("点検の記録", reviews.count(), "log_review_list")

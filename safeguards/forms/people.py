@@ -110,6 +110,7 @@ class ImportAttendanceForm(StepForm):
         help_text="CSVまたはExcel。職員番号の列が必要です。氏名、受講状況、受講日（修了日）の列があれば、読み取ります。",
     )
     attended_on = day_box("受講した日", required=False, side=Side.PAST)
+    is_same_course = forms.BooleanField(label="一覧の研修名が異なっても、この研修として取り込む", required=False)
     token = token_field()
     optional_notes = {"attended_on": "一覧に日付がない場合"}
 

@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from assessments.models import AssessedWork
+from files.blackout.patterns import my_numbers
 from history.locking import CountedSaves
 from history.models import TrackedModel
 from organization.models import Department
@@ -106,5 +107,7 @@ class Designation(CountedSaves, DepartmentScoped, TrackedModel):
             and (self.number or not is_of_ward)
             and "職員番号を英数字で入力してください。",
         }
+        if any(my_numbers(self.number, is_likely=False)):
+            faults["number"] = "個人番号と同じ形の番号は、保存できません。職員番号の列を確認してください。"
         if found := {name: str(fault) for name, fault in faults.items() if fault}:
             raise ValidationError(found)

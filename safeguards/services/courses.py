@@ -108,7 +108,14 @@ class _Sheet:
 
 @transaction.atomic
 def import_attendance(
-    course: Course, *, lines: Sequence[Line], attended_on: date | None, token: UUID, actor: Actor, on: date
+    course: Course,
+    *,
+    lines: Sequence[Line],
+    attended_on: date | None,
+    token: UUID,
+    actor: Actor,
+    on: date,
+    is_same_course: bool = False,
 ) -> Entered:
     """受講記録の取込み; `attended_on` holds for rows without a day. Raises ValidationError with the rows at fault."""
     sheet, strangers = _Sheet(course, token, actor, "import_attendance", on), []
@@ -129,7 +136,7 @@ def import_attendance(
             raise ValueError("受講した日がありません。表か、この画面の「受講した日」に入力してください。")
         return "" if sheet.add(people[0], day, is_excused) else "登録済みの"
 
-    own = _of_course(lines, sheet.course)
+    own = _of_course(lines, sheet.course, is_same_course=is_same_course)
     left = [*each(own, read), *["他の研修の"] * (len(lines) - len(own))]
     notes = [f"{why}{left.count(why):,}件は、登録していません。" for why in dict.fromkeys(left) if why]
     if strangers:
@@ -149,14 +156,17 @@ def _has_attended(cells: Mapping[str, str], day: date | None) -> bool:
     raise ValueError(f"受講状況「{cells['result'][:20]}」は、「修了」「未受講」「免除」のいずれかにしてください。")
 
 
-def _of_course(lines: Sequence[Line], course: Course) -> Sequence[Line]:
-    """Of a list of several courses, the rows of this one."""
+def _of_course(lines: Sequence[Line], course: Course, *, is_same_course: bool) -> Sequence[Line]:
+    """The rows of this course; `is_same_course`: the only one that the list names is this under another title."""
     named = dict.fromkeys(filter(None, (line.cells.get("course") for line in lines)))
-    if len(named) < 2:
+    if not named or (len(named) == 1 and is_same_course):
         return lines
     if own := [line for line in lines if name_key(line.cells.get("course", "")) == name_key(course.title)]:
         return own
     words = "」「".join(one[:30] for one in list(named)[:3])
+    if len(named) == 1:
+        question = f"一覧は、「{words}」のものです。「{course}」と同じ研修であれば、ここを選択してください。"
+        raise ValidationError({"is_same_course": question})
     raise DomainError(f"表に複数の研修（「{words}」など）があります。「{course}」の行だけにして取り込んでください。")
 
 

@@ -221,7 +221,9 @@ class PlanView(PlanFormView):
             "logs_from": fiscal_year.first_day(self.year) if goes_on else self.today.replace(day=1),
         }
         duties = {"handlers_due_on": "handlers", "self_check_due_on": "self_check", "logs_from": "log_review"}
-        return initial | {name: day for name, day in proposed.items() if not getattr(self.object, duties[name])}
+        # A duty that is switched off and on again keeps its days, and so its arrears.
+        saved = list(self.object.history.values(*duties.values())) if self.object.pk else []
+        return initial | {name: day for name, day in proposed.items() if not any(one[duties[name]] for one in saved)}
 
 
 class RemindView(PlanFormView):

@@ -1,6 +1,7 @@
 """The board, the draft and the command say the same as the lists that they open."""
 
 import json
+import uuid
 from datetime import date, timedelta
 from io import StringIO
 
@@ -17,6 +18,8 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization import reassignment
 from organization.reorganizing import NewDepartment, reorganize
+from records.services.supervision import add_supervision
+from reports.models import VisitFinding
 from safeguards.board.report import draft
 from safeguards.board.rows import read_board
 from safeguards.models import Designation, Duty, SafeguardReminder
@@ -25,6 +28,8 @@ from tests.audits.factories import found
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import text_of
+from tests.records.contracts import contract
+from tests.reports.factories import matter
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
 from tests.writes import refused
@@ -50,6 +55,8 @@ def test_the_command_gives_each_state_and_a_duty_counts_only_while_it_is_switche
     assert states(YEAR - 1)["収納課"] == [NA] * 6
     assert len(groups(ward.clerk, only="s")) == 2
     plans.plan_safeguards(ward.plan, values=dict.fromkeys(Duty.values, False), lock=1, actor=ward.office, on=TODAY)
+    form = signed_in(ward.office).get(reverse("plan_safeguards", args=[YEAR])).context["form"]
+    assert form.initial["logs_from"] == date(YEAR, 10, 1)
     assert (states()["収納課"], groups(ward.clerk, only="s")) == ([NA] * 6, [])
     with pytest.raises(CommandError, match="まだ始まっていません"):
         states(YEAR + 1)
@@ -173,8 +180,18 @@ def test_the_papers_hold_the_evidence_of_whom_the_reader_may_see(ward):
         content = signed_in(user).get(reverse(name, args=[YEAR])).content
         return "".join(text_of(content).split())
 
+    leaver = Designation.objects.get(number="0012")
+    leaver.valid_to = TODAY
+    leaver.save_as(SYSTEM, action="edit_designation")
+    visit = matter(TODAY, kind="visit", on=TODAY)
+    VisitFinding(matter=visit, department=ward.tax, text="入退室の記録").save_as(SYSTEM, action="add_visit_finding")
+    checks = [{"item": "無断で再委託しない", "result": "unmet", "note": ""}]
+    values = {"kind": "inspection", "on": TODAY, "by_whom": "係長", "text": "作業場所を確認", "checks": checks}
+    add_supervision(contract(ward.tax, "見本の委託"), values=values, token=uuid.uuid4(), actor=SYSTEM)
     whole, own = printed(ward.office, "print_safeguard_evidence"), printed(ward.clerk, "print_safeguard_evidence")
     assert [one for one in ("概要", "見本0012", "見本0021", "記録簿を作成する", "突合") if one not in whole] == []
+    for words in ("年度内に解除した指定", "名簿から外れた職員の受講", "入退室の記録", "否無断で再委託しない"):
+        assert (words in whole, words in own) == (True, False), words
     assert ("見本0021" in own, "見本0012" in own, "概要" in own) == (True, False, False)
     paper = printed(ward.tax_clerk, "print_designations")
     assert all(one in paper for one in ("事務取扱担当者指定書", "税務課長", made.WORK, "見本0013"))

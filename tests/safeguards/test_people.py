@@ -161,6 +161,7 @@ def test_attendance_is_never_guessed(ward):
         f"職員番号,受講日\n0021,{YEAR}/3/31": "年度の初日から",
         "職員番号\n0021": "受講した日がありません",
         "職員番号,研修名\n0021,甲\n0022,乙": "複数の研修",
+        "職員番号,研修名,受講日\n0021,別の研修,12/3": "一覧は、「別の研修」のものです",
     }
     for text, words in faults.items():
         with refused((ValidationError, DomainError), words):
@@ -180,3 +181,8 @@ def test_a_department_ticks_its_own_absentees(ward):
     assert "受講済（期限後）" in client.get(reverse("trainee_list")).text
     with refused(NotPermitted):
         made.attend(ward.course, "0022", actor=ward.tax_clerk)
+
+
+def test_an_individual_number_is_no_staff_number(ward):
+    with refused(ValidationError, "個人番号"):
+        made.designate(ward.tax, "123456789018")

@@ -18,6 +18,7 @@ from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
 from records.businesses import Business
+from records.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import ActGround, Confirmation, Renewal
 from records.partner_names import PartnerBook
@@ -84,8 +85,16 @@ def _outsourcings(scenario: Scenario) -> Iterator[Values]:
             "items": activity.items,
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
+            **(_categories(activity) if place % 10 else {}),  # some are left to confirm
             **(next(contracts, {}) if is_yearly else {}),
         }
+
+
+def _categories(activity: ActivityVersion) -> Values:
+    return {
+        "sensitive_data": "yes" if activity.has_sensitive or SENSITIVE_WORDS.search(activity.items) else "no",
+        "number_data": "specific" if NUMBER_WORDS.search(activity.items) else "none",
+    }
 
 
 def _yearly_contracts(scenario: Scenario) -> Iterator[Values]:

@@ -131,10 +131,10 @@ def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
         line.proposal, line.exclusion = None, ""
 
 
-def undo_line(line: RenewalLine, *, reason: str, actor: User) -> None:
+def undo_line(line: Any, *, reason: str, actor: User) -> None:
     """One renewed version was never in force; the others stay. Raises as `undo`."""
     proposal = lock_proposal(line.proposal)
-    records = proposal.records()
+    records: list[Any] = proposal.records()
     if proposal.status != Status.NOTIFIED:
         raise CannotUndo(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
     if len(records) == 1:

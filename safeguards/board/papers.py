@@ -216,7 +216,7 @@ def _inspections(scope: Scope) -> Iterator[Table]:
     named = versions.order_by("valid_from").values_list("outsourcing", "subject", "activity_name", "partner_name")
     titles = {pk: f"{subject or activity}\n{partner}" for pk, subject, activity, partner in named}
     rows = (
-        [titles[one.outsourcing_id], f"{one}\n{day_cell(one.on)}\n{one.by_whom}", _result(one)]
+        [titles[one.outsourcing_id or 0], f"{one}\n{day_cell(one.on)}\n{one.by_whom}", _result(one)]
         for one in entries.order_by("on", "pk")
     )
     yield Table("実地検査と書面報告の記録", ["件名・委託先", "種類・実施日・実施者*", "結果"], rows)

@@ -45,7 +45,8 @@ def ward(_served_ward, django_db_blocker, profiles, request, monkeypatch):
     address, application, demo = _served_ward
     with django_db_blocker.unblock(), copy_of(demo) as own, connected_to(own):
         office = WardOffice(address, profiles, application)
-        is_main_flow, option = "main_flow" in request.keywords, request.config.getoption
+        is_main_flow = "main_flow" in request.keywords or "by_keyboard" in request.keywords
+        option = request.config.getoption
         if (is_main_flow or option("keyboard")) and not option("pointer"):
             keyboard.take_the_pointer_away(monkeypatch)
             office.check_each_state(monkeypatch, with_tree=is_main_flow)

@@ -21,7 +21,7 @@ from tests.e2e.filing import (
     take_step,
 )
 
-pytestmark = pytest.mark.main_flow
+pytestmark = [pytest.mark.sweep, pytest.mark.by_keyboard]  # test_lead_records.py is the short way of these three roles
 
 RETURN_REASON = "電算結合の目的の「及び」は「および」と書いてください。"
 

@@ -1,4 +1,4 @@
-"""From the home page a clerk files an 外部委託 and a 電算結合 by primary buttons; the head comments at a field."""
+"""From the home page a clerk files an 外部委託 and a 電算結合 by primary buttons; the head comments and approves."""
 
 import re
 
@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from records.models import Proposal
-from tests.e2e.filing import field, fill, state
+from tests.e2e.filing import accept_for_the_council, field, fill, open_waiting, state, take_step
 from tests.e2e.keyboard import with_the_pointer
 from tests.e2e.leading import Walk
 
@@ -75,3 +75,12 @@ def test_a_clerk_files_an_outsourcing_and_a_linkage_in_seven_pages(ward):
     head.get_by_role("button", name="コメントを保存").click()
     expect(head.get_by_role("region", name="1　外部委託記録票")).to_contain_text(COMMENT)
     expect(field(head, "理由")).to_have_value(re.compile(f"委託内容：{COMMENT}\n{REASON}$"))
+
+    head.goto(proposal.get_absolute_url())
+    take_step(head, "承認")
+    expect(state(head)).to_have_text("提出済")
+    office = ward.window("kokai-tanto")
+    open_waiting(office, TITLE)
+    accept_for_the_council(office)
+    ward.settle()
+    assert [record.route for record in Proposal.objects.get(title=TITLE).records()] == ["consultation"] * 2

@@ -12,7 +12,7 @@ from tests.assessments.factories import work
 from tests.e2e.drafts import person
 from tests.e2e.leading import Walk
 
-pytestmark = pytest.mark.sweep
+pytestmark = [pytest.mark.sweep, pytest.mark.by_keyboard]
 
 
 def test_the_year_takes_a_department_and_its_head_eight_pages(ward, tmp_path):

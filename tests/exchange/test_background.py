@@ -46,7 +46,7 @@ def ready(actor, *rows):
     return check_run(run, actor=actor, today=TODAY)
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 @pytest.mark.django_db(transaction=True)
 def test_a_long_file_is_looked_at_and_written_by_the_worker(office, sign_in, worker):
     client = sign_in(office)
@@ -93,7 +93,7 @@ def test_the_way_to_the_progress_is_shown_to_whom_it_is_open_only(office, sectio
     assert told == {Role.OFFICE: (200, True), Role.ADMIN: (404, False)}
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 @pytest.mark.django_db(transaction=True)
 def test_an_import_called_off_before_the_worker_comes_writes_nothing(office, worker):
     run = services.claim(ready(office, *ROWS[:3]), actor=office, in_background=True)
@@ -103,7 +103,7 @@ def test_an_import_called_off_before_the_worker_comes_writes_nothing(office, wor
     assert not Activity.objects.exists()
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_what_breaks_off_leaves_nothing_and_frees_the_register(office, monkeypatch):
     run = services.claim(ready(office, *ROWS[:3]), actor=office)
 
@@ -131,7 +131,7 @@ def test_a_refusal_while_writing_keeps_its_own_words(office, monkeypatch):
     assert (run.status, run.message) == (RunState.UPLOADED, "何も取り込みませんでした。帳票の名称がありません。")
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_only_a_number_taken_in_this_moment_means_that_the_register_has_changed(office, section, monkeypatch):
     def takes(self, lives, **kwargs):
         create_all_as([Activity(number=ROWS[0][0], token=uuid4())], SYSTEM, action="import_register", reason="x")
@@ -178,7 +178,7 @@ def test_an_import_whose_process_died_is_shown_as_such_and_can_be_looked_at_agai
     assert (run.status, run.applying_since) == (RunState.READY, None)
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     broken = dying(ready(office, ROWS[0]), office)
     services.confirm_import(ready(office, ROWS[1]), actor=office)
@@ -187,7 +187,7 @@ def test_an_import_whose_process_died_holds_its_register_no_longer(office):
     assert "停止しました" in broken.message
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 @pytest.mark.django_db(transaction=True)
 def test_an_import_that_is_killed_in_its_request_shows_as_broken_off_and_frees_its_register(
     office, sign_in, monkeypatch
@@ -225,7 +225,7 @@ def test_an_import_that_an_earlier_release_left_behind_frees_its_register(office
     assert services.confirm_import(ready(office, ROWS[1]), actor=office).status == RunState.APPLIED
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_an_import_that_lives_is_not_looked_at_again_and_holds_its_register(office, sign_in):
     waiting, second = ready(office, ROWS[0]), ready(office, ROWS[1])
     waiting = services.claim(waiting, actor=office, in_background=True)
@@ -245,7 +245,7 @@ def test_while_a_worker_writes_an_upload_is_told_at_once_who_and_since_when(offi
     assert ready(office, ROWS[1]).status == RunState.READY
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_only_one_comes_into_a_register_at_a_time_but_into_another_one_may(office, section):
     first, second = ready(office, ROWS[0]), ready(office, ROWS[1])
     services.claim(first, actor=office)
@@ -259,7 +259,7 @@ def test_only_one_comes_into_a_register_at_a_time_but_into_another_one_may(offic
     assert other.status == RunState.APPLIED
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_the_register_seen_is_the_register_written(office, section):
     run = ready(office, ROWS[0], ROWS[1])
     registered_activity(section, number_as_printed=ROWS[1][0])
@@ -274,7 +274,7 @@ def test_a_file_that_would_change_nothing_is_not_confirmed(office):
         services.confirm_import(ready(office, ROWS[0]), actor=office)
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_nothing_is_written_twice(office):
     run = services.confirm_import(ready(office, ROWS[0]), actor=office)
     with pytest.raises(NotConfirmed):

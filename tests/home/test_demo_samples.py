@@ -46,7 +46,7 @@ OTHER_DAYS = ["2029-04-01", "2028-03-31", "2027-01-02", "2028-02-29", "2036-06-1
 
 @pytest.fixture(
     params=[
-        pytest.param(None, id="today", marks=pytest.mark.both_engines),
+        pytest.param(None, id="today", marks=pytest.mark.postgresql_sweep),
         *(pytest.param(day, marks=[pytest.mark.sweep, pytest.mark.only_on("sqlite")]) for day in OTHER_DAYS),
     ]
 )

@@ -50,7 +50,7 @@ def mailed(role, timing):
 
 
 @commits
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_while_the_bucket_answers_503_the_worker_starts_mails_and_verifies(settings, worker, monkeypatch):
     in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}
@@ -74,7 +74,7 @@ def test_while_the_bucket_answers_503_the_worker_starts_mails_and_verifies(setti
 
 
 @commits
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_a_chore_is_tried_again_soon_then_each_hour_and_never_given_up(register, worker):
     def query_nothing(now):
         connection.cursor().execute("SELECT * FROM no_such_table")
@@ -95,7 +95,7 @@ def test_a_chore_is_tried_again_soon_then_each_hour_and_never_given_up(register,
 
 
 @commits
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_a_chore_that_kills_its_worker_does_not_keep_the_next_one_from_starting(register, worker):
     parent, tries = os.getpid(), []
     register(lambda now: tries.append(now) if os.getpid() == parent else signal.raise_signal(signal.SIGKILL), "試し")
@@ -113,7 +113,7 @@ def test_a_chore_that_kills_its_worker_does_not_keep_the_next_one_from_starting(
 
 
 @commits
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 @pytest.mark.parametrize("calls_before", [0, 1], ids=["at the start", "at night"])
 def test_a_stop_amid_a_chore_is_no_failure_and_the_next_worker_goes_on(calls_before, register, worker, monkeypatch):
     calls = []

@@ -36,7 +36,7 @@ from tests.organization.factories import person
 from tests.setup.test_production import run
 
 __all__ = ["worker"]
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 GIGABYTE = 2**30
 
 

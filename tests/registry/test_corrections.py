@@ -24,7 +24,7 @@ from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 FIRST, CHANGED, ENDED = date(2023, 4, 1), date(2024, 4, 1), date(2025, 4, 1)
 WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
 

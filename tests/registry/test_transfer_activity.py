@@ -33,7 +33,7 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 WHY = {"reason": "事務の移管のため", "actor": SYSTEM}
 NUMBER, OTHER, PAST, TODAY = "9004-06", "9004-07", date(2024, 4, 1), timezone.localdate()
 SOON, AHEAD, LATER = (TODAY + timedelta(days=days) for days in (10, 30, 60))

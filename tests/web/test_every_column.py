@@ -119,7 +119,7 @@ def walk_all(*, with_empty):
     return walked
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_each_column_sorts_filters_and_adds_up():
     assert walk_all(with_empty=True) > 150
 

@@ -72,6 +72,7 @@ def exported(client, row, **query):
     return client.get(page(row), {"export": "csv-utf8"} | query)
 
 
+@pytest.mark.sweep
 def test_every_sheet_prints_from_the_list_and_from_the_detail_page(rows):
     office, activity, file = signed_in(Role.OFFICE), rows["activity"], rows["file"]
     cases = [

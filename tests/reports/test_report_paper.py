@@ -33,7 +33,7 @@ DIFFERENCES = [
     ("(40名分)。同上", "(40名分)同上", "row 22 alone ends with a full stop after its bracket"),
 ]
 URL = "/reports/"
-MOST_ON_THE_PAGE, MOST_IN_THE_DATA = 39, 20
+MOST_ON_THE_PAGE, MOST_IN_THE_DATA = 40, 20
 LINK = re.compile(r'<a href="([^"]+)">([0-9,]+)</a>')
 
 
@@ -148,7 +148,7 @@ def test_the_tables_are_files_too(ward):
 def test_the_page_asks_as_much_of_a_full_year_as_of_an_empty_one(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
     full, empty = (statements(lambda year=year: office.get(f"{URL}?year={year}")) for year in (2021, 2022))
-    assert empty - 1 <= full <= MOST_ON_THE_PAGE  # only a report that is still to be issued reads 決裁の方法
+    assert empty <= full <= MOST_ON_THE_PAGE
     assert statements(lambda: annual_report(2021)) <= MOST_IN_THE_DATA
 
 

@@ -270,6 +270,7 @@ def test_the_office_adds_a_letter_which_a_request_offers_until_its_use_ends(offi
     assert current("letter-own-1").valid_to == today + timedelta(days=1)
 
 
+@pytest.mark.sweep
 def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_unchanged():
     for seed in read_seeds():
         layout = SheetLayout(**seed)

@@ -97,6 +97,7 @@ def test_the_meeting_of_2013_names_the_wards_own_files_without_deciding_them_aga
     assert [paper.layout_code for paper in papers] == ["paper-linkage", "paper-outsourcing", "paper-outsourcing-change"]
 
 
+@pytest.mark.sweep
 def test_the_printed_minutes_give_the_text_of_the_source_back_utterance_for_utterance():
     pdf = output.print_rows(sheets.get("minutes"), [Minutes.objects.get()], today=timezone.localdate())
     text = fold(text_of(pdf))
@@ -110,6 +111,7 @@ def test_the_printed_minutes_give_the_text_of_the_source_back_utterance_for_utte
     assert {name.split("-")[0] for name in fonts_of(pdf)} <= {"BIZ", "BIZUDMincho", "NotoSerifCJKjp"}
 
 
+@pytest.mark.sweep
 def test_the_packet_of_2013_has_agenda_and_papers_in_the_order_of_their_numbers_and_is_always_the_same_file():
     content = print_packet(Meeting.objects.get(), timezone.localdate(), False)
     names = [name.split("　")[0] for name, _ in outline_of(content)]

@@ -85,7 +85,7 @@ def refusal_at(place, backup, identity):
     return str(refusal.value)
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_a_ward_comes_back_whole_where_its_public_key_is_known_and_over_nothing_that_stands(
     ward, key, elsewhere, settings, tmp_path
 ):

@@ -185,6 +185,7 @@ DAYS = [TODAY + timedelta(days=days) for days in (1, 50, 51, 100, 101, 150)]
 changes = st.lists(st.sampled_from(DAYS), max_size=3, unique=True).map(sorted)
 
 
+@pytest.mark.sweep
 @settings(max_examples=20)
 @given(
     moves=st.lists(st.sampled_from(DAYS), max_size=2, unique=True).map(sorted),

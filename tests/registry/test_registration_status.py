@@ -188,6 +188,7 @@ def live(life, sections):
     return periods
 
 
+@pytest.mark.sweep
 @settings(max_examples=25)
 @given(st.lists(LIFE, max_size=5))
 def test_of_any_history_starts_with_last_years_end_and_ends_with_what_is_in_force(lives):

@@ -64,6 +64,7 @@ def test_the_printed_report_says_line_by_line_what_its_source_says(ward, tmp_pat
     assert printed == ""
 
 
+@pytest.mark.sweep
 def test_every_figure_leads_to_a_list_of_as_many_rows(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
     page = office.get(f"{reverse('annual_report')}?year=2021").content.decode()

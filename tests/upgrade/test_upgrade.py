@@ -19,11 +19,7 @@ HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
 RELEASES = [
-    pytest.param(
-        path,
-        id=path.name,
-        marks=[pytest.mark.only_on(engine), *([] if path.name == KEPT_PAPERS else [pytest.mark.sweep])],
-    )
+    pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), pytest.mark.sweep])
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))
     # The ward with papers was restored from this very backup, and is checked for all the same.

@@ -97,6 +97,9 @@ class AppealsUnderWay(TaskSource):
         decided = DisclosureRequest.objects.filter(erased_on=None).exclude(status=RequestStatus.OPEN)
         return decided.filter(Q(pk__in=waiting) | Q(pk__in=owed))
 
+    def task(self, row: DisclosureRequest) -> Task:
+        return self.line(row, state=("submitted", "対応中"))  # the request itself may be closed
+
 
 @register
 class RequestsToErase(TaskSource):

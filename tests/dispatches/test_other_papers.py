@@ -127,6 +127,19 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
     assert audit_papers.issued(paper).stage == "sent"
 
 
+def test_an_audit_paper_is_submitted_from_its_own_page_and_its_page_of_issue_opened_once(desk):
+    AuditItemFactory()
+    settled_audit(planned(DepartmentFactory(name="住宅課")))
+    paper, auditor, clerk = audit_papers.filled(audit_papers.drafted()), person(Role.AUDITOR), browser(desk.clerk)
+    url = reverse("issue_audit_paper", args=[paper.pk])
+    assert 'value="as_offered"' in clerk.get(paper.get_absolute_url()).text
+    assert clerk.post(url, AS_OFFERED)["Location"] == paper.get_absolute_url()
+    assert browser(auditor).post(groups(auditor)["papers_to_approve"].rows[0].url).status_code == 303
+    assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
+    assert clerk.post(url, boxes(clerk, url)).status_code == 303
+    assert dispatch_of(paper).status == "sent"
+
+
 def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(desk):
     meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室")
     secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])

@@ -5,7 +5,6 @@
 
 import inspect
 import json
-import pkgutil
 import re
 import tempfile
 from contextlib import suppress
@@ -19,6 +18,8 @@ from django.conf import settings
 from django.core.management import call_command, get_commands, load_command_class
 from django.test import Client
 from django.urls import URLResolver, get_resolver
+
+from tests.upgrade import sources
 
 JSON_COMMANDS = [
     "annual_report 2021 --format json",
@@ -73,12 +74,7 @@ def models():
 
 
 def service_modules():
-    for config in own_apps():
-        with suppress(ModuleNotFoundError):
-            services = import_module(f"{config.name}.services")
-            yield services
-            for found in pkgutil.walk_packages(getattr(services, "__path__", []), f"{services.__name__}."):
-                yield import_module(found.name)
+    return [import_module(name) for name in sources.modules() if sources.is_service(name)]
 
 
 def services():

@@ -1,4 +1,4 @@
-"""Run once by 1f4fe232 on its demo ward, with that release's helpers: issued papers and an open appeal."""
+"""Issued papers and an open appeal for a demo ward: 1f4fe232 ran it as a script, and `samples.py` takes its steps."""
 
 import uuid
 from datetime import date, timedelta

@@ -9,22 +9,29 @@ import django
 def digests():
     from django.utils import timezone
 
+    from audits.models import AuditPaper
+    from audits.sheets import CODE as AUDIT_PAPER
     from councils.models import Convocation
+    from files import issued
     from files.models import KeptPaper
     from incidents.models import Statement
     from incidents.sheets.statements import code_of
     from printing import output, sheets
 
+    kept, codes = KeptPaper.objects.exclude(file=None), [sheet.code for sheet in sheets.all_sheets()]
     papers = {
-        *KeptPaper.objects.exclude(file=None).values_list("sheet", "row"),
+        *kept.filter(sheet__in=codes).values_list("sheet", "row"),
         *((code_of(statement), statement.pk) for statement in Statement.objects.exclude(file=None)),
         *(("convocation", notice.meeting_id) for notice in Convocation.objects.exclude(file=None)),
+        *((AUDIT_PAPER, paper.pk) for paper in AuditPaper.objects.exclude(file=None)),
     }
     found = {}
     for code, pk in sorted(papers):
         sheet = sheets.get(code)
         pdf = output.print_one(sheet, sheet.queryset().get(pk=pk), timezone.localdate(), allow_missing=False)
         found[f"{code} {pk}"] = sha256(pdf).hexdigest()
+    for paper in kept.exclude(sheet__in=codes).order_by("pk"):  # encrypted uploads, such as a request's original
+        found[f"{paper.sheet} {paper.row}"] = sha256(issued.content_of(paper)).hexdigest()
     return found
 
 

@@ -10,14 +10,14 @@ import re
 import sys
 from pathlib import Path
 
+from tests.upgrade import sources
+
 
 def signatures(root):
     """「module:name(parameters)」 of the public functions and methods of `common` and of every app's services."""
-    for pattern in ("common/**/*.py", "*/services.py", "*/services/**/*.py"):
-        for path in root.glob(pattern):
-            module = ".".join(path.relative_to(root).with_suffix("").parts).removesuffix(".__init__")
-            if not module.startswith("tests."):
-                yield from _defined(ast.parse(path.read_text()).body, f"{module}:")
+    for module, path in sources.modules(root).items():
+        if module.split(".")[0] == "common" or sources.is_service(module):
+            yield from _defined(ast.parse(path.read_text()).body, f"{module}:")
 
 
 def _defined(nodes, prefix, is_class=False):

@@ -2,7 +2,10 @@
 
 from importlib import import_module
 
+import pytest
 from django.utils.module_loading import import_string
+
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # a released path may warn that it has moved
 
 TASKS = ["run_chore", "run_hourly", "run_job", "run_nightly", "send_digest", "send_notice", "send_text"]
 PATHS = [

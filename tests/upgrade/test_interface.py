@@ -11,6 +11,8 @@ from django.conf import settings
 from tests.upgrade import interface, signatures
 from tests.wards import copy_ward
 
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # a released path may warn that it has moved
+
 
 def released(section, kind="interface"):
     files = Path(__file__).parent.glob(f"*-{kind}.json")

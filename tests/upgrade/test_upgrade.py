@@ -14,16 +14,35 @@ from django.conf import settings
 from printing.seeds import read_seeds
 from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
+from tests.upgrade.contents import Table
+from tests.upgrade.restoring import contents_file, losses
 
 HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
+
+
+def recorded(backup):
+    return json.loads(contents_file(backup).read_text())
+
+
+def backups_with_contents():
+    """The latest release's backups are restored by every `bin/test`; earlier ones are sweeps."""
+    backups = [path for path in sorted(HERE.glob("*.tar.gz.age")) if contents_file(path).exists()]
+    versions = {path: tuple(map(int, recorded(path)["version"].split("."))) for path in backups}
+    for path, version in versions.items():
+        engine = path.name.removesuffix(".tar.gz.age").rpartition("-")[2]
+        cost = pytest.mark.both_engines if version == max(versions.values()) else pytest.mark.sweep
+        yield pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), cost])
+
+
 RELEASES = [
     pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), pytest.mark.sweep])
     for engine in ("sqlite", "postgresql")
     for path in sorted(HERE.glob(f"*-{engine}.tar.gz.age"))
+    if not contents_file(path).exists()
     # The ward with papers was restored from this very backup, and is checked for all the same.
-    if not path.with_name(path.name.replace(f"-{engine}", f"-papers-{engine}")).exists()
+    and not path.with_name(path.name.replace(f"-{engine}", f"-papers-{engine}")).exists()
 ]
 
 
@@ -55,27 +74,72 @@ def tables_of_database(name):
     return [re.sub(r"::(character varying|[a-z]+)(\[\])?|[()]", "", line) for line in lines]
 
 
+def check_schema(file):
+    """The restored database has the tables of a new one."""
+    if settings.DATABASE_URL:
+        assert tables_of_database(DATABASE) == tables_of_database(migrated.template())
+    else:
+        assert tables_of_file(file) == tables_of_file(migrated.template())
+
+
+def figures_of(backup):
+    return json.loads((HERE / f"{backup.name.rpartition('-')[0].removesuffix('-papers')}-figures.json").read_text())
+
+
+@pytest.mark.parametrize("backup", list(backups_with_contents()))
+def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
+    """One test, because each would pay for a restore."""
+    then = recorded(backup)
+    with another_machine(tmp_path / "var") as place:
+        now = json.loads(output_of("restoring", place, backup))
+        assert now["counts"] == then["counts"]  # as restored; `losses` follows each row through the migrations
+        assert now["losses"] == []
+        assert "異常なし" in now["said"]
+        assert now["decrypted"] == then["decrypted"]
+        assert {"見本　花子", "練馬区豊玉北九丁目99番99号"} <= set(now["decrypted"].values())
+        assert now["pdfs"] == then["pdfs"]
+        assert {"letter", "incident-notice", "convocation"} <= {paper.split()[0] for paper in now["pdfs"]}
+        assert now["figures"] == figures_of(backup)
+        check_schema(tmp_path / "var" / "test.sqlite3")
+
+
+def test_each_kind_of_loss_is_named_and_additions_and_tracked_edits_are_none():
+    def table(*rows):
+        return Table(set(rows[0]), {(row["id"],): row for row in rows})
+
+    before = dict.fromkeys("abcdef", table({"id": 1, "text": "甲"}, {"id": 2, "text": "乙"}))
+    after = {
+        "b": table({"id": 1}, {"id": 2}),
+        "c": table({"id": 1, "text": "甲"}, {"id": 3, "text": "乙"}),
+        "d": table({"id": 1, "text": "甲"}, {"id": 2, "text": ""}),
+        "e": table({"id": 1, "text": "甲"}, {"id": 2, "text": "丙"}),
+        "f": table(*({"id": pk, "text": text, "new": 0} for pk, text in enumerate("甲乙丙", start=1))),
+    }
+    assert list(losses(before, after, edited={("e", (2,)), ("d", (1,))})) == [
+        "a: table dropped",
+        "b.text: column dropped",
+        "c: 1 rows deleted",
+        "d.text: 1 values changed",
+    ]
+
+
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_ward_of_an_earlier_release_is_brought_up_to_date(release, tmp_path):
     with another_machine(tmp_path / "var") as place:
         status, said, complaint = manage(place, "restore", release, "--identity", HERE / "key.txt")
         assert (status, "異常なし" in said) == (0, True), said + complaint
-        if settings.DATABASE_URL:
-            assert tables_of_database(DATABASE) == tables_of_database(migrated.template())
-        else:
-            assert tables_of_file(tmp_path / "var" / "test.sqlite3") == tables_of_file(migrated.template())
+        check_schema(tmp_path / "var" / "test.sqlite3")
         _, figures, complaint = manage(place, "annual_report", 2021, "--format", "json")
-        then = HERE / f"{release.name.rpartition('-')[0].removesuffix('-papers')}-figures.json"
-        assert json.loads(figures) == json.loads(then.read_text()), complaint
+        assert json.loads(figures) == figures_of(release), complaint
         if release.name == PAPERS:
             check_papers(place, tmp_path / "var" / "test.sqlite3")
         if release.name == KEPT_PAPERS:
             check_kept_papers_and_appeal(place)
 
 
-def output_of(module, place):
+def output_of(module, place, *arguments):
     """What a module of this folder prints on the restored ward."""
-    call = [sys.executable, "-m", f"tests.upgrade.{module}"]
+    call = [sys.executable, "-m", f"tests.upgrade.{module}", *arguments]
     done = subprocess.run(
         call, cwd=settings.BASE_DIR, env=os.environ | place, capture_output=True, text=True, check=False
     )

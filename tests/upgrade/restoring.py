@@ -1,0 +1,79 @@
+"""Restores a backup and prints what became of its contents, as JSON: `python -m tests.upgrade.restoring BACKUP`.
+
+All in one process, which can read the tables between the restore and the migrations.
+"""
+
+import json
+import sys
+from io import StringIO
+from pathlib import Path
+
+import django
+from django.apps import apps
+from django.core.management import call_command
+from django.db.models.signals import pre_migrate
+
+from tests.upgrade import contents, kept_pdfs
+
+DERIVED = ("search_", "audits_indexedchange")  # an upgrade may build these tables again from the others
+
+
+def contents_file(backup):
+    return backup.with_name(backup.name.replace(".tar.gz.age", "-contents.json"))
+
+
+def losses(before, after, edited):
+    """The tables, columns, rows and values that are gone; `edited` holds (table, key) of rows that may differ."""
+    for name, then in before.items():
+        now = after.get(name)
+        if now is None:
+            yield f"{name}: table dropped"
+            continue
+        yield from (f"{name}.{column}: column dropped" for column in sorted(then.columns - now.columns))
+        if name.startswith(DERIVED):
+            continue
+        if gone := then.rows.keys() - now.rows.keys():
+            yield f"{name}: {len(gone)} rows deleted"
+        kept = [(row, now.rows[key]) for key, row in then.rows.items() if key not in gone and (name, key) not in edited]
+        for column in sorted(then.columns & now.columns):
+            if changed := sum(old[column] != new[column] for old, new in kept):
+                yield f"{name}.{column}: {changed} values changed"
+
+
+def edited_in_the_trail(before, after):
+    """Rows for which the upgrade wrote history, such as a replaced default layout: the trail keeps their old values."""
+    from history import chain
+
+    for name, history in chain.tables().items():
+        if name in before:
+            tracked, entries = history.instance_type._meta, after[name].rows
+            for key in entries.keys() - before[name].rows.keys():
+                yield tracked.db_table, (entries[key][tracked.pk.column],)
+
+
+def restore(backup):
+    before, said = {}, StringIO()
+
+    def read_tables(**kwargs):
+        before.update(contents.tables())
+
+    pre_migrate.connect(read_tables, sender=apps.get_app_config("history"))
+    try:
+        call_command("restore", backup, identity=backup.with_name("key.txt"), stdout=said)
+    finally:
+        print(said.getvalue(), file=sys.stderr)  # the trail's faults, where the command fails
+    after, figures = contents.tables(), StringIO()
+    call_command("annual_report", 2021, "--format", "json", stdout=figures)
+    return {
+        "said": said.getvalue(),
+        "counts": contents.counts(before),
+        "losses": list(losses(before, after, set(edited_in_the_trail(before, after)))),
+        "decrypted": contents.decrypted(json.loads(contents_file(backup).read_text())["decrypted"]),
+        "pdfs": kept_pdfs.digests(),
+        "figures": json.loads(figures.getvalue()),
+    }
+
+
+if __name__ == "__main__":
+    django.setup()
+    print(json.dumps(restore(Path(sys.argv[1]))))

@@ -1,0 +1,33 @@
+"""What `keep` adds to the demo ward before the backup: the demo's samples, and issued papers of each kind."""
+
+import uuid
+
+from django.db import transaction
+
+from audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
+from common import fiscal_year
+from dispatches.models import Mode
+from history.writing import SYSTEM
+from home.demo import loading
+from printing.prose.filling import TO_FILL
+from tests.dispatches import desk
+from tests.upgrade import issue_and_appeal as papers
+from tests.upgrade.issue_and_appeal import TODAY
+
+
+def issue_audit_report():
+    paper = draft_audit_paper(fiscal_year=fiscal_year.of(TODAY), paper_day=TODAY, token=uuid.uuid4(), actor=SYSTEM)
+    texts = {name: getattr(paper, name).replace(TO_FILL, "見本") for name in ("overview", "results")}
+    head = {"title": f"{paper.title}（見本）", "issuer": paper.issuer, "paper_day": TODAY}
+    paper = edit_audit_paper(paper, **head, **texts, lock=paper.lock, actor=SYSTEM)
+    issue_audit_paper(paper, issued_on=TODAY, lock=paper.lock, on=TODAY, actor=SYSTEM)
+
+
+def add_samples():
+    loading.load_samples("nerima", TODAY)
+    loading.finish.call("nerima", TODAY.isoformat())  # issues last year's report, with its approval
+    desk.choose(Mode.NONE)  # the tests' helpers issue without an approval
+    for step in [*(step for step in papers.STEPS if step != papers.issue_reports), issue_audit_report]:
+        with transaction.atomic():
+            step()
+    desk.choose(Mode.IN_APPLICATION)

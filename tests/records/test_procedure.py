@@ -3,25 +3,47 @@
 import os
 import time
 import traceback
-from collections import Counter
 from itertools import count
 
 import pytest
 
-from tests.records.machine.steps import STEPS
+from organization import rules
+from tests.records.machine.goals import END_STATES, KINDS_OF_STEP, Tally
 from tests.records.machine.walk import Walk
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 STEPS_OF_A_WALK = 200
+GOALS = [*END_STATES, *KINDS_OF_STEP]
 
 
 @pytest.mark.parametrize(
-    ("seed", "steps"), [(1, 60), *(pytest.param(seed, 140, marks=pytest.mark.sweep) for seed in (2, 3))]
+    ("seeds", "steps", "goals"),
+    [
+        pytest.param([4], 12, END_STATES, id="end-states"),
+        pytest.param([2, 3], 120, GOALS, id="kinds-of-step", marks=pytest.mark.sweep),
+    ],
 )
-def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step(seed, steps):
-    walk = Walk(seed)
-    walk.run(steps)
-    assert walk.taken.total() > steps / 2
+def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay_in_step(seeds, steps, goals):
+    tally = Tally()
+    for seed in seeds:
+        Walk(seed, tally).run(steps, goals)
+    print(tally)
+    tally.require(goals)
+
+
+def test_the_machine_fails_when_its_services_refuse_everything(monkeypatch):
+    def refuse(actor, action, row=None):
+        raise rules.NotPermitted(action)
+
+    tally = Tally()
+    with Walk(4, tally).prepared() as walk:
+        monkeypatch.setattr(rules, "require", refuse)
+        monkeypatch.setattr(rules, "require_action", refuse)
+        walk.catch_up(END_STATES, tries=1)
+    assert tally.refused
+    for goal in GOALS:
+        with pytest.raises(AssertionError, match=f"never got to: {goal}"):
+            tally.require([goal])
 
 
 if "MACHINE_MINUTES" in os.environ:
@@ -29,21 +51,17 @@ if "MACHINE_MINUTES" in os.environ:
     def test_a_long_run():
         """Seed after seed, at least one, going on after a failure; Ctrl+C ends it early."""
         ends = time.monotonic() + 60 * float(os.environ["MACHINE_MINUTES"])
-        taken, refused, failed = Counter(), Counter(), []
+        tally, failed = Tally(), []
         for seed in count(int(os.environ.get("MACHINE_SEED", 100))):
-            walk = Walk(seed)
             try:
-                walk.run(STEPS_OF_A_WALK)
+                Walk(seed, tally).run(STEPS_OF_A_WALK)
             except KeyboardInterrupt:
                 break
             except Exception:
                 failed.append(seed)
                 print(traceback.format_exc())
-            taken, refused = taken + walk.taken, refused + walk.refused
-            outcome = "FAILED" if seed in failed else "passed"
-            print(f"seed {seed} {outcome}: {walk.taken.total()} taken, {walk.refused.total()} refused", flush=True)
+            print(f"seed {seed} {'FAILED' if seed in failed else 'passed'}", flush=True)
             if time.monotonic() > ends:
                 break
-        for name in sorted({*STEPS, *taken}):
-            print(f"{name:32} {taken[name]:6} taken {refused[name]:6} refused")
+        print(tally)
         assert not failed

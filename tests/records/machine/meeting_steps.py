@@ -22,7 +22,7 @@ from councils.services import (
 from records.states import Status
 from tests.records.machine.rows import route_of
 from tests.records.machine.steps import REASON, by, plain, result, step
-from tests.records.machine.ward import OPENS
+from tests.records.machine.ward import OPENS, TODAY
 
 AHEAD = ("preparing", "convened", "open")
 
@@ -45,13 +45,14 @@ def is_open_item(rows, item):
 
 @step(
     "partners",  # any row: the permission table asks for none
-    when=lambda rows, _: sum(one.status in AHEAD for one in rows.meetings) < 2,
+    when=lambda rows, _: sum(one.status in AHEAD for one in rows.meetings) < 3,
     weight=4,
     undo=by(meetings.cancel_meeting, result),
 )
 def create_meeting(ward, _):
     day = ward.day(0, 0, 0, 1, 7)
-    values = ward.one_of({}, {"starts_at": OPENS}, {"starts_at": OPENS}, {"replies_due_on": day})
+    forms = {"untimed": {}, "timed": {"starts_at": OPENS}, "written": {"replies_due_on": day}}
+    values = forms[ward.one_of(*forms, "timed")]
     return partial(
         meetings.create_meeting, body=ward.term.body, term=ward.term, held_on=day, token=ward.token(), **values
     )
@@ -73,7 +74,9 @@ def postpone_meeting(ward, meeting):
 
 
 plain(convening.convene_meeting, "meetings", reason=False, weight=0.1)
-plain(meetings.cancel_meeting, "meetings", weight=0.8, undo=by(meeting_undos.undo_cancellation))
+plain(
+    meetings.cancel_meeting, "meetings", weight=0.8, undo=by(meeting_undos.undo_cancellation), after=["create_meeting"]
+)
 plain(
     meetings.open_meeting,
     "meetings",
@@ -81,15 +84,23 @@ plain(
     when=lambda rows, meeting: has_come(rows, meeting) and items_of(rows, meeting),
     weight=8,
     undo=by(meeting_undos.undo_opening),
+    after=["create_meeting", "add_agenda_item"],
+    wishes=[TODAY],
 )
-plain(meeting_undos.undo_opening, "meetings", weight=0.5)
+plain(meeting_undos.undo_opening, "meetings", weight=0.5, after=["open_meeting"])
 plain(
-    meetings.abandon_meeting, "meetings", reason=False, when=has_come, weight=0.8, undo=by(meeting_undos.reopen_meeting)
+    meetings.abandon_meeting,
+    "meetings",
+    reason=False,
+    when=has_come,
+    weight=0.8,
+    undo=by(meeting_undos.reopen_meeting),
+    after=["create_meeting"],
 )
-plain(meeting_undos.reopen_meeting, "meetings", weight=0.7)
+plain(meeting_undos.reopen_meeting, "meetings", weight=0.7, after=["close_meeting"])
 
 
-@step("meetings")
+@step("meetings", after=["cancel_meeting"])
 def undo_cancellation(ward, meeting):
     number = ward.one_of(None, max(one.number for one in ward.rows.meetings) + 1)
     return partial(meeting_undos.undo_cancellation, meeting, reason=REASON, number=number)
@@ -100,7 +111,7 @@ def close(ward, meeting, **values):
     return partial(meetings.close_meeting, meeting, starts_at=meeting.starts_at or OPENS, ends_at=ends_at, **values)
 
 
-@step("meetings", weight=3, undo=by(meeting_undos.reopen_meeting))
+@step("meetings", weight=3, undo=by(meeting_undos.reopen_meeting), after=["open_meeting"])
 def close_meeting(ward, meeting):
     return close(ward, meeting, carry_over=ward.chance(0.7))
 
@@ -150,6 +161,7 @@ plain(
     reason=False,
     when=lambda rows, one: carry_overs.carried_over(one),
     weight=4,
+    after=["close_meeting"],
 )
 plain(agenda.remove_agenda_item, "items", when=is_open_item, asked=meeting_of, weight=0.5)
 plain(
@@ -160,6 +172,7 @@ plain(
     when=lambda rows, item: item.lacks_number,
     asked=meeting_of,
     weight=12,
+    after=["put_on_agenda"],
 )
 
 # Attendance
@@ -176,6 +189,7 @@ plain(
     reason=False,
     when=lambda rows, meeting: meeting.status == "open" and not meeting.is_written and is_unrecorded(rows, meeting),
     weight=12,
+    after=["open_meeting"],
 )
 
 
@@ -186,13 +200,20 @@ def record_presence(ward, member):
     return partial(attendance.record_presence, member, came=ward.one_of(True, True, False), stretches=[stretch])
 
 
-@step("meetings", when=lambda rows, meeting: meeting.is_written and meeting.status == "closed", weight=0.5)
+@step(
+    "meetings",
+    when=lambda rows, meeting: meeting.is_written and meeting.status == "closed",
+    weight=0.5,
+    after=["record_first_replies", "close_meeting"],
+)
 @step(
     "meetings",
     name="record_first_replies",
     action="record_replies",
     when=lambda rows, meeting: meeting.is_written and meeting.status == "open" and is_unrecorded(rows, meeting),
     weight=12,
+    after=["create_meeting", "add_agenda_item", "open_meeting"],
+    wishes=["written", TODAY],
 )
 def record_replies(ward, meeting):
     in_time = min(meeting.held_on, ward.today)
@@ -220,18 +241,18 @@ def undo_result(item, written):
 @step("items", when=is_open_item, asked=meeting_of, weight=8, undo=undo_result)
 def record_outcome(ward, item):
     is_gone = item.proposal_id and ward.rows.proposal[item.proposal_id].status == Status.WITHDRAWN
-    usual = [one for one in FITTING[item.block.kind] if (one == Result.WITHDRAWN) == bool(is_gone)]
+    usual = [one for one in FITTING[item.block.kind] if is_gone in (None, one == Result.WITHDRAWN)]
     result = ward.one_of(*usual if ward.chance(0.9) else Result)
     conditions = ward.one_of("", "条件") if result == Result.REPORTED else ""
     return settle(item, result, conditions=conditions, taken_at=ward.one_of(None, None, item.meeting.starts_at))
 
 
-plain(outcomes.undo_outcome, "outcomes", weight=1.5)
+plain(outcomes.undo_outcome, "outcomes", weight=1.5, after=["record_outcome"])
 
 # Minutes, as far as a result depends on them
 
 plain(minutes.begin_minutes, "meetings", reason=False, when=lambda rows, one: items_of(rows, one), weight=1)
-plain(minutes.send_minutes, "minutes", reason=False, weight=5)
-plain(minutes.settle_minutes, "minutes", weight=5)
-plain(minutes.publish_minutes, "minutes", reason=False, weight=5)
-plain(minutes.return_minutes, "minutes", weight=0.3)
+plain(minutes.send_minutes, "minutes", reason=False, weight=5, after=["begin_minutes"])
+plain(minutes.settle_minutes, "minutes", weight=5, after=["send_minutes"])
+plain(minutes.publish_minutes, "minutes", reason=False, weight=5, after=["settle_minutes", "close_meeting"])
+plain(minutes.return_minutes, "minutes", weight=0.3, after=["send_minutes"])

@@ -54,8 +54,8 @@ def of_meeting(ward, meeting, items, left):
         yield partial(meetings.cancel_meeting, meeting, reason=REASON)
         return
     if meeting.status == "open":
+        yield from (partial(agenda.remove_agenda_item, item, reason=REASON) for item in left)  # the cheapest first
         yield close(ward, meeting, carry_over=True)
-        yield from (partial(agenda.remove_agenda_item, item, reason=REASON) for item in left)
         done = [ward.rows.outcome[item.pk] for item in items if item not in left]
         yield from (partial(outcomes.undo_outcome, outcome, reason=REASON) for outcome in done)
     for item in left:

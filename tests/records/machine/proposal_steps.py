@@ -31,10 +31,11 @@ from tests.records.factories import VALUES
 from tests.records.machine.register_steps import department, goes_on, is_abolished
 from tests.records.machine.rows import Rows
 from tests.records.machine.steps import REASON, by, plain, result, step
-from tests.records.machine.ward import written
+from tests.records.machine.ward import TODAY, written
 from tests.records.paper_factories import layout
 
 WITHDRAW = by(steps.withdraw_proposal, result)
+DRAFTED, SUBMITTED, ACCEPTED = ["create_proposal"], ["approve_proposal"], ["accept_proposal"]
 
 
 def provider(ward, activity):
@@ -59,9 +60,9 @@ def period(ward, kind, *, is_change=False):
     return values | dict(zip(("criterion_article", "criterion_type", "applied_on"), criterion), grounds=[ground])
 
 
-def sheet(ward, activity):
+def sheet(ward, activity, kind=None):
     """The kind and the values of a complete sheet."""
-    kind = ward.one_of(OUT_OF_PURPOSE, OUTSOURCING, *KINDS.values())
+    kind = kind or ward.one_of(OUT_OF_PURPOSE, OUTSOURCING, *KINDS.values())
     values = {name: value for name, value in VALUES[kind.code].items() if name != "activity_name"} | period(ward, kind)
     if kind is not OUT_OF_PURPOSE:
         return kind, values | {"partner_name": ward.one_of(*ward.rows.partners).name}
@@ -91,15 +92,15 @@ def draft(activity, sheets, token, *, actor):
 
 def has_room(rows, activity):
     """Few proposals at a time, so that each gets far."""
-    return activity.in_force(rows.today) and sum(one.status in UNDECIDED for one in rows.proposals) < 4
+    return activity.in_force(rows.today) and sum(one.status in UNDECIDED for one in rows.proposals) < 6
 
 
-@step("activities", when=has_room, asked=department, weight=4, undo=WITHDRAW)
+@step("activities", when=has_room, asked=department, weight=4, undo=WITHDRAW, after=["withdraw_proposal"])
 def create_proposal(ward, activity):
     return partial(draft, activity, [sheet(ward, activity) for _ in range(ward.one_of(1, 1, 2))], ward.token)
 
 
-@step("proposals", undo=lambda proposal, record: partial(drafting.remove_record, record))
+@step("proposals", undo=lambda proposal, record: partial(drafting.remove_record, record), after=DRAFTED)
 def add_record(ward, proposal):
     own = [one for one in ward.rows.activities if one.department_id == proposal.department_id]
     activity = ward.one_of(*own or ward.rows.activities)
@@ -116,32 +117,40 @@ def new_words(ward, record):
     return values
 
 
-@step("records", when=lambda rows, record: not record.is_end, weight=2)
+@step("records", when=lambda rows, record: not record.is_end, weight=2, after=DRAFTED)
 def edit_record(ward, record):
     return partial(drafting.edit_record, record, values=new_words(ward, record), lock=record.lock)
 
 
-@step("records", when=lambda rows, record: record.is_end)
+@step("records", when=lambda rows, record: record.is_end, after=["end_record"])
 def edit_end(ward, record):
     return partial(record_ends.edit_end, record, ends_on=ward.day(), reason=REASON, lock=record.lock)
 
 
-plain(drafting.remove_record, "records", reason=False, weight=0.7, undo=by(reversals.undo_record_removal))
-plain(reversals.undo_record_removal, "records", when=lambda rows, one: one.proposal.status == Status.DRAFT, weight=3)
+plain(
+    drafting.remove_record, "records", reason=False, weight=0.7, undo=by(reversals.undo_record_removal), after=DRAFTED
+)
+plain(
+    reversals.undo_record_removal,
+    "records",
+    when=lambda rows, one: one.proposal.status == Status.DRAFT,
+    weight=3,
+    after=["remove_record"],
+)
 
 
-@step("proposals", weight=0.7)
+@step("proposals", weight=0.7, after=DRAFTED)
 def create_paper(ward, proposal):
     return partial(papers.create_paper, proposal, layout=layout(), token=ward.token())
 
 
-@step("papers", when=lambda rows, paper: not paper.is_removed)
+@step("papers", when=lambda rows, paper: not paper.is_removed, after=["create_paper"])
 def edit_paper(ward, paper):
     entry = papers.PaperEntry(title="標題", texts={"outline": ward.word("文")})
     return partial(papers.edit_paper, paper, layout=layout(), entry=entry, lock=paper.lock)
 
 
-plain(papers.remove_paper, "papers", reason=False, weight=0.5)
+plain(papers.remove_paper, "papers", reason=False, weight=0.5, after=["create_paper"])
 
 # The way to the office
 
@@ -158,20 +167,49 @@ def is_unconfirmed(rows, use):
     return bool(settling.awaiting_provider([use]))
 
 
-plain(steps.request_approval, "proposals", reason=False, when=Rows.sheets, weight=8, undo=by(steps.send_back_proposal))
-plain(steps.submit_proposal, "proposals", reason=False, when=is_own_draft, weight=8, undo=by(steps.return_proposal))
-plain(steps.approve_proposal, "proposals", reason=False, weight=14)
-plain(steps.send_back_proposal, "proposals")
-plain(steps.return_proposal, "proposals", weight=0.7)
+plain(
+    steps.request_approval,
+    "proposals",
+    reason=False,
+    when=Rows.sheets,
+    weight=8,
+    undo=by(steps.send_back_proposal),
+    after=DRAFTED,
+)
+plain(
+    steps.submit_proposal,
+    "proposals",
+    reason=False,
+    when=is_own_draft,
+    weight=8,
+    undo=by(steps.return_proposal),
+    after=DRAFTED,
+)
+plain(steps.approve_proposal, "proposals", reason=False, weight=14, after=["request_approval"])
+plain(steps.send_back_proposal, "proposals", after=["request_approval"])
+plain(steps.return_proposal, "proposals", weight=0.7, after=SUBMITTED)
 plain(steps.reopen_proposal, "proposals", when=lambda rows, one: rows.waits(one, Route.CONSULTATION), weight=1.5)
 plain(steps.withdraw_proposal, "proposals", undo=by(undoing.undo_withdrawal))
-plain(undoing.undo_withdrawal, "proposals")
-plain(steps.confirm_provision, "uses", reason=False, when=is_unconfirmed, weight=14)
-plain(steps.object_to_provision, "uses")
-plain(reversals.undo_provider_answer, "uses", when=lambda rows, use: use.confirmation != "pending")
+plain(undoing.undo_withdrawal, "proposals", after=["withdraw_proposal"])
+plain(
+    steps.confirm_provision,
+    "uses",
+    reason=False,
+    when=is_unconfirmed,
+    weight=14,
+    after=SUBMITTED,
+    wishes=[OUT_OF_PURPOSE],
+)
+plain(steps.object_to_provision, "uses", after=SUBMITTED, wishes=[OUT_OF_PURPOSE])
+plain(
+    reversals.undo_provider_answer,
+    "uses",
+    when=lambda rows, use: use.confirmation != "pending",
+    after=["confirm_provision"],
+)
 
 
-@step("proposals", when=is_confirmed, weight=14, undo=by(undoing.undo_acceptance))
+@step("proposals", when=is_confirmed, weight=14, undo=by(undoing.undo_acceptance), after=SUBMITTED)
 def accept_proposal(ward, proposal):
     def route(record):
         offered = offered_routes(record, proposal.form_date or ward.today)
@@ -185,7 +223,7 @@ def has_result(rows, proposal):
 
 
 plain(undoing.undo_acceptance, "proposals", when=lambda rows, proposal: not has_result(rows, proposal))
-plain(undoing.undo_decision, "proposals", when=has_result)
+plain(undoing.undo_decision, "proposals", when=has_result, after=["decide_proposal"])
 
 # Results that are entered on the proposal's page
 
@@ -197,7 +235,8 @@ def decision(ward, proposal):
 
 def by_hand(route):
     undo = by(undoing.undo_decision, route=route)
-    return step("proposals", when=lambda rows, proposal: rows.waits(proposal, route), undo=undo, weight=0.8)
+    options = {"undo": undo, "weight": 0.8, "after": ACCEPTED, "wishes": [route]}
+    return step("proposals", when=lambda rows, proposal: rows.waits(proposal, route), **options)
 
 
 @by_hand(Route.CONSULTATION)
@@ -215,12 +254,24 @@ def report_proposal(ward, proposal):
     return partial(settling.report_proposal, proposal, on=ward.day(-1, 0, 0, 0), conditions=ward.one_of("", "条件"))
 
 
-@step("proposals", when=lambda rows, one: one.has_unmet_conditions, weight=2, undo=by(conditions.undo_fulfilment))
+@step(
+    "proposals",
+    when=lambda rows, one: one.has_unmet_conditions,
+    weight=2,
+    undo=by(conditions.undo_fulfilment),
+    after=["decide_proposal"],
+    wishes=["条件", TODAY],
+)
 def fulfil_conditions(ward, proposal):
     return partial(conditions.fulfil_conditions, proposal, met_on=ward.today, report="対応済み")
 
 
-plain(conditions.undo_fulfilment, "proposals", when=lambda rows, proposal: proposal.conditions_met_on)
+plain(
+    conditions.undo_fulfilment,
+    "proposals",
+    when=lambda rows, proposal: proposal.conditions_met_on,
+    after=["fulfil_conditions"],
+)
 
 # Records in force
 
@@ -230,12 +281,11 @@ def is_latest(rows, record):
     return rows.is_last(record) and all(one.status in (Status.WITHDRAWN, Status.REJECTED) for one in followers)
 
 
-@step("activities", when=goes_on, weight=0.7, undo=by(reversals.undo_migration, result))
-def migrate_record(ward, activity):
+def migration(ward, activity, kind):
     def business(version):
         return Business(version.activity_id, version.name, version.activity.number or "")
 
-    kind, other = ward.one_of(*KINDS.values()), provider(ward, activity.activity_id)
+    other = provider(ward, activity.activity_id)
     values = {"business": business(activity), "department": activity.department, "purpose": "見本の目的"}
     values["start"] = written(ward.day(-300, -100))
     if kind is OUT_OF_PURPOSE:
@@ -243,6 +293,11 @@ def migrate_record(ward, activity):
     else:
         values["partner_name"] = ward.one_of(*ward.rows.partners).name
     return partial(migrating.migrate_record, kind=kind, values=values, token=ward.token())
+
+
+@step("activities", when=goes_on, weight=0.7, undo=by(reversals.undo_migration, result))
+def migrate_record(ward, activity):
+    return migration(ward, activity, ward.one_of(*KINDS.values()))
 
 
 plain(reversals.undo_migration, "records", weight=0.2)
@@ -284,7 +339,7 @@ def leaves_records(rows, activity):
     return is_abolished(rows, activity) and any(is_latest(rows, one) for one in own)
 
 
-@step("activities", when=leaves_records, weight=3, undo=WITHDRAW)
+@step("activities", when=leaves_records, weight=3, undo=WITHDRAW, after=["abolish_activity"])
 def end_activity_records(ward, activity):
     return partial(end_all, activity, **end(ward))
 
@@ -303,15 +358,31 @@ def record_contract(ward, record):
     return partial(contracts.record_contract, record, values=values, lock=record.lock)
 
 
-plain(reversals.undo_contract, "outsourcings", when=lambda rows, one: one.contract_to or one.return_certificate_on)
+plain(
+    reversals.undo_contract,
+    "outsourcings",
+    when=lambda rows, one: one.contract_to or one.return_certificate_on,
+    after=["record_contract"],
+)
 
 
-@step("records", when=lambda rows, record: record.in_force(rows.today) and record.valid_to, weight=0.5)
+@step(
+    "records",
+    when=lambda rows, record: record.in_force(rows.today) and record.valid_to,
+    weight=0.5,
+    after=["records ended"],
+)
 def answer_ending(ward, record):
     return partial(endings.answer_ending, record, note="", day=ward.today)
 
 
-plain(reversals.undo_ending_answer, "records", when=lambda rows, record: endings.answer_of(record), weight=0.5)
+plain(
+    reversals.undo_ending_answer,
+    "records",
+    when=lambda rows, record: endings.answer_of(record),
+    weight=0.5,
+    after=["answer_ending"],
+)
 
 
 @step(
@@ -324,7 +395,7 @@ def withdraw_consent(ward, use):
     return partial(consents.withdraw_consent, use, ends_on=ward.day(), reason=REASON)
 
 
-plain(consents.undo_consent_withdrawal, "uses", when=lambda rows, use: use.consent_ends_on)
+plain(consents.undo_consent_withdrawal, "uses", when=lambda rows, use: use.consent_ends_on, after=["withdraw_consent"])
 
 # Partners
 
@@ -335,7 +406,13 @@ def succeed_partner(ward, partner):
     return partial(successions.succeed_partner, partner, successor=successor, on=ward.day(), reason=REASON)
 
 
-plain(successions.undo_partner_succession, "partners", when=lambda rows, partner: partner.successor_id, weight=0.4)
+plain(
+    successions.undo_partner_succession,
+    "partners",
+    when=lambda rows, partner: partner.successor_id,
+    weight=0.4,
+    after=["succeed_partner"],
+)
 
 
 def old_name(partner, renamed):
@@ -349,6 +426,6 @@ def edit_partner(ward, partner):
     )
 
 
-@step("partners", when=lambda rows, partner: partner.former_names, weight=0.3)
+@step("partners", when=lambda rows, partner: partner.former_names, weight=0.3, after=["edit_partner"])
 def undo_partner_rename(ward, partner):
     return old_name(partner, partner)

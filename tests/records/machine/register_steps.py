@@ -10,6 +10,7 @@ from registry.misfits import services as misfits
 from registry.transfers import services as transfers
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
+from tests.records.machine.ward import TODAY
 from tests.registry.factories import VALUES as ACTIVITY
 
 
@@ -39,9 +40,10 @@ def some_activities(ward):
     return ward.random.sample(known, min(len(known), ward.one_of(0, 1, 1, 1, 2)))
 
 
-def shared_steps(table, submit, send_back, withdraw, register, revise, abolish, mend):
+def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, mend):
     """Both registers have these; `mend` are the corrections and undos in the order of `Register`."""
     correct, correct_day, undo_registration, correct_abolition, undo_abolition = mend
+    submitted, registered, abolished = ([service.__name__] for service in (submit, register, abolish))
 
     def declare(service, values, **options):
         step(table, name=service.__name__, **options)(lambda ward, row: partial(service, row, **values(ward, row)))
@@ -52,36 +54,45 @@ def shared_steps(table, submit, send_back, withdraw, register, revise, abolish, 
     def words(ward, row):
         return {"values": {"name": ward.word("訂正した名称")}, "lock": row.lock, "reason": REASON}
 
+    def perhaps_alone(ward, row):
+        return {"reason": REASON, "alone": ward.chance(0.3)}
+
     def old_day(row, result):
         return partial(correct_day, row, on=row.valid_from, registered_on=row.registered_on, reason=REASON)
 
     def old_end(row, result):
         return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
 
-    plain(submit, table, reason=False, weight=6, undo=by(send_back))
-    plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row))
-    plain(withdraw, table, weight=0.5)
-    declare(register, day, weight=6, undo=by(undo_registration))
+    plain(submit, table, reason=False, weight=6, undo=by(send_back), after=[create])
+    plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row), after=submitted)
+    plain(withdraw, table, weight=0.5, after=[create])
+    declare(register, day, weight=6, undo=by(undo_registration), after=submitted)
     plain(revise, table, when=can_change, undo=by(withdraw, result))
     declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
     declare(correct_day, day, when=lambda rows, row: not row.moved, weight=0.7, undo=old_day)
-    plain(undo_registration, table, when=lambda rows, row: is_newest(rows, row) and not row.moved, weight=0.8)
-    declare(correct_abolition, day, when=is_abolished, undo=old_end)
-    declare(undo_abolition, lambda ward, row: {"reason": REASON, "alone": ward.chance(0.3)}, when=is_abolished)
+    plain(
+        undo_registration,
+        table,
+        when=lambda rows, row: is_newest(rows, row) and not row.moved,
+        weight=0.8,
+        after=registered,
+    )
+    declare(correct_abolition, day, when=is_abolished, undo=old_end, after=abolished)
+    declare(undo_abolition, perhaps_alone, when=is_abolished, after=abolished)
 
 
 shared_steps(
-    "activities", activities.submit_activity, activities.return_activity, activities.withdraw_activity,
-    activities.register_activity, activities.revise_activity, activities.abolish_activity,
+    "activities", "create_activity", activities.submit_activity, activities.return_activity,
+    activities.withdraw_activity, activities.register_activity, activities.revise_activity, activities.abolish_activity,
     [
         corrections.correct_activity, corrections.correct_activity_day, corrections.undo_activity_registration,
         corrections.correct_activity_abolition, corrections.undo_activity_abolition,
     ],
 )  # fmt: skip
 shared_steps(
-    "files", files.submit_personal_file, files.return_personal_file, files.withdraw_personal_file,
-    files.register_personal_file, files.revise_personal_file, files.abolish_personal_file,
+    "files", "create_personal_file", files.submit_personal_file, files.return_personal_file,
+    files.withdraw_personal_file, files.register_personal_file, files.revise_personal_file, files.abolish_personal_file,
     [
         files.correct_personal_file, files.correct_file_day, files.undo_file_registration,
         files.correct_file_abolition, files.undo_file_abolition,
@@ -98,7 +109,7 @@ def create_activity(ward, beside):
     )
 
 
-@step("activities", weight=2)
+@step("activities", weight=2, after=["create_activity"])
 def edit_activity(ward, version):
     return partial(activities.edit_activity, version, values={"name": ward.word("業務")}, lock=version.lock)
 
@@ -114,6 +125,7 @@ plain(
     "transfers",
     when=lambda rows, transfer: not transfer.is_undone,
     asked=lambda transfer: transfer.activity,
+    after=["transfer_activity"],
 )
 
 
@@ -123,7 +135,7 @@ def create_personal_file(ward, beside):
     return partial(files.create_personal_file, department=beside.department, **values)
 
 
-@step("files", weight=2)
+@step("files", weight=2, after=["create_personal_file"])
 def edit_personal_file(ward, version):
     values = {"recipients": ward.one_of("", *(one.name for one in ward.rows.partners))}
     linked = some_activities(ward) if ward.chance(0.5) else None
@@ -147,12 +159,18 @@ def is_outdated(rows, file):
     )
 
 
-@step("personal_files", when=is_outdated, weight=3)
+@step(
+    "personal_files",
+    when=is_outdated,
+    weight=3,
+    after=["publish_file_entry", "revise_personal_file", "submit_personal_file", "register_personal_file"],
+    wishes=[TODAY],
+)
 def correct_file_entry(ward, file):
     return partial(files.correct_file_entry, file, on=ward.today)
 
 
-@step("personal_files", when=is_published, weight=0.4)
+@step("personal_files", when=is_published, weight=0.4, after=["publish_file_entry"])
 def remove_file_entry(ward, file):
     return partial(files.remove_file_entry, file, on=ward.today, reason=REASON)
 
@@ -161,11 +179,24 @@ def undismiss(misfit, dismissal):
     return partial(misfits.undo_dismissal, misfit.row, rule=misfit.rule.code, reason=REASON)
 
 
-@step("misfits", when=lambda rows, misfit: not misfit.dismissal, asked=lambda misfit: misfit.row, undo=undismiss)
+@step(
+    "misfits",
+    when=lambda rows, misfit: not misfit.dismissal,
+    asked=lambda misfit: misfit.row,
+    undo=undismiss,
+    after=["abolish_activity"],
+    wishes=[TODAY],
+)
 def dismiss_misfit(ward, misfit):
     return partial(misfits.dismiss_misfit, misfit.row, rule=misfit.rule.code, reason=REASON)
 
 
-@step("misfits", when=lambda rows, misfit: misfit.dismissal, asked=lambda misfit: misfit.row, weight=0.5)
+@step(
+    "misfits",
+    when=lambda rows, misfit: misfit.dismissal,
+    asked=lambda misfit: misfit.row,
+    weight=0.5,
+    after=["dismiss_misfit"],
+)
 def undo_dismissal(ward, misfit):
     return undismiss(misfit, None)

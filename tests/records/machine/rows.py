@@ -94,7 +94,8 @@ class Rows:
 
     @cached_property
     def misfits(self):
-        return queries.of_departments(None, self.today, SYSTEM)
+        """Sorted, because the rules have the order in which their modules happened to be imported."""
+        return sorted(queries.of_departments(None, self.today, SYSTEM), key=lambda one: one.rule.code)
 
     @property
     def versions(self):

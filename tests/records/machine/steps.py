@@ -1,6 +1,6 @@
 """The declaration of a step. The modules `*_steps.py` fill `STEPS`."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
 
@@ -18,6 +18,8 @@ class Step:
     asked    (row): what the permission table is asked about
     undo     (row, result): the call that leads back to the lists as they were, or None
     weight   how often it is chosen; the steps forward weigh 4 or more
+    after    the goals (`goals.py`) that prepare a row for it, in their order, for a walk that aims at it and finds none
+    wishes   the values that such a walk then takes wherever `Ward.one_of` offers them
     """
 
     name: str
@@ -28,6 +30,8 @@ class Step:
     asked: Callable = lambda row: row
     undo: Callable | None = None
     weight: float = 1
+    after: Sequence[str] = ()
+    wishes: Sequence = ()
 
 
 def step(table, *, name="", action="", **options):

@@ -1,9 +1,9 @@
-"""One walk: steps chosen by a seed, and after each the invariants. The same seed takes the same steps."""
+"""One walk: steps chosen by a seed or for a goal, and after each the invariants. A seed always takes the same steps."""
 
-from collections import Counter
 from contextlib import contextmanager
 from copy import deepcopy
 from datetime import time, timedelta
+from itertools import product
 from random import Random
 
 import pytest
@@ -23,8 +23,10 @@ from registry.misfits.rules import Misfit
 from registry.models import ActivityTransfer
 from registry.transfers.services import complete_due_transfers
 from tests.ending import end_transaction
-from tests.records.machine import invariants, lists, meeting_steps, pages, proposal_steps, register_steps  # noqa: F401
+from tests.records.machine import invariants, lists, pages
+from tests.records.machine.goals import KINDS_OF_STEP, WAYS, ended
 from tests.records.machine.open_cases import open_cases
+from tests.records.machine.start import prepare
 from tests.records.machine.steps import STEPS
 from tests.records.machine.ward import BEFORE_THE_ACT, OPENS, UNDER_THE_ACT, Ward
 from tests.writes import kept_writes, rolled_back
@@ -32,13 +34,13 @@ from tests.writes import kept_writes, rolled_back
 REFUSALS = (DomainError, ValidationError)
 NIGHTS, STRAYS, UNDOS = 0.06, 0.07, 0.3  # shares of the steps
 REST = 15  # steps for which a refused one is not chosen again
+TRIES = 12  # from the prepared start, for a goal that the walk has missed
 THEMES = [
     (),
     ("activities", "transfers", "files", "personal_files"),
     ("records", "uses", "proposals"),
     ("meetings", "items", "outcomes", "attendances", "minutes"),
 ]
-OPENING = ["migrate_record", "migrate_record", "create_proposal", "create_proposal", "create_meeting"]
 
 
 def in_words(value):
@@ -65,57 +67,108 @@ def tried():
 
 
 class Walk:
-    """`taken` and `refused` count its steps by name; `log` has them in their order."""
+    """It counts in `tally`, which walks may share; `log` has its steps in their order."""
 
-    def __init__(self, seed):
-        self.seed, self.random = seed, Random(seed)
-        self.ward = Ward(self.random, BEFORE_THE_ACT if seed % 2 else UNDER_THE_ACT)
-        self.taken, self.refused, self.log = Counter(), Counter(), []
-        self.counted, self.can_go_on, self.resting = None, set(), {}
-        # Each walk has its own liking, so that rare steps also meet each other.
-        likings = {name: 1 if one.weight >= 4 else self.ward.one_of(0.3, 1, 1, 3) for name, one in STEPS.items()}
-        theme = self.ward.one_of(*THEMES)
-        self.weights = [one.weight * likings[name] * (3 if one.table in theme else 1) for name, one in STEPS.items()]
+    def __init__(self, seed, tally):
+        self.seed, self.tally = seed, tally
+        self.ward = Ward(BEFORE_THE_ACT if seed % 2 else UNDER_THE_ACT)
+        self.log, self.counted, self.can_go_on, self.ended, self.resting = [], None, set(), set(), {}
 
-    def run(self, steps):
-        """Leaves the database as it was. A failure has the steps so far as its note."""
+    def run(self, steps, goals=()):
+        """So many steps by chance, and among them an attempt at each goal in turn. Nothing of it stays."""
+        with self.prepared():
+            self.wander(steps, goals)
+            self.catch_up(goals)
+
+    @contextmanager
+    def prepared(self):
+        """The start, which is the same for all seeds of a ward. Its end states are not counted."""
         end_transaction()  # of the fixtures, whose links shall outlast the walk
         with pytest.MonkeyPatch.context() as patched, tried():
             patched.setattr(timezone, "now", lambda: self.ward.now)
-            try:
-                self.ward.found()
-                end_transaction()
-                for name in OPENING:
-                    self.take(STEPS[name], *self.choose(STEPS[name]))
-                for _ in range(steps):
-                    self.go_on()
-                self.end()
-            except Exception as fault:
-                fault.add_note("\n".join([f"The walk of seed {self.seed}:", *self.log]))
-                raise
+            self.ward.found()
+            prepare(self.ward)
+            self.ward.look()
+            self.ended = ended(self.ward.rows)
+            self.check(self.ward.rows)
+            yield self
 
-    def go_on(self):
+    @contextmanager
+    def from_the_start(self, seed):
+        """With dice of its own, and undone afterwards. A failure has the steps so far as its note."""
+        ward = self.ward
+        start = ward.now, ward.rows, self.counted, set(self.can_go_on), self.ended
+        ward.random, self.log, self.resting = Random(seed), [], {}
+        try:
+            with tried():
+                ward.look()
+                yield
+        except Exception as fault:
+            fault.add_note("\n".join([f"The walk of seed {seed!r} from {ward.first_day}:", *self.log]))
+            raise
+        ward.now, ward.rows, self.counted, self.can_go_on, self.ended = start
+
+    def wander(self, steps, goals):
+        ward = self.ward
+        with self.from_the_start(self.seed):
+            # Each walk has its own liking, so that rare steps also meet each other.
+            theme, kinds = ward.one_of(*THEMES), [STEPS[name] for name in KINDS_OF_STEP]
+            likings = [1 if one.weight >= 4 else ward.one_of(0.3, 1, 1, 3) for one in kinds]
+            weights = [one.weight * it * (3 if one.table in theme else 1) for one, it in zip(kinds, likings)]
+            left = iter(goals)
+            for is_aimed in ward.random.sample([True, False], len(goals) + steps, counts=[len(goals), steps]):
+                if not is_aimed:
+                    self.go_on(kinds, weights)
+                elif not self.tally.has(goal := next(left)):
+                    self.aim(goal, newest=True)
+            self.end()
+
+    def catch_up(self, goals, tries=TRIES):
+        """The dice follow from the goal's name: whether it is reached depends on no seed and on no other step."""
+        for goal, turn in product(goals, range(tries)):
+            if not self.tally.has(goal):
+                with self.from_the_start(f"{goal} {turn}"):
+                    self.aim(goal, newest=turn % 3 < 2)
+
+    def aim(self, goal, *, newest, above=()):
+        """Take its step; if that fails, the steps that prepare it, and its step again. `newest` keeps to one case."""
+        ward, way = self.ward, WAYS[goal]
+        step, wishes = STEPS[way.step], ward.wishes
+
+        def attempt():
+            chosen = self.choose(step, way.when, newest=newest)
+            return chosen and self.take(step, *chosen)
+
+        ward.wishes = [*wishes, *way.wishes, *step.wishes]
+        if not attempt() and step.after and step not in above:
+            for earlier in step.after:
+                self.aim(earlier, newest=newest, above=(*above, step))
+            self.resting.clear()
+            attempt()
+        ward.wishes = wishes
+
+    def go_on(self, kinds, weights):
         if self.ward.chance(NIGHTS):
             self.let_days_pass()
             return
         while True:
-            (step,) = self.random.choices(list(STEPS.values()), self.weights)
+            (step,) = self.ward.random.choices(kinds, weights)
             if chosen := self.stray(step) if self.ward.chance(STRAYS / 3) else self.choose(step):
                 self.take(step, *chosen)
                 return
 
-    def choose(self, step):
+    def choose(self, step, when=lambda rows, row: True, *, newest=False):
         """A row on which the step makes sense, and somebody whom the permission table allows it."""
-        rows = self.ward.rows
+        rows, random = self.ward.rows, self.ward.random
         states = [grant.states for grant in rules.RULES[step.action].grants.values()]
-        found = [row for row in getattr(rows, step.table) if step.when(rows, row)]
+        found = [row for row in getattr(rows, step.table) if step.when(rows, row) and when(rows, row)]
         found = [row for row in found if self.resting.get((step.name, in_words(row)), 0) <= len(self.log)]
         people = [one for one in self.ward.people if rules.may(one, step.action)]
-        for row in self.random.sample(found, len(found)):
+        for row in reversed(found) if newest else random.sample(found, len(found)):
             asked = step.asked(row)
             state = getattr(asked, "status", None)
             if state is None or any(one is None or state in one for one in states) or step.action == "return_proposal":
-                for actor in self.random.sample(people, len(people)):
+                for actor in random.sample(people, len(people)):
                     if rules.may_on(actor, step.action, asked):
                         return row, actor
         return None
@@ -126,21 +179,24 @@ class Walk:
         return found and (self.ward.one_of(*found), self.ward.one_of(*self.ward.people))
 
     def take(self, step, row, actor):
+        """Whether it succeeded: a service that returns without a write has not."""
         before = self.ward.rows
         listed = lists.lines(before) if step.undo and self.ward.chance(UNDOS) else None
         is_allowed, told = rules.may_on(actor, step.action, step.asked(row)), self.last_notice()
-        refusal, result = self.call(step.call(self.ward, row), actor)
-        (self.refused if refusal else self.taken)[step.name] += 1
+        refusal, result, written = self.call(step.call(self.ward, row), actor)
         if refusal:
+            self.tally.refused[step.name] += 1
             self.resting[step.name, in_words(row)] = len(self.log) + REST * is_allowed
-            return
+            return False
         assert is_allowed, "the permission table does not allow it"
+        self.tally.taken[step.name] += bool(written)
         self.check(before)
         if listed is not None and lists.lines(self.ward.rows) != listed and (reverse := step.undo(row, result)):
             self.the_reverse_leads_back(reverse, listed, told)
+        return bool(written)
 
     def call(self, call, actor, *, note=""):
-        """(refusal, result), as in a request of its own. Only a refusal for people may stop it, and writes nothing."""
+        """(refusal, result, writes), as in a request. Only a refusal for people may stop it, and writes nothing."""
         self.ward.now += timedelta(minutes=0 if note else 1)
         given = ", ".join(map(in_words, [*call.args, call.keywords]))
         self.log.append(f"{self.ward.now:%F %R} {note}{actor.name}: {call.func.__name__}({given})")
@@ -154,12 +210,12 @@ class Walk:
                 refusal = error
                 self.log[-1] += f" refused: {error}"
         assert not (refusal and written), f"refused, but written: {written}"
-        return refusal, result
+        return refusal, result, written
 
     def anybody_takes(self, call, note):
         """Who could; None if it is refused to all."""
         for actor in [self.ward.office, *self.ward.people[:-2]]:
-            refusal, _ = self.call(call, actor, note=note)
+            refusal, *_ = self.call(call, actor, note=note)
             if refusal is None:
                 return actor
             if isinstance(refusal, rules.NotPermitted):
@@ -171,7 +227,7 @@ class Walk:
         with tried():
             actor = self.anybody_takes(call, "(on trial) ")
             assert actor, "the reverse is refused to everybody"
-            self.taken["(a reverse on trial)"] += 1
+            self.tally.taken["(a reverse on trial)"] += 1
             self.ward.look()
             now = lists.lines(self.ward.rows)
             assert now == listed, f"the reverse lost {[*listed - now]} and added {[*now - listed]}"
@@ -190,7 +246,7 @@ class Walk:
         complete_due_transfers(ward.today)
         send_reminders(ward.today)
         assert not ActivityTransfer.objects.due(ward.today).exists(), Notice.objects.latest("pk").text
-        self.taken["(a night)"] += 1
+        self.tally.taken["(a night)"] += 1
         ward.set_clock(ward.today, OPENS)
         self.check(ward.rows)
 
@@ -198,6 +254,8 @@ class Walk:
         ward = self.ward
         end_transaction()
         ward.look()
+        was, self.ended = self.ended, ended(ward.rows)
+        self.tally.reached.update(name for name, _ in self.ended - was)
         for holds in invariants.INVARIANTS:
             holds(ward, ward.rows)
         invariants.every_state_follows_from_the_last(before, ward.rows)

@@ -1,6 +1,7 @@
 """The small ward in which the machine walks: its people, its clock, its dice, and what it has at the start."""
 
 from datetime import date, datetime, time, timedelta
+from random import Random
 from uuid import UUID
 
 from django.utils import timezone
@@ -21,6 +22,7 @@ from tests.registry.factories import registered_activity
 BEFORE_THE_ACT, UNDER_THE_ACT = date(2023, 2, 20), date(2026, 3, 2)
 PARTNERS = ["見本印刷株式会社", "見本運送株式会社", "見本協議会"]
 OPENS = time(9)
+TODAY = 0  # as a wish for `Ward.day`
 
 
 def written(day):
@@ -29,8 +31,8 @@ def written(day):
 
 
 class Ward:
-    def __init__(self, random, first_day):
-        self.random, self.first_day = random, first_day
+    def __init__(self, first_day):
+        self.random, self.wishes, self.first_day = Random(0), [], first_day
         self.set_clock(first_day, OPENS)
 
     def found(self):
@@ -75,8 +77,12 @@ class Ward:
     def clerk(self, department):
         return self.staff[Role.CLERK, department]
 
+    def head(self, department):
+        return self.staff[Role.HEAD, department]
+
     def one_of(self, *choices):
-        return self.random.choice(choices)
+        wished = (one for wish in self.wishes for one in choices if type(one) is type(wish) and one == wish)
+        return next(wished, self.random.choice(choices))
 
     def chance(self, share):
         return self.random.random() < share

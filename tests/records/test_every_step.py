@@ -1,30 +1,52 @@
 """案件の歩み, exhaustively: each kind, state, route, verb, role, department is allowed or refused by name."""
 
+import ast
+import re
 import uuid
 from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
 import pytest
+from django.conf import settings
+from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from files.forms import Upload
 from history.errors import DomainError
+from history.writing import SYSTEM
 from organization.models import Department, Role
 from organization.permissions import RECORDS, Scope
 from organization.rules import NotPermitted
-from records.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
+from records.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from records.models import Checklist, Proposal
 from records.services import (
     amending,
+    checks,
+    clauses,
+    comments,
     completing,
+    conditions,
+    contracts,
+    copying,
+    data_categories,
+    documents,
     drafting,
+    endings,
+    late_reasons,
+    linking,
+    paper_errata,
     paper_parts,
     papers,
     policies,
     record_ends,
+    reversals,
     scheduling,
     settling,
     steps,
+    supervision,
+    supplements,
+    templates,
     undoing,
 )
 from records.services.errors import (
@@ -54,7 +76,9 @@ from tests.records.factories import (
     section,
     the_record,
 )
+from tests.records.machine.goals import KINDS_OF_STEP
 from tests.records.paper_factories import layout, paper_draft
+from tests.registry.factories import VALUES as ACTIVITY
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -104,20 +128,81 @@ OF_PAPERS = (
     "own_attachment",
     "edit_checklist",
 )
-# Tried elsewhere: before there is a file, by the providing department, as a draft of the screen, by the system.
-NOT_TRIED_HERE = {
-    "create_proposal", "create_partner", "edit_partner", "confirm_provision", "object_to_provision",
-    "autosave_record", "discard_buffer", "autosave_paper", "discard_paper_buffer", "keep_templates",
-    # Beside the way of a file; who may is tried where each of them is.
-    "proposal_checks", "answer_check", "take_back_answer", "ask_inquiry", "answer_inquiry", "number_proposal",
-    "filing_text", "correct_paper", "carry_correction", "supervision", "add_supervision", "correct_supervision",
-    "answer_ending", "edit_end", "comment_on_proposal", "answer_comments", "end_activity_records", "copy_proposal",
-    "request_paper", "cancel_paper_request", "supplement_paper", "submit_papers", "record_contract", "find_procedures",
-    "attach_clauses", "remove_clauses", "attach_supervision_file", "remove_supervision_file",
-    "start_registration", "link_activity", "fulfil_conditions", "undo_fulfilment",
-    "withdraw_consent", "undo_consent_withdrawal", "undo_provider_answer", "undo_record_removal", "undo_ending_answer",
-    "undo_contract", "undo_completion", "undo_migration", "explain_late_filing", "confirm_data_categories",
-}  # fmt: skip
+# Beside the way of a file: who may, in which states. What each verb does is tested with its service.
+IN_FORCE = {*WAITING, *SETTLED}
+WITH_OFFICE = (*WRITERS, "情報公開課")
+SENT = {"submitted", *IN_FORCE, "rejected", "withdrawn"}
+BESIDE = {
+    verb: allowed
+    for verbs, allowed in [
+        ("attach_clauses remove_clauses answer_comments edit_end", {who: {"draft"} for who in WRITERS}),
+        ("answer_check take_back_answer", {"担当": {"draft"}, "課長": {"draft", "awaiting_head"}}),
+        ("comment_on_proposal", {"課長": {"awaiting_head"}, "情報公開課": {"submitted"}}),
+        ("keep_templates", {}),  # the system alone
+        ("copy_proposal", dict.fromkeys(WRITERS, Status.values)),
+        ("number_proposal", {**dict.fromkeys(WRITERS, Status.values), "情報公開課": SENT}),
+        ("start_registration", dict.fromkeys(WRITERS, OPEN | CONCLUDED)),
+        ("link_activity", dict.fromkeys(WITH_OFFICE, OPEN | CONCLUDED)),
+        (
+            "explain_late_filing",
+            {
+                **{who: {*OPEN, *CONCLUDED, "rejected"} for who in WRITERS},
+                "情報公開課": SENT - {"migrated", "withdrawn"},
+            },
+        ),
+        ("request_paper cancel_paper_request", dict.fromkeys(COUNCIL, WAITING)),
+        ("supplement_paper", dict.fromkeys([*WRITERS, *COUNCIL], WAITING)),
+        ("submit_papers", dict.fromkeys(WRITERS, WAITING)),
+        ("correct_paper", {"情報公開課": SETTLED}),
+        ("fulfil_conditions undo_fulfilment", {who: {*WAITING, "decided", "reported"} for who in (*WRITERS, *COUNCIL)}),
+        ("record_contract undo_contract confirm_data_categories add_supervision", dict.fromkeys(WITH_OFFICE, IN_FORCE)),
+        ("answer_ending undo_ending_answer", dict.fromkeys(WRITERS, IN_FORCE)),
+        ("undo_record_removal", {who: {"withdrawn"} for who in WRITERS}),
+        ("undo_completion", {who: {"migrated"} for who in WITH_OFFICE}),
+        ("undo_migration", {"情報公開課": {"migrated"}}),
+    ]
+    for verb in verbs.split()
+}
+OF_THE_PROVIDER = {
+    "confirm_provision": steps.confirm_provision,
+    "object_to_provision": partial(steps.object_to_provision, reason=REASON),
+    "undo_provider_answer": partial(reversals.undo_provider_answer, reason=REASON),
+}
+# Steps of the state machine, whose sweep fails unless each succeeds, and only for those whom the table allows it.
+TRIED_BY_THE_MACHINE = {"create_proposal", "end_activity_records", "withdraw_consent", "undo_consent_withdrawal"}
+# Pages without a service, and verbs on rows of their own: the file and the name of the test that tries each.
+TRIED_BY = {
+    verb: (file, test)
+    for verbs, file, test in [
+        ("autosave_record discard_buffer", "test_editor_page.py", "test_a_draft_of_another_department_does_not_exist"),
+        ("autosave_paper", "test_paper_pages.py", "test_a_paper_of_another_departments_draft_does_not_exist"),
+        (
+            "discard_paper_buffer",
+            "test_paper_pages.py",
+            "test_what_was_autosaved_can_be_thrown_away_and_a_colleague_does_not_see_it",
+        ),
+        ("proposal_checks", "test_check_pages.py", "test_another_department_does_not_see_them"),
+        ("filing_text", "test_filing.py", "test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file"),
+        (
+            "carry_correction",
+            "test_errata.py",
+            "test_a_change_under_way_loses_the_slip_too_and_marks_only_what_changes",
+        ),
+        ("ask_inquiry", "test_inquiries.py", "test_each_role_asks_exactly_whom_it_may"),
+        ("answer_inquiry", "test_inquiries.py", "test_each_role_sees_and_answers_exactly_what_concerns_it"),
+        (
+            "supervision correct_supervision",
+            "test_supervision.py",
+            "test_the_pages_add_list_correct_and_keep_what_was_typed",
+        ),
+        (
+            "attach_supervision_file remove_supervision_file",
+            "test_contractors.py",
+            "test_an_inspection_keeps_its_checks_and_files_for_its_department",
+        ),
+    ]
+    for verb in verbs.split()
+}
 
 
 class Case(NamedTuple):
@@ -251,7 +336,7 @@ def outcome(step):
     with transaction.atomic():
         try:
             step()
-        except DomainError as error:
+        except (DomainError, ValidationError) as error:
             refusal = type(error)
         transaction.set_rollback(True)
     return refusal
@@ -312,6 +397,72 @@ def test_papers_attachments_and_checklists_are_written_with_the_draft_of_their_d
     in_each_state(paper.proposal, check, but=["migrated"])  # which has no papers
 
 
+def answer_comments(proposal, *, actor):
+    with comments.answering_comments(proposal, answers={0: True}, actor=actor):
+        pass
+
+
+def attempts_beside(proposal):
+    """Each verb of BESIDE as a call that takes the actor. Its values only have to bring it to the permission check."""
+    record, paper, token = the_record(proposal), proposal.papers.first(), uuid.uuid4()
+    department, stale = proposal.department, {"lock": -1}
+    calls = [
+        partial(clauses.attach_clauses, record, upload=Upload("a.pdf", b"")),
+        partial(clauses.remove_clauses, record),
+        partial(answer_comments, proposal),
+        partial(record_ends.edit_end, record, ends_on=COUNCIL_DATE, reason=REASON, **stale),
+        partial(checks.answer_check, proposal, rule="K5", reason="", **stale),
+        partial(checks.take_back_answer, proposal, rule="K5", **stale),
+        partial(comments.comment_on_proposal, proposal, part=record, places=[], texts={}),
+        partial(templates.keep_templates, record, templates={}),
+        partial(copying.copy_proposal, proposal, title="", department=department, as_change=False, token=token),
+        partial(documents.number_proposal, proposal, document_number="", retention=None, **stale),
+        partial(linking.start_registration, proposal, department=department, values=ACTIVITY, token=token),
+        partial(linking.link_activity, proposal, sheet="", activity=""),
+        partial(late_reasons.explain_late_filing, proposal, late_reason=""),
+        partial(supplements.request_paper, proposal, due_on=COUNCIL_DATE),
+        partial(supplements.cancel_paper_request, proposal),
+        partial(supplements.supplement_paper, proposal, layout=layout(), token=token),
+        partial(supplements.submit_papers, proposal),
+        partial(conditions.fulfil_conditions, proposal, met_on=COUNCIL_DATE, report=""),
+        partial(conditions.undo_fulfilment, proposal, reason=REASON),
+        partial(contracts.record_contract, record, values={}, **stale),
+        partial(data_categories.confirm_data_categories, record, sensitive_data="", number_data="", **stale),
+        partial(supervision.add_supervision, record, values={"on": date.max}, token=token),
+        partial(endings.answer_ending, record, note="", day=COUNCIL_DATE),
+        partial(reversals.undo_contract, record, reason=REASON),
+        partial(reversals.undo_ending_answer, record, reason=REASON),
+        partial(reversals.undo_record_removal, record, reason=REASON),
+        partial(reversals.undo_completion, record, reason=REASON),
+        partial(reversals.undo_migration, record, reason=REASON),
+        partial(paper_errata.correct_paper, paper, layout=layout(), texts={}, reason=REASON, **stale),
+    ]
+    assert {call.func.__name__ for call in calls} == set(BESIDE)
+    return {call.func.__name__: call for call in calls if call.args != (None,)}  # a migrated record has no paper
+
+
+@pytest.mark.usefixtures("layouts")
+@pytest.mark.parametrize(
+    "states",
+    [
+        pytest.param({"draft", "accepted"}, id="two"),
+        pytest.param({*Status.values} - {"draft", "accepted"}, id="others", marks=pytest.mark.sweep),
+    ],
+)
+def test_each_verb_beside_the_way_of_a_file_is_open_to_those_whom_the_list_names_alone(states, cast):
+    department, people = cast
+
+    def check(proposal):
+        if proposal.is_waiting:  # a department adds a paper only on request
+            supplements.request_paper(proposal, due_on=date.max, actor=SYSTEM)
+        for verb, step in attempts_beside(proposal).items():
+            let_in = {who for who, actor in people.items() if outcome(partial(step, actor=actor)) is not NotPermitted}
+            assert let_in == {who for who, allowed in BESIDE[verb].items() if proposal.status in allowed}, verb
+
+    paper = paper_draft(draft(OUTSOURCING, department=department))
+    in_each_state(paper.proposal, check, but={*Status.values} - states)
+
+
 def test_no_verb_of_the_table_is_left_untried():
     verbs = {
         action
@@ -320,7 +471,22 @@ def test_no_verb_of_the_table_is_left_untried():
         and not action.startswith(("view_", "print_", "export_"))
         and not action.endswith(("_list", "_history"))
     }
-    assert verbs <= {*ALLOWED, *OF_PAPERS, *NOT_TRIED_HERE}
+    assert verbs - {*ALLOWED, *OF_PAPERS, *BESIDE, *OF_THE_PROVIDER} == {*TRIED_BY_THE_MACHINE, *TRIED_BY}
+    assert not TRIED_BY_THE_MACHINE - set(KINDS_OF_STEP)
+
+
+def code_of(file, test):
+    """Of the tests of this name in the files of this name, with the functions of their module that they name."""
+    for path in (settings.BASE_DIR / "tests").rglob(file):
+        functions = {one.name: one for one in ast.walk(ast.parse(path.read_text())) if isinstance(one, ast.FunctionDef)}
+        if test in functions:
+            names = {one.id for one in ast.walk(functions[test]) if isinstance(one, ast.Name)}
+            yield from (ast.unparse(functions[name]) for name in {test, *names} & functions.keys())
+
+
+def test_a_verb_that_is_left_to_another_test_is_used_by_it():
+    for verb, (file, test) in TRIED_BY.items():
+        assert any(re.search(rf"'{verb}'|\b{verb}\(", code) for code in code_of(file, test)), (verb, test)
 
 
 @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
@@ -335,9 +501,11 @@ def test_only_the_providing_department_answers_and_only_while_the_file_is_submit
 
     def check(proposal):
         use = proposal.outofpurposeuseversions.get()
+        if proposal.status == Status.SUBMITTED:  # an answer to undo
+            steps.confirm_provision(use, actor=SYSTEM)
         for who, actor in (people | {"提供課": person(Role.CLERK, use.providing_department)}).items():
             expected = None if who == "提供課" and proposal.status == Status.SUBMITTED else NotPermitted
-            for step in (steps.confirm_provision, partial(steps.object_to_provision, reason=REASON)):
-                assert outcome(partial(step, use, actor=actor)) is expected, who
+            for verb, step in OF_THE_PROVIDER.items():
+                assert outcome(partial(step, use, actor=actor)) is expected, (verb, who)
 
     in_each_state(draft(OUT_OF_PURPOSE, department=department, **FOR_COUNCIL), check)

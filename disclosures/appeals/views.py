@@ -223,3 +223,6 @@ class UndoRulingView(RowFormView):
 class RemoveAppealView(RemovalView):
     heading = "審査請求の取消し"
     rows = "appeals"
+
+    def perform(self, form: RemovalForm) -> Appeal:
+        return reversals.remove_appeal(self.object, actor=self.user, **form.arguments())

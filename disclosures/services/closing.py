@@ -10,11 +10,11 @@ from django.db import transaction
 from common.wareki import format_date
 from disclosures import related_rows
 from disclosures.appeals.decisions import in_force
-from disclosures.models import DisclosureRequest, LetterStatus, Outcome, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, LetterStatus, Outcome, RequestStatus
 from disclosures.open_points import refusals
 from disclosures.outcomes import SHOWING
 from disclosures.services.deadlines import policy_of
-from disclosures.services.rows import locked
+from disclosures.services.rows import locked, settled_status
 from disclosures.terms import application_deadline
 from history.errors import DomainError
 from history.writing import Actor
@@ -102,8 +102,7 @@ def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> Dis
     case = locked(case, actor, "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased
-    kinds = set(case.outcomes.standing().values_list("kind", flat=True))
-    case.status = RequestStatus.WITHDRAWN if kinds <= {OutcomeKind.WITHDRAWN} else RequestStatus.DECIDED
+    case.status = settled_status(case)
     case.closed_on = None
     case.lock += 1
     case.full_clean()

@@ -20,7 +20,7 @@ from disclosures.services.documents import PARTIAL_NEEDS_PARTS, undecided, withh
 from disclosures.services.entries import enter, take_back, write
 from disclosures.services.people import unproven
 from disclosures.services.referring import spare_departments
-from disclosures.services.rows import locked, locked_row, require_day
+from disclosures.services.rows import locked, locked_row, require_day, settled_status
 from disclosures.services.transfers import require_conferred
 from disclosures.special_rules import EXCHANGE_RECORD_NOTE, is_barred
 from history.errors import DomainError
@@ -221,10 +221,7 @@ def _record(
 
 
 def _settle(case: DisclosureRequest, actor: Actor, action: str) -> None:
-    """決定ずみ; withdrawn where nothing else became of the request, and no appeal against 不作為 needs its steps."""
-    kinds = set(case.outcomes.standing().values_list("kind", flat=True))
-    is_withdrawn = kinds == {OutcomeKind.WITHDRAWN} and not case.appeals.standing().exists()
-    case.status = RequestStatus.WITHDRAWN if is_withdrawn else RequestStatus.DECIDED
+    case.status = settled_status(case)
     case.full_clean()
     case.save_as(actor, action=action)
 

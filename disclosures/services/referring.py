@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from common.municipality import localize
 from common.wareki import format_date
-from disclosures.models import DisclosureRequest, Referral
+from disclosures.models import DisclosureRequest, Referral, Withholding
 from disclosures.services.documents import Found, write_documents
 from disclosures.services.entries import enter, take_back, write
 from disclosures.services.people import read_data_subject
@@ -102,7 +102,13 @@ def answer_referral(
     if is_held and not found:
         raise ValidationError({"documents": "保有している文書を、1件以上入力してください。"})
     case = referral.case
+    decided = _decided_documents(referral)
     write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
+    if _decided_documents(referral) != decided:
+        message = (
+            "決定済みまたは取下げ済みの文書は、変更も削除もできません。その文書は、元の内容のまま回答してください。"
+        )
+        raise ValidationError({"documents": message})
     values = {"is_held": is_held, "answered_on": on}
     write(referral, actor, "answer_referral", values, {"opinion": opinion, "return_reason": ""})
     for user in holders([Role.OFFICE], on):
@@ -168,6 +174,13 @@ def _locked(referral: Referral, actor: Actor, action: str) -> Referral:
 def _refuse_decided(referral: Referral) -> None:
     if referral.documents.standing().exclude(outcome=None).exists():
         raise DocumentsDecided
+
+
+def _decided_documents(referral: Referral) -> list[tuple[object, ...]]:
+    """What they say. 却下 and 取下げ wait for no answer, so one that was returned may have such documents."""
+    documents = referral.documents.standing().exclude(outcome=None)
+    parts = Withholding.objects.standing().filter(document__in=documents)
+    return [*documents.values_list("pk", "title", "pages"), *parts.values_list("pk", "part", "ground", "reason")]
 
 
 def _named(case: DisclosureRequest) -> str:

@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import Min
 
 from common.wareki import format_date
-from disclosures.models import DisclosureRequest
+from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -57,6 +57,13 @@ def locked_row(row: Any, actor: Actor, action: str) -> Any:
         raise RowTakenBack
     found.case = case
     return found
+
+
+def settled_status(case: DisclosureRequest) -> RequestStatus:
+    """Decided; withdrawn where nothing else became of the request, and no appeal against 不作為 needs its steps."""
+    decisions = case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN)
+    is_withdrawn = not decisions.exists() and not case.appeals.standing().exists()
+    return RequestStatus.WITHDRAWN if is_withdrawn else RequestStatus.DECIDED
 
 
 def first_step(case: DisclosureRequest) -> date | None:

@@ -350,3 +350,14 @@ def test_recipients_are_told_where_the_decision_after_the_ruling_corrects(result
     redecide_appeal(appeal, kind=result, decided_on=ON, reason="理由", **BY)
     is_owed = any("提供先" in one for one in refusals(outcome.case))
     assert [corrected_on(outcome.case) == ON, is_owed] == [result == OutcomeKind.ACCEPTED] * 2
+
+
+def test_an_appeal_stays_while_a_disclosure_rests_on_its_ruling(case, office):
+    appeal = ruled(refusal_appealed(case), Ruling.UPHELD, ON)
+    execution = executed(appeal.outcome, on=LATER)
+    url, typed = reverse("remove_appeal", args=[case.pk, appeal.pk]), {"reason": "誤り"}
+    assert "先に実施の登録を取り消してください" in office.post(url, typed).text
+    assert case.appeals.standing().exists()
+    office.post(reverse("remove_execution", args=[case.pk, execution.pk]), typed)
+    office.post(url, typed)
+    assert not case.appeals.standing().exists()

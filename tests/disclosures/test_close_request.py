@@ -5,6 +5,8 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from disclosures.appeals.services.course import file_inaction_appeal
+from disclosures.appeals.services.reversals import remove_appeal
 from disclosures.models import (
     Appeal,
     Document,
@@ -112,6 +114,15 @@ def test_a_closed_request_is_kept_for_some_years_and_can_be_opened_again(case):
 def test_what_was_withdrawn_is_withdrawn_again_when_it_is_opened():
     case = closed(decided(kind=OutcomeKind.WITHDRAWN))
     assert reopen_request(case, reason="誤り", actor=SYSTEM).status == RequestStatus.WITHDRAWN
+
+
+def test_a_withdrawn_request_counts_as_decided_only_while_it_has_an_appeal():
+    """The steps of an appeal are barred on a withdrawn request."""
+    case = closed(decided(kind=OutcomeKind.WITHDRAWN))
+    appeal = file_inaction_appeal(case, filed_on=DECIDED_ON, claim="", on=CLOSED_ON, actor=SYSTEM)
+    assert reopen_request(case, reason="審査請求があったため", actor=SYSTEM).status == RequestStatus.DECIDED
+    remove_appeal(appeal, reason="誤り", actor=SYSTEM)
+    assert again(case).status == RequestStatus.WITHDRAWN
 
 
 @pytest.mark.parametrize("years", [0, 101])

@@ -26,6 +26,7 @@ from tests.disclosures.factories import PERSON, SUBJECT, ground, received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, name_withheld
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 
@@ -165,6 +166,17 @@ def test_what_has_been_decided_upon_is_not_taken_from_under_the_decision(case):
     for step in (returned, lambda row: remove_referral(row, reason="誤り", on=ON, actor=SYSTEM)):
         with pytest.raises(DocumentsDecided):
             step(referral)
+
+
+def test_a_returned_answer_does_not_change_a_document_that_was_decided_meanwhile(case):
+    (referral,) = asked(case)
+    first = Found(TITLE, 1, [name_withheld()])
+    referral = returned(answered(referral, first, Found("もう一つの票")))
+    decided(case, "dismissed", documents=[case.documents.first()], reason="対象外のため")
+    for found in (Found(TITLE, 1), Found("もう一つの票")):
+        with refused(ValidationError, match="元の内容のまま"):
+            answered(referral, found)
+    assert answered(referral, first, Found("別の票")).answered_on == ON
 
 
 def test_the_trail_of_an_answer_names_nobody_and_no_document(case):

@@ -1,4 +1,4 @@
-"""Undoing a ruling that was registered by mistake."""
+"""Undoing an appeal or a ruling that was registered by mistake."""
 
 from datetime import date
 
@@ -7,10 +7,10 @@ from django.db.models import Q
 
 from disclosures.appeals.rules import overturns, parties_of
 from disclosures.appeals.services.course import OutOfTurn
-from disclosures.models import Appeal, LetterKind, LetterStatus
+from disclosures.models import Appeal, LetterKind, LetterStatus, RequestStatus
 from disclosures.services.entries import take_back
 from disclosures.services.letters import drop_letter
-from disclosures.services.rows import locked_row
+from disclosures.services.rows import locked_row, settled_status
 from history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
@@ -38,6 +38,22 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
             party.save_as(actor, action=_ACTION, reason=reason)
     for letter in appeal.case.letters.filter(appeal=appeal, kind__in=_LETTERS, status=LetterStatus.DRAFT):
         drop_letter(letter, actor=actor)
+    return appeal
+
+
+@transaction.atomic
+def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
+    """審査請求の取消し; a request that was only withdrawn counts as that again. Raises OutOfTurn, ReasonRequired."""
+    appeal = locked_row(appeal, actor, "remove_appeal")
+    case = appeal.case
+    executions = case.executions.standing().filter(outcome=appeal.outcome_id)
+    if appeal.ruled_on and overturns(appeal) and executions.filter(executed_on__gte=appeal.ruled_on).exists():
+        raise OutOfTurn("この審査請求の裁決に基づく開示の実施があります。先に実施の登録を取り消してください。")
+    take_back(appeal, actor, "remove_appeal", reason)
+    if case.status == RequestStatus.DECIDED and (status := settled_status(case)) != case.status:
+        case.status = status
+        case.full_clean()
+        case.save_as(actor, action="remove_appeal", reason=reason)
     return appeal
 
 

@@ -1,0 +1,248 @@
+"""The steps of an incident's state machine (tests/courses.py)."""
+
+from datetime import date
+from urllib.parse import urlsplit
+
+import pytest
+from django.db import transaction
+from django.urls import resolve
+
+from common.wareki import parse
+from dispatches.errors import NotApproved
+from dispatches.models import Dispatch
+from dispatches.services.issues import Particulars
+from history.errors import DomainError
+from history.writing import SYSTEM
+from incidents.addressees import Whom
+from incidents.chronicle_reading import Line
+from incidents.duties.standing import duties_of
+from incidents.models import DutyReply, IncidentStatus, Publication, StatementKind, StatementStatus
+from incidents.models.choices import NoticeExemption
+from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
+from incidents.publishing import Period
+from incidents.services import (
+    duties,
+    measures,
+    publishing,
+    reporting,
+    reversals,
+    spreading,
+    statements,
+    tellings,
+    timeline,
+)
+from incidents.statements.checks import behind_the_facts
+from tests.courses import Course, step, usually
+from tests.dispatches import desk as papers
+from tests.dispatches.sending import WHY, Sending
+from tests.incidents.factories import edited, spread
+from tests.incidents.test_statements import TODAY, complete, drafted, issued, texts
+from tests.incidents.test_steps import CLEAR
+from tests.incidents.test_steps import step as leading_step
+
+COUNTS = [300, 40, 8000, 48213]
+ITEMS = ["氏名", "住所", "口座番号"]
+FLAGS = ["has_my_number", "has_my_number", "is_wrongful", "has_special_care"]
+KINDS = [*DUTY_PAPERS, *DUTY_PAPERS, *StatementKind]
+PERIOD = Period(date(2024, 4, 1), date(2024, 9, 30), "令和6年度上期")
+BY = {"on": TODAY, "actor": SYSTEM}
+REASON = {"reason": WHY, "actor": SYSTEM}
+NO_YES = [False, True]
+
+
+def in_use(name):
+    return lambda course: getattr(course.case, name).in_use()
+
+
+def statements_of(course):
+    return course.papers()
+
+
+def is_draft(paper):
+    return paper.status == StatementStatus.DRAFT
+
+
+def waits_for(way):
+    return lambda case: case.publication == way and case.published_on.is_blank
+
+
+class IncidentSteps(Sending, Course):
+    """One incident. Its pages read the real day, so its facts lie so far back that every deadline has passed."""
+
+    by = BY
+
+    def __init__(self, office):
+        super().__init__(office.starts)
+        self.office = office
+
+    def papers(self):
+        return self.case.statements.order_by("pk")
+
+    @step()
+    def accept_incident(self, case):
+        reporting.accept_incident(case, actor=SYSTEM)
+
+    @step(weight=0.5)
+    def undo_incident_acceptance(self, case):
+        reversals.undo_incident_acceptance(case, **REASON)
+
+    @step(weight=5, count=COUNTS, items=[1, 2, 3], flag=FLAGS, value=[False, True, None])
+    def edit_incident(self, case, count, items, flag, value):
+        facts = {"data_items": "、".join(ITEMS[:items]), "cause": "確認不足", flag: value}
+        edited(case, f"{count}名分", reason="判明したため", **facts)
+        self.memory.count, self.memory.items = count, ITEMS[:items]
+
+    @step(weight=2, unknown=[DutyReply.NO, DutyReply.UNKNOWN])
+    def answer_duties(self, case, unknown):
+        """As the facts suggest; `unknown`: the reply where they suggest none."""
+        replies = {one.head.code: one.suggestion.reply for one in duties_of(case, TODAY).answerable}
+        answers = {
+            code: (unknown if reply == DutyReply.UNKNOWN else reply, f"確認{len(self.log)}")
+            for code, reply in replies.items()
+        }
+        duties.answer_duties(case, answers=answers, lock=case.lock, **BY)
+
+    @step(ground=[*NoticeExemption.values, ""])
+    def exempt_notice(self, case, ground):
+        duties.exempt_notice(case, exemption=ground, measure="公表", lock=case.lock, **BY)
+        self.memory.exempted_for = (self.memory.count, len(self.memory.items))
+
+    @step(weight=0.3, is_serious=NO_YES)
+    def settle_severity(self, case, is_serious):
+        duties.settle_severity(case, is_serious=is_serious, lock=case.lock, **REASON)
+
+    @step(weight=2, kind=KINDS, law=["act", "mynumber"])
+    def draft_statement(self, case, kind, law):
+        drafted(case, kind, law if kind in LEAK_REPORTS else "", TODAY)
+
+    @step(statements_of, is_draft, weight=0.5)
+    def edit_statement(self, paper):
+        complete(paper)
+
+    @step(statements_of, lambda row: is_draft(row) and row.kind in DUTY_PAPERS, weight=0.5)
+    def redraft_section(self, paper):
+        statements.redraft_section(paper, key="data_items", actor=SYSTEM)
+
+    @step(statements_of, is_draft, weight=0.5)
+    def drop_statement(self, paper):
+        statements.drop_statement(paper, **REASON)
+
+    @step(
+        statements_of, is_draft, weight=2, persons=[None, 20], checked=usually(True, False), hasty=NO_YES, later=NO_YES
+    )
+    @transaction.atomic  # the typing and the approval are no part of the step that may be refused
+    def issue_statement(self, paper, persons=None, checked=False, hasty=False, later=False):
+        """Perhaps behind the facts, and perhaps to some persons only."""
+        persons = persons if paper.kind == StatementKind.NOTICE else None
+        given = {"persons": persons, "facts_checked": checked, "particulars": Particulars(sends_later=later)}
+        issued(self.approve(complete(paper), hasty), TODAY, **given)
+        if paper.kind == StatementKind.NOTICE:
+            self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count)
+
+    def approve(self, paper, is_hasty):
+        """In haste a 速報 goes first; any other paper is edited after its approval, and tried."""
+        if is_hasty and paper.kind == StatementKind.PROMPT:
+            return paper
+        if is_hasty:
+            papers.approved(paper, self.office)
+            paper = complete(paper)
+            with pytest.raises(NotApproved):
+                issued(paper, TODAY, facts_checked=True)
+        papers.approved(paper, self.office)
+        self.memory.approved[paper.pk] = texts(paper)
+        return paper
+
+    @step(way=[Publication.WITHHELD, *Publication])
+    def decide_publication(self, case, way):
+        given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
+        publishing.decide_publication(case, publication=way, lock=case.lock, **given, **BY)
+
+    @step(when=waits_for(Publication.AT_ONCE))
+    def publish_incident(self, case):
+        publishing.publish_incident(case, published_on=TODAY, lock=case.lock, **BY)
+
+    @step(when=waits_for(Publication.BATCH))
+    def publish_batch(self, case):
+        publishing.publish_batch(PERIOD, incidents=[case.pk], published_on=TODAY, **BY)
+
+    @step(weight=0.2)
+    def edit_timeline(self, case):
+        timeline.edit_timeline(case, lines=[Line(parse("R6.5.10"), "", "連絡を受けた。")], actor=SYSTEM)
+
+    @step(in_use("events"), weight=0.2)
+    def remove_event(self, event):
+        timeline.remove_event(event, actor=SYSTEM)
+
+    @step(weight=0.2)
+    def edit_measures(self, case):
+        measures.edit_measures(case, values={"text": "封入を複数人で確認する。"}, **BY)
+
+    @step(in_use("measures"), weight=0.2)
+    def remove_measure(self, measure):
+        measures.remove_measure(measure, actor=SYSTEM)
+
+    @step(weight=0.3)
+    def edit_tellings(self, case):
+        values = {"audience": "persons", "told_on": parse("R6.5.11"), "means": "letter", "persons": 20}
+        tellings.edit_tellings(case, values=values, **BY)
+
+    @step(in_use("tellings"), weight=0.3)
+    def remove_telling(self, telling):
+        tellings.remove_telling(telling, **REASON)
+
+    @step(weight=0.2)
+    def open_spread(self, case):
+        spread(case, TODAY, whom=Whom(names=["見本センター"]))
+
+    @step(lambda course: course.case.spreads.order_by("pk"), lambda row: not row.closed_on)
+    def close_spread(self, row):
+        spreading.close_spread(row, **BY)
+
+    @step(weight=3)
+    def close_incident(self, case):
+        reporting.close_incident(case, **BY)
+
+    @step(weight=2)
+    def reopen_incident(self, case):
+        reporting.reopen_incident(case, **REASON)
+
+    @step(weight=0.5)
+    def cancel_incident(self, case):
+        reporting.cancel_incident(case, **REASON)
+
+    @step(weight=2)
+    def undo_incident_cancellation(self, case):
+        reversals.undo_incident_cancellation(case, **REASON)
+
+    @step(when=lambda case: case.status in (IncidentStatus.REPORTED, IncidentStatus.OPEN), weight=12, hasty=NO_YES)
+    def follow_the_page(self, case, hasty):
+        """Take the step that the office's page leads to. A case that is not over always has one."""
+        if case.status in (IncidentStatus.CLOSED, IncidentStatus.CANCELLED):
+            return
+        lead = leading_step(self.office.browser, case)
+        assert lead is not None
+        if lead.button.post:
+            response = self.office.browser.post(lead.button.url, lead.button.fields)
+            if response.status_code != 303:
+                raise DomainError(f"{lead.button.label}: {response.status_code}")
+            return
+        route = resolve(urlsplit(lead.button.url).path)
+        row = list(route.kwargs.values())[-1]
+        {
+            "answer_duties": lambda: self.answer_duties(case, DutyReply.NO),
+            "edit_incident": lambda: self.enter_what_is_unknown(case),
+            "complete_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
+            "record_sending": lambda: self.record_sending(Dispatch.objects.get(pk=row)),
+            "decide_publication": lambda: self.decide_publication(case, Publication.WITHHELD),
+            "publish_incident": lambda: self.publish_incident(case),
+        }[route.url_name]()
+
+    def enter_what_is_unknown(self, case):
+        unknown = {name: False for name in CLEAR if getattr(case, name) is None}
+        edited(case, f"{self.memory.count}名分", cause="確認不足", reason="判明したため", **unknown)
+
+    @transaction.atomic
+    def redraft_and_issue(self, paper, hasty):
+        for section in behind_the_facts(paper):
+            statements.redraft_section(paper, key=section.key, actor=SYSTEM)
+        self.issue_statement(paper, hasty=hasty)

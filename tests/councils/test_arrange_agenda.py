@@ -85,6 +85,8 @@ def test_whatever_is_moved_the_numbers_stay_and_reports_count_through(meeting, a
         if not services.fits(item, parts[block].block.kind):
             continue
         arrange(meeting, ordering.placed(ordering.order_of(parts), {item.pk: (parts[block].block.pk, place)}))
+        moved_to = [line.item for line in agenda.read(meeting)[block].lines]
+        assert moved_to.index(item) == min(place, len(moved_to) - 1)
     parts = agenda.read(meeting)
     by_title = {line.item.title: line for part in parts for line in part.lines}
     numbered = {title: line.item.consultation.number for title, line in by_title.items() if line.item.consultation}

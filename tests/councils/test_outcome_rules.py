@@ -26,7 +26,7 @@ from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
 from tests.wards import shared
-from tests.writes import rolled_back
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 HANDS = {"method": "hands", "actor": SYSTEM}
@@ -103,6 +103,21 @@ def test_a_vote_and_its_result_say_the_same(meeting, proposal):
                 settle_items(meeting, [item], result=result, **HANDS | vote)
             proposal.refresh_from_db()
             assert proposal.status == "scheduled"
+
+
+def test_a_tie_approves_nothing(meeting, proposal):
+    item = consulted(meeting, proposal)
+    with refused(VoteDoesNotFit, "賛成が少数"):
+        settle_items(meeting, [item], result=Result.APPROVED, in_favour=3, against=3, **HANDS)
+
+
+def test_the_quorum_is_needed_both_in_the_room_and_in_the_number_typed(meeting):
+    timed(meeting, starts_at=time(10))
+    left(meeting, 4, time(10, 40))
+    for at, present in ((time(11), 7), (time(10, 30), 3)):
+        with refused(NoQuorum):
+            outcomes.take_vote(meeting, taken_at=at, present=present, **HANDS)
+    assert outcomes.take_vote(meeting, taken_at=time(10, 30), present=4, **HANDS).present == 4
 
 
 def test_all_but_the_chair_are_all(meeting, proposal):

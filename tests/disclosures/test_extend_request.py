@@ -92,11 +92,12 @@ def test_who_was_told_of_one_is_not_told_of_the_other_until_it_is_taken_back(cas
     assert told_of_mass(case).rest_by == date(2024, 12, 27)
 
 
-def test_of_two_who_extend_at_once_the_second_is_told(case):
+@pytest.mark.parametrize("step", [extended, told_of_mass])
+def test_of_two_who_extend_at_once_the_second_is_told(step, case):
     lock = case.lock
-    extended(case)
+    step(case)
     with pytest.raises(StaleEdit):
-        extended(case, lock=lock)
+        step(case, lock=lock)
 
 
 @pytest.mark.parametrize("step", [extended, told_of_mass])

@@ -83,6 +83,14 @@ def test_a_slow_check_is_a_job_whose_result_the_execution_accepts(office, slow):
     assert copies.fit_copy("写し.pdf", content, 100).digest
 
 
+def test_what_a_slow_check_has_found_unfit_is_not_accepted_afterwards(office, slow):
+    content = written(more=f'<div style="{BLACK}"></div>')
+    send(office, content)
+    assert "交付できません" in office.get(finished_job().result_url).text
+    with pytest.raises(copies.CheckedElsewhere):
+        copies.fit_copy("写し.pdf", content, 100)
+
+
 def test_a_see_through_box_fails_the_job_in_words(office):
     folder = send(office, written(more=f'<div style="{BLACK}; opacity: .99"></div>')).context["check"].folder
     office.post(reverse("flatten_copy", args=[folder.key]), {"colour": "grey"})

@@ -8,7 +8,8 @@ from hypothesis import strategies as st
 
 from common.working_days import is_closed
 from disclosures.kinds import RequestKind, kinds_on
-from disclosures.models import TermPolicy
+from disclosures.models import ClosedDay, TermPolicy
+from disclosures.office_days import OfficeDays
 from disclosures.terms import (
     Correction,
     CorrectionOutOfOrder,
@@ -192,6 +193,18 @@ def test_a_correction_is_asked_for_within_ninety_days_of_the_disclosure():
 def test_two_weeks_lie_between_a_decision_that_a_third_party_opposes_and_its_execution():
     assert execution_earliest(ACT, d("2024-06-03")) == d("2024-06-18")
     assert execution_earliest(CORRECTION, d("2024-06-03")) == d("2024-06-04")
+
+
+@pytest.mark.parametrize(("days", "earliest"), [(7, "2024-06-18"), (21, "2024-06-25")])
+def test_a_policy_can_lengthen_the_two_weeks_but_not_shorten_them(days, earliest):
+    policy = TermPolicy(regime="act", kind="disclosure", days=30, objection_days=days)
+    assert execution_earliest(policy, d("2024-06-03")) == d(earliest)
+
+
+def test_a_day_that_one_row_opens_and_another_closes_is_closed():
+    opens, closes = (ClosedDay(month=12, day=29, is_open=is_open) for is_open in (True, False))
+    monday = d("2025-12-29")
+    assert [OfficeDays(rows).is_closed(monday) for rows in ([opens], [opens, closes])] == [False, True]
 
 
 def test_a_person_says_within_thirty_days_how_to_see_it():

@@ -116,6 +116,16 @@ def test_a_head_who_wrote_it_leaves_it_to_a_stand_in(desk):
     assert "の代理" in approve_dispatch(dispatch, on=TODAY, actor=stand_in).approver
 
 
+def test_a_head_who_asks_for_the_approval_does_not_give_it(desk):
+    choose()
+    assign(desk.head, desk.department, Role.OFFICE, actor=SYSTEM)
+    assign(UserFactory(), desk.department, Role.HEAD, stands_in_for=desk.head, actor=SYSTEM)
+    head = desk.clerk = User.objects.get(pk=desk.head.pk)
+    dispatch = submitted(desk.letter, desk)
+    with refused(NotApprover, "起案者"):
+        approve_dispatch(dispatch, on=TODAY, actor=head)
+
+
 def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_home(desk):
     choose()
     clerk, head, letter = browser(desk.clerk), browser(desk.head), desk.letter

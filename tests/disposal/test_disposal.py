@@ -41,6 +41,7 @@ from tests.records.factories import carry_on, change_of, draft, section, the_rec
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 
@@ -126,6 +127,13 @@ class TestWithAFileThatRanOut:
         assert StoredFile.objects.get().discarded_at is None
         decide(refresh_disposal(disposal, on=ON, actor=clerk), head)
         assert dict(disposal.items.values_list("kind", "status")) == {"proposal": "disposed", "request": "out"}
+
+    def test_nothing_is_destroyed_whose_period_was_cleared_after_the_list_was_drawn_up(self, ward):
+        clerk, head, _, due = ward
+        disposal = draw_up_disposal(on=ON, actor=clerk)
+        number_proposal(due, document_number="", retention=None, lock=due.lock, actor=SYSTEM)
+        with refused(InUseAgain):
+            decide(disposal, head)
 
     def test_what_a_department_keeps_longer_comes_back_when_that_is_over(self, ward):
         clerk, head, five, needed = ward
@@ -217,6 +225,13 @@ def test_kinds_without_years_of_their_own_follow_the_wards_rule(clerk, five, hea
     KindRetention(kind="audit", period=five).save_as(SYSTEM, action="edit_reference")
     assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == {audit.pk: ItemStatus.DUE}
     assert disposal.items.get().department == disposal.department
+
+
+def test_a_kind_that_is_kept_for_ever_is_not_listed_as_unfilled(clerk):
+    settled()
+    for_ever = add_retention(name="永年", years=None, actor=SYSTEM)
+    KindRetention(kind="audit", period=for_ever).save_as(SYSTEM, action="edit_reference")
+    assert states(draw_up_disposal(on=ON, actor=clerk)) == {}
 
 
 @pytest.mark.both_engines

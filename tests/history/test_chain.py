@@ -14,7 +14,7 @@ from django.db import DatabaseError, OperationalError, connection, transaction
 
 from common.wareki import parse
 from history import chain, signing, triggers, verifying
-from history.anchors import Anchor, NotAnAnchor
+from history.anchors import Anchor, NotAnAnchor, is_in_chain
 from history.bulk import create_all_as
 from history.links import Link
 from history.verifying import verify
@@ -186,6 +186,24 @@ def test_a_cut_end_shows_against_an_anchor(organs):
     )
     assert faults() == []
     assert faults(anchor) == [(CHAIN, 2, verifying.CUT)]
+
+
+def test_an_end_that_was_written_anew_to_the_same_length_shows_against_an_anchor(organs):
+    anchor = Anchor.read(_anchored())
+    tamper(
+        f"DELETE FROM {CHAIN} WHERE sequence = 3",
+        f"DELETE FROM {TRAIL} WHERE history_id = {last_row()}",
+        f"DELETE FROM {LIVE} WHERE id = {organs[2].pk}",
+    )
+    OrganFactory(name="監査委員")
+    end_transaction()
+    assert faults() == []
+    assert faults(anchor) == [(CHAIN, anchor.count, verifying.CUT)]
+
+
+def test_fewer_digits_than_a_sheet_prints_prove_nothing(organs):
+    anchor = Anchor.read(_anchored())
+    assert [is_in_chain(anchor.count, anchor.head[:length]) for length in (0, 31, 32)] == [False, False, True]
 
 
 def test_a_missing_trigger_is_named(organs):

@@ -30,15 +30,19 @@ def ward():
     CaseKey.objects.create()
 
 
+def write_with(key, name, settings, monkeypatch):
+    own, settings.HISTORY_KEY = settings.HISTORY_KEY, key
+    with monkeypatch.context() as unchecked:
+        unchecked.setattr(chain, "_require_keys", lambda *args, **kwargs: None)
+        OrganFactory(name=name)
+    settings.HISTORY_KEY = own
+
+
 @pytest.fixture
 def stray_key(ward, settings, monkeypatch):
     """The last link is signed as release b92490c0 did it with a generated key."""
-    own, stray = settings.HISTORY_KEY, signing.new_key()
-    settings.HISTORY_KEY = stray
-    with monkeypatch.context() as unchecked:
-        unchecked.setattr(chain, "_require_keys", lambda *args, **kwargs: None)
-        OrganFactory(name="教育委員会")
-    settings.HISTORY_KEY = own
+    stray = signing.new_key()
+    write_with(stray, "教育委員会", settings, monkeypatch)
     return stray
 
 
@@ -112,6 +116,12 @@ def test_an_adoption_appends_a_link_and_leaves_the_old_ones(stray_key, settings,
     assert "履歴の追認" in client.get(reverse("change_list")).content.decode()
     settings.HISTORY_PUBLIC_KEYS, settings.HISTORY_KEY = [signing.public_key()], stray_key
     assert keys.history_key_problem()
+
+
+def test_an_adoption_does_not_cover_what_the_same_key_signs_later(stray_key, settings, monkeypatch):
+    output("adopt_links", "--key", Link.objects.get(sequence=2).key, "--reason", "環境変数なしで実行")
+    write_with(stray_key, "監査委員", settings, monkeypatch)
+    assert [(fault.row, fault.what) for fault in verifying.verify()] == [(Link.objects.count(), verifying.BROKEN)]
 
 
 def test_links_whose_rows_were_changed_are_not_adopted(stray_key):

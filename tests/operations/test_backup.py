@@ -8,11 +8,14 @@ import signal
 import sqlite3
 import subprocess
 from contextlib import closing, contextmanager
+from dataclasses import replace
+from io import StringIO
 from pathlib import Path
 
 import boto3
 import pytest
 from cryptography.fernet import Fernet
+from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
@@ -25,6 +28,7 @@ from files.services import discard, store
 from files.storage import place_of
 from files.storage import store as storage
 from history import signing, triggers
+from history.anchors import Anchor
 from history.casekeys import CaseKey
 from history.links import Link
 from history.writing import SYSTEM
@@ -70,7 +74,7 @@ def at(place):
     connection.close()
     connection.settings_dict["NAME"] = DATABASE if connection.vendor == "postgresql" else folder / "test.sqlite3"
     try:
-        with override_settings(VAR_DIR=folder, STORAGES={"files": files}):
+        with override_settings(VAR_DIR=folder, STORAGES={**settings.STORAGES, "files": files}):
             yield
     finally:
         connection.close()
@@ -172,6 +176,17 @@ def test_a_backup_of_a_later_version_is_not_restored_and_names_that_version(key,
     finally:
         later.record_unapplied("records", "9999_of_a_later_version")
     assert "nerima-privacy-20990101-abcdef0" in refusal_at(elsewhere, *tmp_path.glob("*.age"), key[0])
+
+
+def test_a_restored_trail_that_ends_before_its_anchor_fails_the_restore(key, elsewhere, monkeypatch, tmp_path):
+    OrganFactory(name="区長")
+    anchor = Anchor.now(timezone.now())
+    monkeypatch.setattr(Anchor, "now", lambda at: replace(anchor, count=anchor.count + 1))
+    call_command("backup", tmp_path, to=[key[1]])
+    said = StringIO()
+    with at(elsewhere), pytest.raises(SystemExit, match="1"):
+        call_command("restore", *tmp_path.glob("*.age"), identity=key[0], stdout=said)
+    assert "履歴の末尾が削除されている" in said.getvalue()
 
 
 def test_only_the_owner_of_the_folder_restores_into_it(key, monkeypatch, settings, tmp_path):

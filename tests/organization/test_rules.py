@@ -146,6 +146,18 @@ def test_each_charge_holds_in_its_own_department_only():
         steps.approve_proposal(clerks, actor=user)
 
 
+def test_what_a_head_may_do_in_more_states_than_a_clerk_stays_in_the_heads_department():
+    clerks, heads = awaiting_head(), awaiting_head()
+    user = two_charges((Role.CLERK, clerks.department), (Role.HEAD, heads.department))
+    assert list(rules.permitted(Proposal.objects.all(), user, "answer_check")) == [heads]
+
+
+def test_a_stand_in_for_the_office_does_not_make_their_own_head_the_offices():
+    office, other = DepartmentFactory(), DepartmentFactory()
+    AssignmentFactory(department=other, role=Role.OFFICE, stands_in_for=person(Role.OFFICE, office))
+    assert [rules.may(person(Role.HEAD, one), "look_at_requester") for one in (office, other)] == [True, False]
+
+
 def test_an_auditors_department_gives_a_clerk_of_another_nothing_to_write():
     proposal = draft()
     user = two_charges((Role.AUDITOR, proposal.department), (Role.CLERK, DepartmentFactory(name="納税課")))

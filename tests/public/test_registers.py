@@ -8,6 +8,8 @@ from django.utils import timezone
 
 from file_register.kinds import PublicRegister
 from history.writing import SYSTEM
+from public import setting
+from public.registers import REGISTERS
 from registry.services import abolish_activity
 from tests.file_register.factories import STARTS as LAW
 from tests.file_register.factories import entry_of_old, policy, published, registered_file
@@ -79,6 +81,21 @@ def test_small_files_are_shown_by_the_ward_s_choice_alone(small, expected, clien
     assert names(client, "ordinance-files") == expected
     assert names(client, "files") == []
     assert client.get(reverse("public_register_json", args=["ordinance-files"])).status_code == (200 if small else 404)
+
+
+def test_a_closed_register_gives_no_rows_to_a_caller_that_does_not_ask_whether_it_is_open(department):
+    entry_of_old(registered_file(department), register=PublicRegister.ORDINANCE)
+    register, day = REGISTERS["ordinance-files"], timezone.localdate()
+    assert not register.rows(setting.read(day), day)
+    policy(publishes_small=True)
+    assert register.rows(setting.read(day), day).count() == 1
+
+
+def test_an_entry_removed_today_is_gone_from_the_list_of_yesterday(client, department):
+    today = timezone.localdate()
+    for name, removed_on in (("本日消除のファイル", today), ("明日消除のファイル", today + timedelta(days=1))):
+        entry_of_old(registered_file(department, name=name), removed_on=removed_on)
+    assert names(client, "files", as_of=str(today - timedelta(days=1))) == ["明日消除のファイル"]
 
 
 def test_is_narrowed_down_by_organ_and_section(client):

@@ -12,16 +12,21 @@ from docx import Document
 from bench.timing import statements
 from bench.visitors import Visitor
 from common.tables.reading import read_table
+from file_register.kinds import PublicRegister
 from file_register.models import PublicEntry
 from history.writing import SYSTEM
 from organization.models import Role, User
 from printing.layouts import read_seeds
+from registry.services import abolish_activity
 from reports import sheets
 from reports.annual import annual_report
+from reports.facts import facts_of, stocks
 from reports.models import AnnualReport
 from reports.services.annual import edit_annual_report
 from reports.texts import FIGURES, WORDS, pieces, unknown_places
+from tests.file_register.factories import entry_of_old, registered_file
 from tests.printing.papers import fold, source, text_of
+from tests.registry.factories import registered_activity
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -107,6 +112,24 @@ def test_from_2023_the_report_speaks_of_the_act(ward):
     assert "第68条" not in text  # the figure also counts reports under 第26条 and the guideline
     assert "個人情報の保護に関する法律" in text
     assert [word for word in ("条例", "仮", "見本", "自己情報") if word in text] == []
+
+
+def test_the_register_of_small_files_is_not_counted_as_the_acts(ward):
+    def published():
+        return facts_of(2024).with_figures_of_the_act().number("published_files")
+
+    before = published()
+    entry_of_old(registered_file(), register=PublicRegister.ORDINANCE)
+    assert published() == before
+    entry_of_old(registered_file(), register=PublicRegister.ACT)
+    assert published() == before + 1
+
+
+def test_a_business_counts_for_the_year_if_it_is_in_force_on_march_31(ward):
+    before = stocks(2023)[2023]["activities"]
+    for abolished_on, more in ((date(2024, 3, 31), 0), (date(2024, 4, 1), 1)):
+        abolish_activity(registered_activity(), on=abolished_on, reason="終了", actor=SYSTEM)
+        assert stocks(2023)[2023]["activities"] == before + more, abolished_on
 
 
 def test_the_words_of_a_year_are_printed_and_its_figures_stay_those_of_the_registers(ward):

@@ -35,6 +35,11 @@ def test_the_right_password_does_not_help_while_the_name_is_locked(locked, sign_
     assert "15分" in answer.text
 
 
+def test_another_address_does_not_help_while_the_name_is_locked(locked, client):
+    typed = {"username": locked.username, "password": PASSWORD}
+    assert client.post("/login/", typed, REMOTE_ADDR="192.0.2.7").status_code == 429
+
+
 def test_a_name_that_nobody_has_is_locked_in_the_same_words(locked, sign_in):
     answers = [sign_in("dare-demo-nai", "chigau") for _ in range(5)]
     assert [answer.status_code for answer in answers] == [200, 200, 200, 200, 429]

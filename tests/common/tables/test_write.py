@@ -7,7 +7,7 @@ from openpyxl import load_workbook
 
 from common.tables.reading import read_table
 from common.tables.shapes import Replacement, TableError
-from common.tables.writing import csv_bytes, xlsx_bytes
+from common.tables.writing import csv_bytes, write_csv, xlsx_bytes
 
 FORMULA = "=cmd|' /C calc'!A0"
 
@@ -70,6 +70,12 @@ def test_another_encoding_is_a_mistake_of_the_caller():
 def test_no_cell_of_a_csv_begins_like_a_formula(start, encoding):
     content = csv_bytes(["値"], [[f"{start}1+1"]], encoding).content.decode(encoding)
     assert f'"\'{start}1+1"' in content
+
+
+def test_no_cell_of_a_streamed_csv_begins_like_a_formula(tmp_path):
+    path = tmp_path / "a.csv"
+    write_csv(path.open("wb"), ["値"], [[FORMULA]])
+    assert path.read_text(encoding="utf-8-sig").splitlines() == ['"値"', f'"\'{FORMULA}"']
 
 
 def test_a_formula_in_excel_is_a_text_of_the_type_text():

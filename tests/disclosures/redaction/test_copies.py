@@ -147,6 +147,16 @@ class TestSubmitted:
                 assert browser(self.maker).get(url("download_approved_copy", document)).status_code == 409
                 assert NAME not in whole_database()
 
+    def test_an_approved_copy_stays_in_the_office_once_the_representative_has_lost_authority(self):
+        approve(self.document, self.checker)
+        disclosed(self.document)
+        office, address = browser(self.maker), url("download_approved_copy", self.document)
+        assert office.get(address).status_code == 200
+        case = fresh(self.document).case
+        case.authority_lost_on = LATER
+        case.save_as(SYSTEM, action="report_authority_loss")
+        assert office.get(address).status_code == 409
+
     def test_a_change_while_the_job_waits_makes_no_copy(self):
         a_box(self.document, 3)
         copies.submit_copy(self.document, actor=self.maker)

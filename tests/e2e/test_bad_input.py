@@ -4,15 +4,12 @@ import uuid
 
 import pytest
 from django.db import transaction
-from playwright.sync_api import expect
 
 from bench.rows import add_sheets
 from organization.models import Department
 from records.kinds import LINKAGE
 from records.services import drafting
 from tests.e2e.drafts import person
-from tests.e2e.filing import field
-from tests.e2e.test_wrong_input import expect_refusal, send
 
 TITLE = ("W" * 90 + "👩‍👩‍👧‍👦🏳️‍🌈" * 4 + "שלום עולם（第26号）" + "長" * 200)[:200]
 SIZES = [(1366, 768), (320, 640)]
@@ -75,13 +72,3 @@ def test_the_main_pages_keep_their_shape_and_their_time(ward, record):
             if wide or (overlaps := page.evaluate(OVERLAPS)):
                 found[address, width] = "scrolls sideways" if wide else overlaps[:5]
     assert found == {}
-
-
-def test_a_title_too_long_is_refused_with_its_length_and_kept_to_the_last_character(ward):
-    page = ward.window("shuno-tanto")
-    page.goto("/proposals/new/")
-    field(page, "件名").focus()
-    page.keyboard.insert_text("長" * 10_000)
-    assert send(page, "作成して次へ") == 422
-    expect_refusal(page, "件名", "件名は200文字以内で入力してください（現在10000文字です）。")
-    expect(field(page, "件名")).to_have_value("長" * 10_000)

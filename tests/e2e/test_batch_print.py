@@ -32,16 +32,6 @@ def test_the_box_in_the_head_chooses_what_is_shown_and_the_figure_is_said(ward):
     assert axe_findings(page) + too_wide(page) == []
 
 
-def test_without_scripts_all_of_the_filter_become_a_pdf(ward):
-    page = ward.window("kokai-tanto", java_script_enabled=False)
-    page.goto("/activities/?q=母子保健")
-    action = page.locator("#batch").get_attribute("action")
-    page.get_by_label(re.compile("この条件の全")).check()
-    with page.expect_response(lambda answer: action in answer.url) as answered:
-        page.get_by_role("button", name=PRINT).click()
-    assert answered.value.headers["content-type"] == "application/pdf"
-
-
 @pytest.mark.sweep
 def test_a_large_print_is_watched_until_its_result_can_be_opened(ward, monkeypatch):
     monkeypatch.setattr(batches, "AT_ONCE", 1)

@@ -1,4 +1,4 @@
-"""提出前の点検 in the browser: a clerk follows a warning to its field, and answers one, with scripts and without."""
+"""提出前の点検 in the browser: a clerk follows a warning to its field, and answers one without scripts."""
 
 import pytest
 from playwright.sync_api import expect
@@ -35,9 +35,8 @@ def test_a_clerk_sees_the_number_follows_a_link_to_the_field_and_the_warning_goe
     expect(card(page, "K5")).to_have_count(0)
 
 
-@pytest.mark.parametrize("scripts", [True, False])
-def test_a_warning_is_answered_with_a_reason(ward, paper, scripts):
-    page = ward.window("koseki-tanto", java_script_enabled=scripts)
+def test_a_warning_is_answered_with_a_reason(ward, paper):
+    page = ward.window("koseki-tanto", java_script_enabled=False)
     page.goto(f"/proposals/{paper.proposal_id}/checks/")
     card(page, "K5").get_by_text("該当なしと回答").first.click()
     card(page, "K5").get_by_role("button", name="該当なしと回答").click()

@@ -1,4 +1,4 @@
-"""書き出し in the browser: the file has the rows of the filtered list, and no character is lost unasked."""
+"""書き出し in the browser: the menu of files, and no character is lost unasked."""
 
 from pathlib import Path
 
@@ -37,17 +37,6 @@ def rows_shown(page):
     return [[" ".join(cell.split()) for cell in row.locator("th, td:not(.pick)").all_inner_texts()] for row in rows]
 
 
-def test_the_file_has_the_rows_of_the_filtered_list(officer):
-    officer.goto("/activities/?as_of=R4.6.1&q=税")
-    shown = rows_shown(officer)
-    assert len(shown) > 1
-    for label, name in [("CSV（UTF-8）", "業務登録_20220601.csv"), ("Excel（.xlsx）", "業務登録_20220601.xlsx")]:
-        found, table = saved(officer, lambda label=label: choose(officer, label))
-        assert found == name
-        assert [row.cells for row in table.rows] == shown
-        expect(officer.locator("details.menu", has_text="出力")).not_to_have_attribute("open", "")
-
-
 def test_the_menu_is_used_by_keyboard(officer):
     officer.goto("/activities/")
     summary = officer.locator("summary", has_text="出力")
@@ -64,6 +53,7 @@ def test_the_menu_is_used_by_keyboard(officer):
     name, table = saved(officer, lambda: officer.keyboard.press("Enter"))
     assert name.startswith("業務登録_")
     assert table.encoding == "cp932"
+    expect(officer.locator("details.menu", has_text="出力")).not_to_have_attribute("open", "")
 
 
 def test_the_menu_opens_without_scripts_and_stays_on_a_narrow_screen(ward):

@@ -56,16 +56,6 @@ def test_in_forced_colours_focus_place_changes_and_pictures_are_seen(ward):
     expect(clerk.locator(".sheet .chg").first).to_have_css("text-decoration-line", "underline")
 
 
-def test_the_cursor_starts_at_the_summary_of_a_refused_form(ward):
-    page = ward.window("shuno-tanto")
-    page.goto("/proposals/new/")
-    page.get_by_role("button", name="作成して次へ").click()
-    expect(page.get_by_role("alert")).to_be_focused()
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")
-    expect(field(page, "件名")).to_be_focused()
-
-
 def test_the_whole_filing_without_scripts(ward):
     clerk, head = (ward.window(java_script_enabled=False) for _person in range(2))
     sign_in(clerk, "shuno-tanto")

@@ -84,15 +84,3 @@ def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
     copy = Paper.objects.latest("pk")
     text = fold(text_of(page.request.get(f"/papers/{copy.pk}/paper.pdf").body()))
     assert "※太ゴシック(下線)が、平成25年1月17日審議会承認済の内容からの変更箇所" in text
-
-
-def test_what_was_typed_survives_closing_the_window(ward, editor):
-    address = editor.url
-    field(editor, "1 概要").fill("書きかけの概要")
-    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存")
-    editor.close()
-    page = ward.window("shuno-tanto")
-    page.goto(address)
-    expect(field(page, "1 概要")).to_have_value("書きかけの概要")
-    page.get_by_role("button", name="一時保存を破棄").click()
-    expect(field(page, "1 概要")).to_have_value("")

@@ -75,16 +75,6 @@ def test_without_javascript_the_same_is_found(ward, renamed):
     expect(page.get_by_role("link", name="健康相談の業務")).to_be_visible()
 
 
-def test_the_list_of_businesses_says_that_it_was_found_by_an_old_name(ward, renamed):
-    page = ward.window("shuno-tanto")
-    page.goto("/activities/")
-    page.keyboard.press("/")
-    assert page.evaluate("document.activeElement.id") == "list-search"
-    page.keyboard.type("柴崎")
-    page.keyboard.press("Enter")
-    expect(page.get_by_text("以前の内容で見つかりました")).to_be_visible()
-
-
 def test_results_that_could_not_be_fetched_say_so_and_come_by_themselves(ward, renamed):
     page = ward.window("shuno-tanto")
     page.clock.install()

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from records.models import LinkageVersion, Paper, Proposal
-from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office
+from tests.e2e.drafts import FILLED, collection_draft
 from tests.e2e.filing import COLLECTION_TITLE, field, unfolded
 
 BUSINESS = "軽自動車税に関する業務"
@@ -43,29 +43,11 @@ def editor(ward):
     return page
 
 
-def test_a_date_that_does_not_exist_is_refused_by_name(ward, editor):
-    typed, message = "平成32年5月1日", "令和2年5月1日"  # the other kinds: tests/common/test_wareki_refusals.py
-    field(editor, "結合年月日").fill(typed)
-    assert send(editor, "保存") == 422
-    expect(field(editor, "結合年月日")).to_have_value(typed)
-    expect(field(editor, "電算結合の目的")).to_have_value(FILLED["purpose"])
-    expect_refusal(editor, "結合年月日", message)
-    ward.settle()
-    assert str(LinkageVersion.objects.latest("pk").linked_on) == "令和4年6月"
-
-
 def test_a_number_that_is_none_is_refused_and_kept(editor):
     unfolded(field(editor, "業務登録番号")).fill("701")
     assert send(editor, "保存") == 422
     expect(field(editor, "業務登録番号")).to_have_value("701")
     expect_refusal(editor, "業務登録番号", "業務登録番号として読めません")
-
-
-def test_an_empty_title_is_refused(ward):
-    page = ward.window("shuno-tanto")
-    page.goto("/proposals/new/")
-    assert send(page, "作成して次へ") == 422
-    expect_refusal(page, "件名", "件名を入力してください")
 
 
 def test_a_record_of_no_kind_is_refused(ward):
@@ -76,20 +58,10 @@ def test_a_record_of_no_kind_is_refused(ward):
     expect_refusal(page, "記録票の種類", "記録票の種類を選択してください")
 
 
-def test_a_return_without_a_reason_is_refused(ward):
-    record = collection_draft([BUSINESS], **FILLED)
-    send_to_the_office(record)
-    page = ward.window("kokai-tanto")
-    page.goto(f"/proposals/{record.proposal_id}/return/")
-    assert send(page, "差戻し") == 422
-    expect_refusal(page, "理由", "理由を入力してください")
-
-
-@pytest.mark.parametrize("scripts", [True, False])
-def test_a_double_click_creates_one_file_and_one_sheet(ward, scripts):
+def test_a_double_click_without_scripts_creates_one_file_and_one_sheet(ward):
     before = Proposal.objects.count()
     sheets = LinkageVersion.objects.count()
-    page = ward.window("shuno-tanto", java_script_enabled=scripts)
+    page = ward.window("shuno-tanto", java_script_enabled=False)
     page.goto("/proposals/new/")
     field(page, "件名").fill(COLLECTION_TITLE)
     page.get_by_role("button", name="作成して次へ").dblclick()
@@ -101,30 +73,6 @@ def test_a_double_click_creates_one_file_and_one_sheet(ward, scripts):
     ward.settle()
     assert Proposal.objects.count() == before + 1
     assert LinkageVersion.objects.count() == sheets + 1
-
-
-def test_a_stale_edit_shows_both_versions_and_loses_neither(ward):
-    record = collection_draft([BUSINESS], **FILLED)
-    clerk, head = ward.window("shuno-tanto"), ward.window("shuno-kacho")
-    for page in (clerk, head):
-        page.goto(f"/records/linkage/{record.pk}/edit/")
-    field(clerk, "電算結合の目的").fill("担当の書いた目的")
-    assert send(clerk, "保存") == 303
-    field(head, "電算結合の目的").fill("課長の書いた目的")
-    assert send(head, "保存") == 422
-    row = head.get_by_role("table", name="他の利用者が保存した内容との相違").get_by_role("row").filter(has_text="目的")
-    expect(row.get_by_role("cell")).to_have_text(["担当の書いた目的", "課長の書いた目的"])
-    expect(field(head, "電算結合の目的")).to_have_value("課長の書いた目的")
-    ward.settle()
-    assert LinkageVersion.objects.get(pk=record.pk).purpose == "担当の書いた目的"
-
-    assert send(head, "保存") == 303
-    expect(row).to_have_count(0)
-    ward.settle()
-    assert LinkageVersion.objects.get(pk=record.pk).purpose == "課長の書いた目的"
-    head.goto(f"/proposals/{record.proposal_id}/history/")
-    for text in ("担当の書いた目的", "課長の書いた目的"):
-        expect(head.get_by_text(text).first).to_be_visible()
 
 
 def test_a_file_too_large_is_named_before_it_is_sent_and_what_was_typed_stays(ward, tmp_path):

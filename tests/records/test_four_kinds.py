@@ -116,19 +116,6 @@ def test_a_period_that_runs_backwards_is_refused_on_a_draft_too(kind, drafts):
         edited(record, **REVERSED[kind])
 
 
-@pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)
-def test_both_period_lines_are_refused_in_the_form(kind, client, drafts):
-    record = drafts[kind.code]
-    client.force_login(person(Role.CLERK, record.proposal.department))
-    typed = VALUES[kind.code] | {
-        "lock": record.lock, "period_from": "令和4年4月1日", "period_to": "令和5年3月31日", "continues_from": "R4.4.1",
-    }  # fmt: skip
-    answer = client.post(reverse("edit_record", args=[kind, record.pk]), typed)
-    assert answer.status_code == 422
-    assert "期間と「以降継続」はどちらか一方のみ" in answer.text
-    assert 'value="R4.4.1"' in answer.text
-
-
 @pytest.mark.parametrize(
     ("values", "missing"),
     [

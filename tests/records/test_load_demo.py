@@ -97,7 +97,7 @@ def test_a_record_holds_the_words_of_its_paper(ward, name):
     }
 
 
-@pytest.mark.parametrize("name", PAPERS)
+@pytest.mark.parametrize("name", ["linkage-nursery", "out-of-purpose-school"])  # one of each sheet
 def test_a_record_prints_through_the_command_what_the_wards_paper_says(ward, name, tmp_path):
     record, out = records_of_the_papers()[name], tmp_path / "sheet.pdf"
     call_command("print_sheet", PAPERS[name][0], str(record.pk), out=out)

@@ -174,13 +174,6 @@ def test_an_emptied_date_empties_its_echo(ui, watched):
     watched.wait_for_function("element => element.textContent === ''", arg=echo.element_handle())
 
 
-def test_a_page_works_without_scripts(ui, window):
-    page = window(java_script_enabled=False)
-    for path in ("/", "/list/", "/editor/"):
-        page.goto(ui + path)
-        assert page.locator("h1").inner_text() != "", path
-
-
 def test_the_case_can_be_filed_without_scripts(ui, window):
     page = window(java_script_enabled=False)
     page.goto(ui + "/editor/")

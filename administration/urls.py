@@ -86,6 +86,7 @@ urlpatterns = [
         path("layouts/new/", layouts.CreateOwnLetterView.as_view(), name="create_own_letter"),
         path("layouts/<slug:code>/edit/", layouts.EditLayoutView.as_view(), name="edit_layout"),
         path("layouts/<slug:code>/adopt/", layouts.AdoptLayoutView.as_view(), name="adopt_layout"),
+        path("layouts/<slug:code>/adopt/undo/", layouts.UndoAdoptionView.as_view(), name="undo_adoption"),
         path("layouts/<slug:code>/end/", layouts.EndOwnLetterView.as_view(), name="end_own_letter"),
     ),
     *in_menu(

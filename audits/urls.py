@@ -34,6 +34,11 @@ urlpatterns = [
         path("findings/<int:pk>/withdraw/", findings.WithdrawFindingView.as_view(), name="withdraw_finding"),
         path("findings/<int:pk>/improvement/", findings.ReportImprovementView.as_view(), name="report_improvement"),
         path("findings/<int:pk>/confirm/", findings.ConfirmImprovementView.as_view(), name="confirm_improvement"),
+        path(
+            "findings/<int:pk>/confirm/undo/",
+            findings.UndoConfirmationView.as_view(),
+            name="undo_improvement_confirmation",
+        ),
         path("findings/<int:pk>/return/", findings.ReturnImprovementView.as_view(), name="return_improvement"),
         path("papers/draft/", papers.DraftAuditPaperView.as_view(), name="draft_audit_paper"),
         path("papers/<int:pk>/", papers.view_auditpaper, name="view_auditpaper"),

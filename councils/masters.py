@@ -1,5 +1,7 @@
 """The masters of the councils."""
 
+from django.urls import reverse
+
 from administration.master_data.registry import Group, Master, register
 from councils.models import Body, BodyRule, OutcomePhrase, Term
 
@@ -11,6 +13,7 @@ register(
         "審議会、審査会などの名称と事務局です。",
         ["name", "short_name", "kind", "office"],
         create_page="create_body",
+        links=lambda row: [("取消し", reverse("strike_out_body", args=[row.pk]))],
     ),
     Master(
         "body-rules",
@@ -25,6 +28,7 @@ register(
         Group.COUNCILS,
         "委員の任期ごとの期と、その期間です。",
         ["body", "number", "starts_on", "ends_on"],
+        links=lambda row: [("取消し", reverse("strike_out_term", args=[row.pk]))],
     ),
     Master(
         "outcome-phrases",

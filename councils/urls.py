@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from councils import strike_outs
 from councils.views import (
     agenda,
     amendments,
@@ -21,6 +22,9 @@ from councils.views import (
 )
 from councils.views.publication import ConfirmPublicationView
 from web.menu import in_menu
+from web.strike_outs import StrikeOutView
+
+_MEMBERS = ("委員", "member_list")
 
 urlpatterns = [
     *in_menu(
@@ -38,6 +42,20 @@ urlpatterns = [
         path("meetings/<int:pk>/open/undo/", undos.UndoOpeningView.as_view(), name="undo_opening"),
         path("meetings/<int:pk>/reopen/", undos.ReopenMeetingView.as_view(), name="reopen_meeting"),
         path("meetings/<int:pk>/cancel/undo/", undos.UndoCancellationView.as_view(), name="undo_cancellation"),
+        path(
+            "meetings/<int:pk>/strike-out/",
+            StrikeOutView.as_view(
+                kind=strike_outs.IMPORTED_MEETING,
+                list_page=("会議", "meeting_list"),
+                explanation="次第、資料、出欠、結果および会議要録も取り消されます。取込みで名簿に追加した委員は残ります。",
+            ),
+            name="strike_out_meeting",
+        ),
+        path(
+            "consultations/<int:pk>/strike-out/",
+            agenda.StrikeOutConsultationView.as_view(),
+            name="strike_out_consultation",
+        ),
         path("meetings/<int:pk>/replies/", attendance.RecordRepliesView.as_view(), name="record_replies"),
         path("meetings/<int:pk>/agenda/carried/", agenda.AddCarriedItemsView.as_view(), name="add_carried_items"),
         path("meetings/<int:pk>/attendance/", attendance.meeting_attendance, name="meeting_attendance"),
@@ -121,6 +139,27 @@ urlpatterns = [
         path("members/", members.MemberListView.as_view(), name="member_list"),
         path("bodies/create/", bodies.CreateBodyView.as_view(), name="create_body"),
         path("members/categories/", bodies.EditMemberCategoriesView.as_view(), name="edit_member_categories"),
+        path(
+            "bodies/<int:pk>/strike-out/",
+            StrikeOutView.as_view(
+                kind=strike_outs.BODY, list_page=_MEMBERS, explanation="定め、期および結果の定型文も取り消されます。"
+            ),
+            name="strike_out_body",
+        ),
+        path(
+            "terms/<int:pk>/strike-out/",
+            StrikeOutView.as_view(kind=strike_outs.TERM, list_page=_MEMBERS),
+            name="strike_out_term",
+        ),
+        path(
+            "appointments/<int:pk>/strike-out/",
+            StrikeOutView.as_view(
+                kind=strike_outs.APPOINTMENT,
+                list_page=_MEMBERS,
+                explanation="役職も取り消され、会議の出欠の名簿から除かれます。",
+            ),
+            name="strike_out_appointment",
+        ),
         path("terms/begin/", members.BeginTermView.as_view(), name="begin_term"),
         path("members/appoint/", members.AppointMemberView.as_view(), name="appoint_member"),
         path("members/appoint/all/", members.AppointMembersView.as_view(), name="appoint_members"),
@@ -139,6 +178,12 @@ urlpatterns = [
         path("amendments/<int:pk>/edit/", amendments.EditAmendmentView.as_view(), name="edit_amendment"),
         path("amendments/<int:pk>/enact/", amendments.EnactAmendmentView.as_view(), name="enact_amendment"),
         path("amendments/<int:pk>/enact/correct/", amendments.CorrectEnactmentView.as_view(), name="correct_enactment"),
+        path("amendments/<int:pk>/enact/undo/", amendments.UndoEnactmentView.as_view(), name="undo_enactment"),
+        path(
+            "amendments/<int:pk>/strike-out/",
+            StrikeOutView.as_view(kind=strike_outs.AMENDMENT, list_page=("条例改正", "amendment_list")),
+            name="strike_out_amendment",
+        ),
         path("amendments/<int:pk>/file/", amendments.FileAmendmentView.as_view(), name="file_amendment"),
     ),
     *in_menu(
@@ -152,6 +197,7 @@ urlpatterns = [
         path("follow-ups/<int:pk>/", follow_ups.view_followup, name="view_followup"),
         path("follow-ups/<int:pk>/edit/", follow_ups.EditFollowupView.as_view(), name="edit_followup"),
         path("follow-ups/<int:pk>/answer/", follow_ups.AnswerFollowupView.as_view(), name="answer_followup"),
+        path("follow-ups/<int:pk>/answer/undo/", follow_ups.UndoAnswerView.as_view(), name="undo_followup_answer"),
         path("follow-ups/<int:pk>/report/", follow_ups.ReportFollowupView.as_view(), name="report_followup"),
         path("follow-ups/<int:pk>/drop/", follow_ups.DropFollowupView.as_view(), name="drop_followup"),
         path("follow-ups/<int:pk>/reopen/", follow_ups.ReopenFollowupView.as_view(), name="reopen_followup"),

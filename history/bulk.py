@@ -45,6 +45,15 @@ def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str =
         _leave_trail(rows, write, "~")
 
 
+@transaction.atomic
+def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, reason: str = "") -> None:
+    """Delete `rows` of one table; their last history rows hold all that they said. Only for a strike-out."""
+    if rows:
+        _leave_trail(rows, Write(actor, action, actions.reason_or_label(action, reason)), "-")
+        doomed: models.QuerySet = models.QuerySet(type(rows[0])).filter(pk__in=[row.pk for row in rows])
+        doomed._raw_delete(doomed.db)  # `delete` would add history rows of its own
+
+
 def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
     """One history row for each, copied within the database: it has all the values already."""
     model: Any = rows[0].history.model

@@ -11,6 +11,7 @@ from django.db import models
 from common import fiscal_year
 from common.templatetags.ui import moment_text
 from common.wareki import format_date
+from history import deleted
 
 
 @dataclass(frozen=True)
@@ -166,7 +167,7 @@ class _Names:
 
     def learn(self, model: Any, keys: Collection[Any]) -> None:
         """Ask for the names of many rows at once."""
-        found = model._base_manager.in_bulk([key for key in keys if (model, key) not in self._known])
+        found = deleted.in_bulk(model, [key for key in keys if (model, key) not in self._known])
         self._known |= {(model, key): str(target) for key, target in found.items()}
 
     def shown(self, field: models.Field, value: Any) -> str:
@@ -199,6 +200,6 @@ class _Names:
     def _related(self, model: Any, pk: Any) -> str:
         key = (model, pk)
         if key not in self._known:
-            target = model._base_manager.filter(pk=pk).first()
+            target = deleted.in_bulk(model, [pk]).get(pk)
             self._known[key] = str(target) if target is not None else str(pk)
         return self._known[key]

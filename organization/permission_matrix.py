@@ -26,7 +26,7 @@ and so has a stand-in.
 
 「状態・対象」: in which states (codes of the row's `status`) and, for △, on which rows; nothing there means always.
 ＊: a reason must be typed, and stands in the trail.
-「戻し方」: the action that leads back, or 取消不可 and why; 編集 and 閲覧 change no state, nor does a blank.
+「戻し方」: the action that leads back, or 取消不可 (cause) and why; 編集 and 閲覧 change no state, nor does a blank.
 """
 MARKS = {Scope.WARD: "●", Scope.OWN: "○", Scope.OWN_OR_SHARED: "◎"}
 SHORT = {
@@ -66,7 +66,7 @@ def _way_back(rule: Rule) -> str:
     if rule.reverse:
         return f"`{rule.reverse}`"
     if rule.final:
-        return f"取消不可：{rule.final}"
+        return f"取消不可{f'（{rule.cause.value}）' if rule.cause else ''}：{rule.final}"
     return rule.only.value if rule.only else ""
 
 

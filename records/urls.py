@@ -4,6 +4,7 @@ from django.urls import URLPattern, path, register_converter
 
 from records.converters import RecordKindConverter
 from records.kinds import KINDS, RecordKind
+from records.services.partners import PARTNER
 from records.views import (
     checks,
     clauses,
@@ -38,6 +39,7 @@ from records.views import (
 )
 from records.views.data_categories import ConfirmDataCategoriesView
 from web.menu import in_menu
+from web.strike_outs import StrikeOutView
 
 # The addresses under which each kind has its list and its records.
 _FOLDERS = {
@@ -151,6 +153,7 @@ urlpatterns = [
         path("inquiries/<int:pk>/answer/", inquiries.AnswerInquiryView.as_view(), name="answer_inquiry"),
         path("inquiries/<int:pk>/again/", inquiries.AskAgainView.as_view(), name="ask_again"),
         path("inquiries/<int:pk>/close/", inquiries.CloseInquiryView.as_view(), name="close_inquiry"),
+        path("inquiries/<int:pk>/reopen/", inquiries.ReopenInquiryView.as_view(), name="reopen_inquiry"),
     ),
     *(route for code, folder in _FOLDERS.items() for route in _of_kind(KINDS[code], folder)),
     *in_menu("proposal_list", *steps.STEP_URLS),
@@ -182,6 +185,11 @@ urlpatterns = [
         path("partners/<int:pk>/", partners.view_partner, name="view_partner"),
         path("partners/<int:pk>/edit/", partners.EditPartnerView.as_view(), name="edit_partner"),
         path("partners/<int:pk>/edit/undo/", successions.UndoPartnerRenameView.as_view(), name="undo_partner_rename"),
+        path(
+            "partners/<int:pk>/strike-out/",
+            StrikeOutView.as_view(kind=PARTNER, list_page=("相手方の台帳", "partner_list")),
+            name="strike_out_partner",
+        ),
         path("partners/<int:pk>/succeed/", successions.SucceedPartnerView.as_view(), name="succeed_partner"),
         path(
             "partners/<int:pk>/succeed/undo/",

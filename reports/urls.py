@@ -2,9 +2,11 @@
 
 from django.urls import path
 
+from reports.strike_outs import MATTER
 from reports.views import annual, errata, matters, moving_in, pictures
 from reports.visits import views as visits
 from web.menu import in_menu
+from web.strike_outs import StrikeOutView
 
 urlpatterns = [
     *in_menu(
@@ -30,6 +32,11 @@ urlpatterns = [
         path("matters/new/", matters.RecordMatterView.as_view(), name="record_matter"),
         path("matters/<int:pk>/", matters.view_commissionmatter, name="view_commissionmatter"),
         path("matters/<int:pk>/edit/", matters.EditMatterView.as_view(), name="edit_matter"),
+        path(
+            "matters/<int:pk>/strike-out/",
+            StrikeOutView.as_view(kind=MATTER, list_page=("個人情報保護委員会対応", "matter_list")),
+            name="strike_out_matter",
+        ),
         path("matters/<int:pk>/answer/", matters.AnswerMatterView.as_view(), name="answer_matter"),
         path("matters/<int:pk>/visit/", visits.EditVisitView.as_view(), name="edit_visit"),
         path("matters/<int:pk>/findings/new/", visits.AddVisitFindingView.as_view(), name="add_visit_finding"),

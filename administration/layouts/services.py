@@ -60,6 +60,24 @@ def adopt_all_layouts(*, actor: Actor, on: date) -> int:
 
 
 @transaction.atomic
+def undo_adoption(layout: SheetLayout, *, reason: str, actor: Actor, on: date) -> SheetLayout:
+    """The layout counts as a default that nobody has checked again. Raises DomainError, ReasonRequired."""
+    rules.require_action(actor, "undo_adoption")
+    adopted = [one for one in _locked(layout.code) if one.adopted_on and on < (one.valid_to or date.max)]
+    if not adopted or is_edited(layout.code):
+        raise DomainError("取り消せるのは、初期値のまま採用した様式だけです。文言の誤りは、編集で訂正してください。")
+    for one in adopted:
+        one.adopted_on = None
+        one.save_as(actor, action="undo_adoption", reason=reason)
+    return layout
+
+
+def is_edited(code: str) -> bool:
+    """Whether the office has written any of its wording."""
+    return bool(SheetLayout.history.filter(code=code, action__in=["edit_layout", "create_own_letter"]).exists())
+
+
+@transaction.atomic
 def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", actor: Actor, on: date) -> SheetLayout:
     """独自の通知書の追加, which every request offers from `valid_from`. Raises ValidationError."""
     rules.require_action(actor, "create_own_letter")

@@ -21,6 +21,7 @@ from printing.seeds import OWN_LETTER, is_own_letter
 from web.columns import Column
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.filters import ChipFilter, SearchFilter
+from web.forms import ReasonForm
 from web.lists import ListView
 
 # The words, the look and the icon of each state, in the order of the list.
@@ -159,6 +160,7 @@ class EditLayoutView(_OfLayout, ServiceFormView):
             "row": _Row.of(layout, self.today, is_wrong=layout in wrong),
             "versions": [(one, one.holds_on(self.today), one in wrong) for one in reversed(self.versions)],
             "may_end": is_own_letter(layout.code) and self.versions[-1].valid_to is None,
+            "may_undo": layout.adopted_on and not services.is_edited(layout.code),
         }
 
 
@@ -189,6 +191,15 @@ class AdoptLayoutView(_OfLayout, ActionView):
 
     service = services.adopt_layout
     success_message = "様式「{object.name}」を採用しました。"
+
+
+class UndoAdoptionView(_OfLayout, ServiceFormView):
+    """様式の採用の取消し."""
+
+    form_class = ReasonForm
+    service = services.undo_adoption
+    heading = "「{object.name}」の採用の取消し"
+    submit_label = "取消し"
 
 
 class EndOwnLetterView(_OfLayout, ActionView):

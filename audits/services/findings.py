@@ -134,6 +134,15 @@ def confirm_improvement(finding: AuditFinding, *, actor: Actor, on: date) -> Aud
 
 
 @transaction.atomic
+def undo_improvement_confirmation(finding: AuditFinding, *, reason: str, actor: Actor, on: date) -> AuditFinding:
+    """The report waits to be confirmed or returned again. Raises OwnDepartment, ReasonRequired."""
+    row = _for_auditor(finding, actor, "undo_improvement_confirmation", on)
+    row.status = FindingStatus.REPORTED
+    row.full_clean()
+    return row.save_as(actor, action="undo_improvement_confirmation", reason=reason)
+
+
+@transaction.atomic
 def return_improvement(finding: AuditFinding, *, reason: str, actor: Actor, on: date) -> AuditFinding:
     """改善の報告の差戻し: the department is told that more is needed. Raises OwnDepartment, ReasonRequired."""
     row = _for_auditor(finding, actor, "return_improvement", on)

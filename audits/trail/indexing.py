@@ -15,6 +15,7 @@ from django.utils.dateparse import parse_datetime
 
 from audits.models import IndexedChange
 from common.text import search_key
+from history import deleted
 from history.chain import tables
 from history.changes import Change, between
 from history.links import Link
@@ -122,7 +123,7 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         before = history.objects.in_bulk({row.earlier for row in rows if row.earlier})
         told_of = compare((before.get(row.earlier), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
-        for key, record in model._base_manager.in_bulk({row.id for row in rows}).items():
+        for key, record in deleted.in_bulk(model, {row.id for row in rows}).items():
             is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
             subjects[model._meta.label_lower, key] = (record.trail_subject if is_sealed else str(record))[
                 :_LONGEST_SUBJECT

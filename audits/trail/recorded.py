@@ -12,6 +12,7 @@ from django.utils.safestring import SafeString
 
 from audits.trail import display
 from audits.trail.searching import begin_of
+from history import deleted
 from history.chain import tables
 from history.changes import Change, Entry, entries
 from history.links import Link
@@ -43,10 +44,11 @@ class Recorded:
             raise Http404
         self.register, self.history = register, models[register]
         self.model = self.history.instance_type
-        self.record = self.model._base_manager.filter(pk=pk).first()
+        self.record = deleted.in_bulk(self.model, [pk]).get(pk)
         self.rows = list(self.history.objects.filter(id=pk).order_by("history_id"))
         if self.record is None or not self.rows:
             raise Http404
+        self.is_struck_out = self.rows[-1].history_type == "-"
         self.title = display.subject(register, str(self.record))
         self.days = list(dict.fromkeys(timezone.localdate(row.history_date) for row in self.rows))
 

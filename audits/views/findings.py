@@ -23,7 +23,7 @@ from web.lists import ListView
 
 _ACTIONS = [
     "edit_finding", "withdraw_finding", "move_finding_due", "report_improvement", "confirm_improvement",
-    "return_improvement",
+    "return_improvement", "undo_improvement_confirmation",
 ]  # fmt: skip
 
 
@@ -114,6 +114,13 @@ class ConfirmImprovementView(ActionView):
     queryset = _FINDINGS
     service = services.confirm_improvement
     success_message = "改善を確認しました。"
+
+
+class UndoConfirmationView(FindingFormView):
+    form_class = ReasonForm
+    service = services.undo_improvement_confirmation
+    heading = "改善の確認の取消し"
+    submit_label = "取消し"
 
 
 class ReturnImprovementView(FindingFormView):

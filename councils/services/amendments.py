@@ -86,6 +86,17 @@ def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, r
     return row.save_as(actor, action="correct_enactment", reason=reason)
 
 
+@transaction.atomic
+def undo_enactment(row: Amendment, *, reason: str, actor: Actor) -> Amendment:
+    """It is a draft again, with the 施行日 that it had as one, and without a filing. Raises ReasonRequired."""
+    row = _locked(row, actor, "undo_enactment")
+    draft = row.history.filter(stage=AmendmentStage.DRAFT).order_by("-history_id").first() or row
+    row.stage, row.effective_on = AmendmentStage.DRAFT, draft.effective_on
+    row.enacted_on, row.filed_on, row.filing_note = None, None, ""
+    row.full_clean()
+    return row.save_as(actor, action="undo_enactment", reason=reason)
+
+
 def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
     if enacted_on > timezone.localdate():
         raise ValidationError({"enacted_on": "公布日は、本日以前の日にしてください。"})

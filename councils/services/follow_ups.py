@@ -118,6 +118,17 @@ def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> F
 
 
 @transaction.atomic
+def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
+    """It is asked of its department again. Raises ReasonRequired."""
+    row = _locked(row, actor, "undo_followup_answer")
+    row.answer, row.answered_on, row.status = "", None, FollowUpStatus.OPEN
+    row.lock += 1
+    _written(row, actor, "undo_followup_answer", reason)
+    notifications.request_answer(row, actor)
+    return row
+
+
+@transaction.atomic
 def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowUp:
     """審議会への報告: at a later meeting. Raises ToldTooEarly."""
     row = _locked(row, actor, "report_followup")

@@ -35,6 +35,7 @@ from councils.services import agenda as services
 from councils.services.carry_overs import add_carried_items, carried_over
 from councils.services.papers import number_file_papers
 from councils.sheets.agenda import CODE
+from councils.strike_outs import CONSULTATION
 from councils.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -47,6 +48,7 @@ from printing.answering import answer_pdf
 from records.models import Proposal
 from records.states import Status
 from web.refusals import refusals_as_message
+from web.strike_outs import StrikeOutView
 
 _ACTIONS = [
     "add_carried_items",
@@ -259,6 +261,18 @@ class CorrectConsultationNumberView(ItemFormView):
     service = services.correct_consultation_number
     heading = "諮問番号の訂正"
     submit_label = "訂正"
+
+
+class StrikeOutConsultationView(StrikeOutView):
+    """From the agenda that has the 諮問 last, and back to it."""
+
+    kind = CONSULTATION
+    explanation = "議題は、番号のない状態で次第に残ります。"
+
+    def get_object(self) -> object:
+        item = AgendaItem.objects.filter(consultation=self.kwargs["pk"]).order_by("is_removed", "-pk").first()
+        self.list_page = ("次第", reverse("view_agenda", args=[item.meeting_id])) if item else ("会議", "meeting_list")
+        return super().get_object()
 
 
 def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:

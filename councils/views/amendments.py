@@ -17,12 +17,20 @@ from councils.views.steps import (
 from organization import rules
 from web.columns import Column
 from web.filters import SearchFilter
+from web.forms import ReasonForm
 from web.lists import ListView
 from web.routes import link_to
 from web.sheets import sheet_html, sheet_pdf
 
 _AMENDMENTS = Amendment.objects.select_related("body")
-_ACTIONS = ["edit_amendment", "enact_amendment", "correct_enactment", "file_amendment"]
+_ACTIONS = [
+    "edit_amendment",
+    "enact_amendment",
+    "correct_enactment",
+    "file_amendment",
+    "undo_enactment",
+    "strike_out_amendment",
+]
 
 
 class AmendmentListView(ListView):
@@ -113,6 +121,14 @@ class CorrectEnactmentView(AmendmentFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"enacted_on": self.object.enacted_on, "effective_on": self.object.effective_on}
+
+
+class UndoEnactmentView(AmendmentFormView):
+    form_class = ReasonForm
+    service = services.undo_enactment
+    heading = "公布の登録の取消し"
+    explanation = "案に戻します。個人情報保護委員会への届出の登録も取り消されます。"
+    submit_label = "取消し"
 
 
 class FileAmendmentView(AmendmentFormView):

@@ -1,6 +1,7 @@
 """The pages that set up a body and the categories of its members."""
 
 from councils.forms.bodies import BodyForm, CategoriesForm
+from councils.models import Body
 from councils.services import bodies as services
 from councils.views.members import RosterFormView
 
@@ -12,6 +13,10 @@ class CreateBodyView(RosterFormView):
     explanation = "審議会や審査会を登録します。登録後の名称や定めの変更は、マスタ管理で行います。"
     submit_label = "登録"
     success_message = "「{result}」を登録しました。続けて委員を登録してください。"
+    template_name = "councils/roster_setup.html"
+
+    def page_context(self, form: object) -> dict[str, object]:
+        return {"registered": [(one, one.name) for one in Body.objects.all()], "strike_out": "strike_out_body"}
 
 
 class EditMemberCategoriesView(RosterFormView):

@@ -28,7 +28,14 @@ LATE = "late"
 _FOLLOW_UPS = FollowUp.objects.select_related(
     "meeting__body", "meeting__term", "department__parent__parent", "utterance", "item", "reported_at__body"
 )
-_ACTIONS = ["edit_followup", "answer_followup", "report_followup", "drop_followup", "reopen_followup"]
+_ACTIONS = [
+    "edit_followup",
+    "answer_followup",
+    "report_followup",
+    "drop_followup",
+    "reopen_followup",
+    "undo_followup_answer",
+]
 _RELEASED = {"未回答の質問": "答えられていない質問", "対応不要": "対応しない"}  # released
 
 
@@ -136,6 +143,13 @@ class DropFollowupView(FollowupFormView):
     form_class = DropForm
     service = services.drop_followup
     submit_label = "対応不要として登録"
+
+
+class UndoAnswerView(FollowupFormView):
+    form_class = UndoForm
+    service = services.undo_followup_answer
+    heading = "回答の取消し"
+    submit_label = "取消し"
 
 
 class ReopenFollowupView(FollowupFormView):

@@ -65,7 +65,7 @@ from web.sheets import sheet_pdf
 
 _ACTIONS = [
     *ACTIONS, "edit_meeting", "cancel_meeting", "create_followup", "abandon_meeting", "undo_opening", "reopen_meeting",
-    "undo_cancellation",
+    "undo_cancellation", "strike_out_meeting",
 ]  # fmt: skip
 
 
@@ -126,10 +126,11 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     parts = agenda.read(meeting)
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
     may = rules.allowed(request.user, _ACTIONS, meeting)
+    steps = MeetingSteps(meeting, parts, request.user, may, timezone.localdate())
     context: dict[str, Any] = {
         **meeting_frame(meeting, request.user, "view_meeting"),
         "may": may,
-        "steps": MeetingSteps(meeting, parts, request.user, may, timezone.localdate()).all(),
+        "steps": steps.all(),
         "parts": parts,
         "remarks": remarks(meeting, parts) if meeting.status in UNDER_WAY else [],
         "members": len(answers),
@@ -139,6 +140,7 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
         "discrepancies": discrepancies(meeting),
         "can_open": services.can_open_on(meeting, timezone.localdate()),
         "follow_ups": _waiting(meeting),
+        "is_imported": bool(steps.minutes and steps.minutes.imported_from_id),
     }
     return render(request, "councils/meeting.html", context)
 

@@ -19,7 +19,7 @@ from councils.forms.members import (
     OfficeForm,
     TermForm,
 )
-from councils.models import Appointment, Attendance, Body, Member, OfficeHolding
+from councils.models import Appointment, Attendance, Body, Member, OfficeHolding, Term
 from councils.models.categories import category_name
 from councils.services import members as services
 from councils.views.steps import (
@@ -35,7 +35,7 @@ from web.routes import link_to
 UNKNOWN = "不明"
 SECTION = "view_member"
 _OFFICES = OfficeHolding.objects.filter(is_removed=False).select_related("appointment__member", "appointment__term")
-_ACTIONS = ["edit_appointment", "hold_office", "edit_office", "remove_office"]
+_ACTIONS = ["edit_appointment", "hold_office", "edit_office", "remove_office", "strike_out_appointment"]
 
 
 def offices(row: Appointment) -> str:
@@ -108,6 +108,14 @@ class BeginTermView(RosterFormView):
     service = services.begin_term
     heading = "期の登録"
     submit_label = "登録"
+    template_name = "councils/roster_setup.html"
+
+    def page_context(self, form: object) -> dict[str, object]:
+        terms = Term.objects.select_related("body").order_by("body", "-number")
+        return {
+            "registered": [(one, f"{one.body.short_name}　{one}") for one in terms],
+            "strike_out": "strike_out_term",
+        }
 
 
 class AppointMemberView(RosterFormView):

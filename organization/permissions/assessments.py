@@ -15,7 +15,9 @@ ASSESSMENTS: dict[str, Rule] = {
     "register_assessed_work": Rule("評価対象事務の登録", _OWN_OR_OFFICE, reverse="remove_assessed_work"),
     "edit_assessed_work": Rule("評価対象事務の編集", _OWN_OR_OFFICE, only=EDITS),
     "end_assessed_work": Rule("評価対象事務の終了", _OFFICE, only=EDITS),
-    "remove_assessed_work": Rule("評価対象事務の取消し", _OFFICE, needs_reason=True, final=finals.REMOVED),
+    "remove_assessed_work": Rule(
+        "評価対象事務の取消し", _OFFICE, needs_reason=True, reverse="register_assessed_work", caution=finals.REMOVED
+    ),
     "count_assessed_work": Rule("対象人数・取扱者数の記入", _OWN_OR_OFFICE, reverse="remove_work_figure"),
     "remove_work_figure": Rule(
         "対象人数・取扱者数の取消し", _OWN_OR_OFFICE, needs_reason=True, reverse="count_assessed_work"
@@ -31,7 +33,9 @@ ASSESSMENTS: dict[str, Rule] = {
     "review_assessment": Rule("第三者点検の記入", _OFFICE, only=EDITS),
     "submit_assessment": Rule("評価書の提出の記入", _OFFICE, only=EDITS),
     "publish_assessment": Rule("評価書の公表の記入", _OFFICE, final=finals.PUBLISHED),
-    "drop_assessment": Rule("評価の取りやめ", _OFFICE, needs_reason=True, final=finals.DROPPED),
+    "drop_assessment": Rule(
+        "評価の取りやめ", _OFFICE, needs_reason=True, reverse="start_assessment", caution=finals.DROPPED
+    ),
     "take_over_assessment": Rule("過去の評価の引継ぎ", _OFFICE, reverse="drop_assessment"),
     "correct_assessment": Rule("評価の記録の訂正", _OFFICE, needs_reason=True, only=EDITS),
 }

@@ -37,17 +37,22 @@ AUDITS: dict[str, Rule] = {
     "add_finding": Rule("指摘事項の記入", _team(PLANNED), reverse="withdraw_finding"),
     "settle_audit": Rule("監査の結果の確定", _desk(PLANNED), reverse="reopen_audit"),
     "reopen_audit": Rule("監査の結果の確定の取消し", _desk(SETTLED), needs_reason=True, reverse="settle_audit"),
-    "drop_audit": Rule("監査の取りやめ", _desk(PLANNED), needs_reason=True, final=finals.DROPPED),
+    "drop_audit": Rule(
+        "監査の取りやめ", _desk(PLANNED), needs_reason=True, reverse="plan_audit", caution=finals.DROPPED
+    ),
     "finding_list": page("指摘事項の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_auditfinding": Rule("指摘事項の閲覧", _SEE),
     "edit_finding": Rule("指摘事項の編集", _team(OPEN), only=EDITS),
-    "withdraw_finding": Rule("指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True, final=finals.REMOVED),
+    "withdraw_finding": Rule(
+        "指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True, reverse="add_finding", caution=finals.REMOVED
+    ),
     "move_finding_due": Rule("改善の期限の変更", _desk(OPEN), needs_reason=True, only=EDITS),
     "report_improvement": Rule(
         "改善の報告", {**{role: own(OPEN) for role in DEPARTMENT}, **_desk(OPEN)}, reverse="return_improvement"
     ),
-    "confirm_improvement": Rule(
-        "改善の確認", _desk(REPORTED), final="指摘事項は完了となり、差戻しはできなくなります。"
+    "confirm_improvement": Rule("改善の確認", _desk(REPORTED), reverse="undo_improvement_confirmation"),
+    "undo_improvement_confirmation": Rule(
+        "改善の確認の取消し", _desk("done"), needs_reason=True, reverse="confirm_improvement"
     ),
     "return_improvement": Rule("改善の報告の差戻し", _desk(REPORTED), needs_reason=True, reverse="report_improvement"),
 }
@@ -71,7 +76,9 @@ AUDITS |= {
     "print_audit_paper": Rule("監査の資料の印刷", _READ_PAPERS),
     "edit_audit_paper": Rule("監査の資料の編集", _WRITE_PAPERS, only=EDITS),
     "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS, final=finals.ISSUED),
-    "drop_audit_paper": Rule("監査の資料の取りやめ", _WRITE_PAPERS, needs_reason=True, final=finals.DROPPED),
+    "drop_audit_paper": Rule(
+        "監査の資料の取りやめ", _WRITE_PAPERS, needs_reason=True, reverse="draft_audit_paper", caution=finals.DROPPED
+    ),
 }
 
 _RECORD_TRAINING = {**{role: own() for role in DEPARTMENT}, Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -81,7 +88,9 @@ AUDITS |= {
     "view_training": Rule("研修の閲覧", {role: ward() for role in [*STAFF, Role.SYSTEM]}),
     "record_training": Rule("研修の記録", _RECORD_TRAINING, reverse="cancel_training"),
     "edit_training": Rule("研修の記録の編集", _RECORD_TRAINING, only=EDITS),
-    "cancel_training": Rule("研修の記録の取消し", _RECORD_TRAINING, needs_reason=True, final=finals.REMOVED),
+    "cancel_training": Rule(
+        "研修の記録の取消し", _RECORD_TRAINING, needs_reason=True, reverse="record_training", caution=finals.REMOVED
+    ),
 }
 
 # The trail is held against its chain by the worker each night; the office and 監査 may ask for it, and are told.

@@ -1,6 +1,7 @@
 """権限表の中身（審議会）: the secretariat and the office keep the meetings; all staff may read them."""
 
 from organization.permissions import finals
+from organization.permissions.finals import Cause
 from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, own, ward
 from organization.roles import Role
 
@@ -27,7 +28,9 @@ MEETINGS = {
     "create_meeting": Rule("会議の登録", keepers(), reverse="cancel_meeting"),
     "edit_meeting": Rule("会議の編集", keepers(*BEFORE, OPEN, CLOSED), only=EDITS),
     "convene_meeting": Rule(
-        "開催通知の発出", keepers(*BEFORE), final="発出した通知は保管されます。誤りは、再発出で改めます。"
+        "開催通知の発出",
+        keepers(*BEFORE),
+        final=Cause.ISSUED.because("発出した通知は保管されます。誤りは、再発出で改めます。"),
     ),
     "print_convocation": Rule("開催通知の印刷", _READ),
     "open_meeting": Rule("開会", keepers(*BEFORE), reverse="undo_opening"),
@@ -41,11 +44,24 @@ MEETINGS = {
 
 MEMBERS = {
     "member_list": Rule("委員の名簿", _READ),
-    "create_body": Rule("審議体の登録", {**keepers(), Role.ADMIN: ward()}, final="登録した審議体は削除できません。"),
+    "create_body": Rule("審議体の登録", {**keepers(), Role.ADMIN: ward()}, reverse="strike_out_body"),
+    "strike_out_body": Rule(
+        "審議体の取消し",
+        {**keepers(), Role.ADMIN: ward()},
+        needs_reason=True,
+        reverse="create_body",
+        caution=finals.REMOVED,
+    ),
     "edit_member_categories": Rule("委員の区分の編集", {**keepers(), Role.ADMIN: ward()}, only=EDITS),
-    "begin_term": Rule("期の登録", keepers(), final="登録した期は削除できません。"),
-    "appoint_member": Rule("委員の委嘱", keepers(), final=finals.KEPT),
-    "appoint_members": Rule("名簿による委嘱", keepers(), final=finals.KEPT),
+    "begin_term": Rule("期の登録", keepers(), reverse="strike_out_term"),
+    "strike_out_term": Rule(
+        "期の取消し", {**keepers(), Role.ADMIN: ward()}, needs_reason=True, reverse="begin_term", caution=finals.REMOVED
+    ),
+    "appoint_member": Rule("委員の委嘱", keepers(), reverse="strike_out_appointment"),
+    "appoint_members": Rule("名簿による委嘱", keepers(), reverse="strike_out_appointment"),
+    "strike_out_appointment": Rule(
+        "委嘱の取消し", keepers(), needs_reason=True, reverse="appoint_member", caution=finals.REMOVED
+    ),
     "edit_appointment": Rule("委嘱の編集", keepers(), only=EDITS),
     "view_member": Rule("委員の閲覧", _READ),
     "hold_office": Rule("役職の就任", keepers(), only=EDITS),
@@ -75,11 +91,13 @@ AGENDA = {
     "add_carried_items": Rule("持ち越された議題の追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "edit_agenda_item": Rule("議題の編集", keepers(*BEFORE, OPEN), only=EDITS),
     "remove_agenda_item": Rule(
-        "議題の削除", keepers(*BEFORE, OPEN), final="議題の資料も削除されます。議題は、改めて追加できます。"
+        "議題の削除",
+        keepers(*BEFORE, OPEN),
+        reverse="add_agenda_item",
+        caution="議題の資料も削除されます。議題は、改めて追加できます。",
     ),
-    "number_consultation": Rule(
-        "諮問番号の付番", keepers(*BEFORE, OPEN), final="番号は削除できません。誤りは、結果を記録する前に訂正します。"
-    ),
+    "number_consultation": Rule("諮問番号の付番", keepers(*BEFORE, OPEN), reverse="strike_out_consultation"),
+    "strike_out_consultation": Rule("諮問番号の取消し", keepers(), needs_reason=True, reverse="number_consultation"),
     "correct_consultation_number": Rule("諮問番号の訂正", keepers(*BEFORE, OPEN), needs_reason=True, only=EDITS),
     "view_agenda": Rule("次第の閲覧", _READ, only=READS),
     "print_agenda": Rule("次第の印刷", _READ, only=READS),
@@ -98,7 +116,7 @@ MEETING_PAPERS = {
     "distribute_papers": Rule(
         "会議資料の配布",
         keepers(*BEFORE, OPEN, CLOSED),
-        final="作成したPDFは、配布の記録として残ります。誤りは、再作成で改めます。",
+        final=Cause.ISSUED.because("作成したPDFは、配布の記録として残ります。誤りは、再作成で改めます。"),
     ),
 }
 
@@ -126,8 +144,9 @@ MINUTES = {
     "meeting_minutes": Rule("会議の要録", _READ),
     "begin_minutes": Rule("会議要録の作成", keepers(OPEN, CLOSED), only=EDITS),
     "import_minutes": Rule("会議要録の取込み", keepers(), only=READS),
-    "confirm_minutes_import": Rule(
-        "会議要録の取込みの確認", keepers(), final="取り込んだ会議と会議要録は削除できません。"
+    "confirm_minutes_import": Rule("会議要録の取込みの確認", keepers(), reverse="strike_out_meeting"),
+    "strike_out_meeting": Rule(
+        "取り込んだ会議の取消し", keepers(), needs_reason=True, reverse="confirm_minutes_import", caution=finals.REMOVED
     ),
     "view_minutes": Rule("会議要録の閲覧", _READ_MINUTES),
     "print_minutes": Rule("会議要録の印刷", _READ_MINUTES),
@@ -150,13 +169,16 @@ MINUTES = {
         "会議要録の訂正の開始", keepers(PUBLISHED), needs_reason=True, reverse="abandon_minutes_correction"
     ),
     "republish_minutes": Rule(
-        "訂正した会議要録の公開", keepers(SETTLED), final="訂正した日と説明が公開されます。誤りは、改めて訂正します。"
+        "訂正した会議要録の公開",
+        keepers(SETTLED),
+        final=Cause.PUBLISHED.because("訂正した日と説明が公開されます。誤りは、改めて訂正します。"),
     ),
     "abandon_minutes_correction": Rule(
         "会議要録の訂正の取りやめ",
         keepers(DRAFT, CHECKING, SETTLED),
         needs_reason=True,
-        final="訂正中に行った修正は失われます。",
+        reverse="correct_minutes",
+        caution="訂正中に行った修正は失われます。",
     ),
     "unpublish_minutes": Rule("会議要録の公開停止", keepers(), needs_reason=True, reverse="publish_minutes"),
     "edit_correction_note": Rule("会議要録の訂正の説明の編集", keepers(), needs_reason=True, only=EDITS),
@@ -171,7 +193,13 @@ FOLLOW_UPS = {
     "answer_followup": Rule(
         "要対応事項への回答",
         {Role.CLERK: own("open", "answered"), Role.HEAD: own("open", "answered"), **keepers("open", "answered")},
-        final="未回答には戻せません。回答は、審議会への報告まで修正できます。",
+        reverse="undo_followup_answer",
+    ),
+    "undo_followup_answer": Rule(
+        "要対応事項への回答の取消し",
+        {Role.CLERK: own("answered"), Role.HEAD: own("answered"), **keepers("answered")},
+        needs_reason=True,
+        reverse="answer_followup",
     ),
     "report_followup": Rule("要対応事項の報告", keepers("answered"), reverse="reopen_followup"),
     "drop_followup": Rule(
@@ -194,10 +222,14 @@ AMENDMENTS = {
     "amendment_list": Rule("条例改正の一覧", _READ),
     "view_amendment": Rule("条例改正の閲覧", _READ),
     "print_amendment": Rule("条例改正の印刷", _READ),
-    "create_amendment": Rule("条例改正の登録", keepers(), final=finals.KEPT),
+    "create_amendment": Rule("条例改正の登録", keepers(), reverse="strike_out_amendment"),
+    "strike_out_amendment": Rule(
+        "条例改正の取消し", keepers(), needs_reason=True, reverse="create_amendment", caution=finals.REMOVED
+    ),
     "edit_amendment": Rule("条例改正の編集", keepers("draft"), only=EDITS),
-    "enact_amendment": Rule(
-        "条例改正の公布", keepers("draft"), final="案には戻せません。公布日と施行日は訂正できます。"
+    "enact_amendment": Rule("条例改正の公布", keepers("draft"), reverse="undo_enactment"),
+    "undo_enactment": Rule(
+        "条例改正の公布の登録の取消し", keepers("enacted"), needs_reason=True, reverse="enact_amendment"
     ),
     "correct_enactment": Rule("条例改正の公布日・施行日の訂正", keepers("enacted"), needs_reason=True, only=EDITS),
     "file_amendment": Rule("条例改正の届出", keepers("enacted"), only=EDITS),

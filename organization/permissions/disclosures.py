@@ -46,7 +46,7 @@ DISCLOSURES: dict[str, Rule] = {
         final="現在の下書きは取りやめとなり、入力した内容は新しい下書きに引き継がれます。",
     ),
     "issue_letter": Rule("通知書等の発出", _office(OPEN, DECIDED, CLOSED), final=finals.ISSUED),
-    "drop_letter": Rule("通知書等の取りやめ", _office(), final=finals.DROPPED),
+    "drop_letter": Rule("通知書等の取りやめ", _office(), reverse="draft_letter", caution=finals.DROPPED),
     "print_letter": Rule("通知書等の印刷", _office()),
     "export_letter": Rule("通知書等のWord出力", _office()),
     "print_enclosure": Rule("通知書等に同封する用紙の印刷", _office()),
@@ -70,7 +70,9 @@ DISCLOSURES |= {
     # Until the department has answered (disclosures.services.referring.may_identify).
     "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}, only=READS),
     "return_referral": Rule("照会への回答の差戻し", _office(OPEN), reverse="answer_referral"),
-    "remove_referral": Rule("所管課への照会の取消し", _office(OPEN), needs_reason=True, final=finals.REMOVED),
+    "remove_referral": Rule(
+        "所管課への照会の取消し", _office(OPEN), needs_reason=True, reverse="refer_request", caution=finals.REMOVED
+    ),
     "edit_documents": Rule("対象文書の編集", _office(OPEN), only=EDITS),
     "decide_request": Rule("開示等請求の決定", _office(OPEN), reverse="remove_outcome"),
     "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
@@ -88,7 +90,9 @@ DISCLOSURES |= {
     "ask_third_party": Rule("第三者への意見照会", _office(OPEN), reverse="remove_third_party"),
     "answer_third_party": Rule("第三者の意見の登録", _RUNNING, only=EDITS),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
-    "remove_third_party": Rule("第三者への意見照会の取消し", _RUNNING, needs_reason=True, final=finals.REMOVED),
+    "remove_third_party": Rule(
+        "第三者への意見照会の取消し", _RUNNING, needs_reason=True, reverse="ask_third_party", caution=finals.REMOVED
+    ),
     "execute_disclosure": Rule("開示の実施", _RUNNING, reverse="remove_execution"),
     "pay_fee": Rule("費用の受領", _AFTERWARDS, only=EDITS),
     "remove_execution": Rule("開示の実施の取消し", _RUNNING, needs_reason=True, reverse="execute_disclosure"),
@@ -105,7 +109,9 @@ DISCLOSURES |= {
     "record_appeal_event": Rule("審理の経過の登録", _AFTERWARDS, reverse="remove_appeal_event"),
     "remove_appeal_event": Rule("審理の経過の取消し", _AFTERWARDS, needs_reason=True, reverse="record_appeal_event"),
     "redecide_appeal": Rule("裁決に基づく決定", _AFTERWARDS, only=EDITS),
-    "remove_appeal": Rule("審査請求の取消し", _AFTERWARDS, needs_reason=True, final=finals.REMOVED),
+    "remove_appeal": Rule(
+        "審査請求の取消し", _AFTERWARDS, needs_reason=True, reverse="file_appeal", caution=finals.REMOVED
+    ),
     "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS, reverse="remove_recipient"),
     "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS, only=EDITS),
     "remove_recipient": Rule("提供先の取消し", _AFTERWARDS, needs_reason=True, reverse="list_recipients"),

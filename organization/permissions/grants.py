@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any
 
+from organization.permissions.finals import Cause, Final
 from organization.roles import Role
 
 
@@ -56,8 +57,10 @@ class Rule:
     """One line of the table. An action that takes a POST, or has no page, has exactly one of:
 
     reverse  the action that leads back to the state before it; of an undo, the step itself
-    final    why none does, for the user: its page and its button say so
+    final    why none does, from `finals.Cause.because`: its page and its button say so
     only     it changes no state
+
+    `caution` is what its page says of a reverse that does not bring everything back.
     """
 
     label: str
@@ -66,6 +69,12 @@ class Rule:
     reverse: str = ""
     final: str = ""
     only: Only | None = None
+    caution: str = ""
+
+    @property
+    def cause(self) -> Cause | None:
+        """What makes it final."""
+        return self.final.cause if isinstance(self.final, Final) else None
 
 
 STAFF = [Role.CLERK, Role.HEAD, Role.OFFICE, Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]

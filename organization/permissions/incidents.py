@@ -80,7 +80,9 @@ INCIDENTS: dict[str, Rule] = {
     "complete_statement": Rule("書類の必要事項の入力", _office(OPEN), only=EDITS),
     "redraft_section": Rule("書類の項目の再作成", _office(OPEN), only=EDITS),
     "issue_statement": Rule("書類の発出", _office(OPEN), final=finals.ISSUED),
-    "drop_statement": Rule("書類の取りやめ", _office(OPEN), needs_reason=True, final=finals.DROPPED),
+    "drop_statement": Rule(
+        "書類の取りやめ", _office(OPEN), needs_reason=True, reverse="draft_statement", caution=finals.DROPPED
+    ),
 }
 
 # 横展開: the office asks; a department sees what it was asked and its own answer, never the case of another.

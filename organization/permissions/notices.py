@@ -9,7 +9,7 @@ NOTICES = {
     "job_list": page("一括処理の状況"),
     "view_job": Rule("一括処理の状況の閲覧", {**_MINE, Role.OFFICE: ward()}),
     "restart_job": Rule("中止・中断した処理の再実行", _MINE, reverse="cancel_job"),
-    "cancel_job": Rule("処理の取消し", _MINE, final="必要な場合は、改めて依頼します。"),
+    "cancel_job": Rule("処理の取消し", _MINE, reverse="restart_job"),
     "work_queue": page("全利用者の一括処理の一覧", Role.ADMIN, Role.IT),
     "notice_list": page("お知らせ"),
     "view_notice": Rule("お知らせの閲覧", _MINE),

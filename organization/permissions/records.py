@@ -64,7 +64,14 @@ RECORDS = {
     "create_partner": Rule(
         "相手方の登録",
         {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
-        final=finals.KEPT,
+        reverse="strike_out_partner",
+    ),
+    "strike_out_partner": Rule(
+        "相手方の取消し",
+        {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()},
+        needs_reason=True,
+        reverse="create_partner",
+        caution=finals.REMOVED,
     ),
     "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}, only=EDITS),
     "criterion_list": page("審議会事前一括承認基準", only=READS),
@@ -104,7 +111,7 @@ RECORDS = {
     "edit_paper": Rule("資料の編集", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     "autosave_paper": Rule("資料の自動保存", _WRITE_PAPER, only=EDITS),
     "discard_paper_buffer": Rule("資料の一時保存の破棄", _WRITE_PAPER, only=EDITS),
-    "remove_paper": Rule("資料の削除", _WRITE_PAPER, final=finals.DROPPED),
+    "remove_paper": Rule("資料の削除", _WRITE_PAPER, reverse="create_paper", caution=finals.DROPPED),
     "request_paper": Rule("資料の提出依頼", _council(*WAITING), reverse="cancel_paper_request"),
     "cancel_paper_request": Rule("資料の提出依頼の取消し", _council(*WAITING), reverse="request_paper"),
     "supplement_paper": Rule(
@@ -289,9 +296,8 @@ INQUIRIES = {
     ),
     # Only the side that asked may; the service knows which one that is.
     "ask_again": Rule("再度の照会", _HAVE_A_HAND, final=finals.SENT),
-    "close_inquiry": Rule(
-        "照会の終了", _HAVE_A_HAND, final="終了した照会は再開できません。必要な場合は、改めて照会します。"
-    ),
+    "close_inquiry": Rule("照会の終了", _HAVE_A_HAND, reverse="reopen_inquiry"),
+    "reopen_inquiry": Rule("照会の終了の取消し", _HAVE_A_HAND, needs_reason=True, reverse="close_inquiry"),
 }
 RECORDS |= INQUIRIES
 

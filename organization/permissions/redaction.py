@@ -1,6 +1,7 @@
 """権限表の中身（写しの作成）: originals open to the office and to the department that holds them, never to 監査."""
 
 from organization.permissions.disclosures import DECIDED, OPEN
+from organization.permissions.finals import Cause
 from organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, own, ward
 from organization.roles import Role
 
@@ -22,7 +23,9 @@ REDACTION: dict[str, Rule] = {
         "原本の取消し",
         _ATTACH,
         needs_reason=True,
-        final="ファイルと、そのページの墨塗りは復元できません。必要なときは、改めて添付します。",
+        final=Cause.DESTROYED.because(
+            "ファイルと、そのページの墨塗りは復元できません。必要なときは、改めて添付します。"
+        ),
     ),
     "edit_redaction": Rule("墨塗りの画面", _EDIT),
     "page_characters": Rule("原本の文字の位置", _EDIT),

@@ -20,7 +20,8 @@ RENEWALS = {
         "年度更新の取下げ",
         dict.fromkeys(DEPARTMENT, own(DRAFT, AWAITING_HEAD)),
         needs_reason=True,
-        final=finals.DROPPED,
+        reverse="renew_contracts",
+        caution=finals.DROPPED,
     ),
     "undo_renewal": Rule(
         "年度更新の承認の取消し",

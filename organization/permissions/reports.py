@@ -1,6 +1,7 @@
 """権限表の中身（運用状況）: the office writes and issues the report, an auditor reads it."""
 
 from organization.permissions import finals
+from organization.permissions.finals import Cause
 from organization.permissions.grants import DEPARTMENT, EDITS, Rule, own, page, ward
 from organization.roles import Role
 
@@ -18,7 +19,7 @@ REPORTS: dict[str, Rule] = {
     "issue_annual_report": Rule(
         "運用状況の発行",
         _OFFICE,
-        final="発行後は、数値と本文を変更できません。発行後に判明した相違は、正誤に表示します。",
+        final=Cause.ISSUED.because("発行後は、数値と本文を変更できません。発行後に判明した相違は、正誤に表示します。"),
     ),
     "publish_errata": Rule("正誤表への掲載", _OFFICE, reverse="withdraw_errata"),
     "withdraw_errata": Rule("正誤表の掲載の取消し", _OFFICE, needs_reason=True, reverse="publish_errata"),
@@ -30,7 +31,10 @@ REPORTS: dict[str, Rule] = {
     "commission_answers": page("国の調査への回答案", Role.OFFICE, Role.AUDITOR),
     "matter_list": Rule("個人情報保護委員会対応の一覧", _SEE),
     "view_commissionmatter": Rule("個人情報保護委員会対応の閲覧", _SEE),
-    "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE, final=finals.KEPT),
+    "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE, reverse="strike_out_matter"),
+    "strike_out_matter": Rule(
+        "個人情報保護委員会対応の取消し", _OFFICE, needs_reason=True, reverse="record_matter", caution=finals.REMOVED
+    ),
     "edit_matter": Rule("個人情報保護委員会対応の編集", _OFFICE, only=EDITS),
     "answer_matter": Rule("委員会への回答の記入", _OFFICE, only=EDITS),
     "edit_visit": Rule("委員会の調査の内容の編集", _OFFICE, only=EDITS),

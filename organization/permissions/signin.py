@@ -1,6 +1,7 @@
 """Rules for sign-in settings and changes of access."""
 
 from organization.permissions import finals
+from organization.permissions.finals import Cause
 from organization.permissions.grants import EDITS, READS, Rule, page, ward
 from organization.roles import Role
 
@@ -18,7 +19,7 @@ SIGN_IN = {
         "ログインの回復",
         {Role.ADMIN: ward(), Role.SYSTEM: ward()},
         needs_reason=True,
-        final="二段階認証を削除した場合は、本人が改めて登録します。",
+        final=Cause.DESTROYED.because("二段階認証を削除した場合は、本人が改めて登録します。"),
     ),
 }
 
@@ -38,9 +39,9 @@ ACCESS_CHANGES = {
     "approve_access_change": Rule(
         "権限の変更の承認",
         {Role.ADMIN: ward("pending")},
-        final="変更は直ちに有効になります。誤りは、改めて変更します。",
+        final=Cause.DESTROYED.because("以前のパスワードや二段階認証は復元できません。役割の誤りは、改めて変更します。"),
     ),
     "reject_access_change": Rule(
-        "権限の変更の却下・取下げ", {Role.ADMIN: ward("pending")}, final="必要な場合は、改めて申請します。"
+        "権限の変更の却下・取下げ", {Role.ADMIN: ward("pending")}, reverse="request_access_change"
     ),
 }

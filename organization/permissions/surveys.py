@@ -1,6 +1,7 @@
 """Rules for the yearly survey (状況調査)."""
 
 from organization.permissions import finals
+from organization.permissions.finals import Cause
 from organization.permissions.grants import EDITS, READS, Rule, own, page, ward
 from organization.permissions.states import (
     DRAFT,
@@ -20,7 +21,7 @@ SURVEYS = {
     "open_survey": Rule(
         "状況調査の開始",
         {Role.OFFICE: ward(), Role.SYSTEM: ward()},
-        final="対象の課に通知されます。調査は、年度に1回に限られます。",
+        final=Cause.SENT.because("対象の課に通知されます。調査は、年度に1回に限られます。"),
     ),
     "refresh_survey": Rule("状況調査の対象の更新", _RUN_SURVEY, only=EDITS),
     "remind_survey": Rule("状況調査の督促", _RUN_SURVEY, final=finals.SENT),

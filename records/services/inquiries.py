@@ -191,6 +191,20 @@ def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
     return inquiry.save_as(actor, action="close_inquiry")
 
 
+@transaction.atomic
+def reopen_inquiry(inquiry: Inquiry, *, reason: str, actor: User) -> Inquiry:
+    """It is as before its closing; a second time changes nothing. Raises NotTheAsker, ReasonRequired."""
+    inquiry = _lock(inquiry)
+    rules.require(actor, "reopen_inquiry", inquiry)
+    _require_asker(inquiry, actor)
+    if inquiry.state != InquiryState.CLOSED:
+        return inquiry
+    before = inquiry.history.exclude(state=InquiryState.CLOSED).latest("history_id")
+    inquiry.state, inquiry.waits_for = before.state, before.waits_for
+    inquiry.full_clean()
+    return inquiry.save_as(actor, action="reopen_inquiry", reason=reason)
+
+
 def is_asker(inquiry: Inquiry, actor: User) -> bool:
     """Whether `actor` speaks today for the side that asked; also who came after the person that wrote it."""
     own = actor.departments_of(charge for charge in actor.assignments_today if charge.role in DEPARTMENT_ROLES)

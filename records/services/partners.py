@@ -13,11 +13,17 @@ from history.bulk import create_all_as, save_all_as
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.strike_outs import StrikeOut
 from records.kinds.base import partner_spelt_like
 from records.models import Partner
 from records.services.notifications import notify_of_partner_name
 
 FIELDS = ("name", "address", "former_names", "certifications", "policies", "note")
+PARTNER = StrikeOut(
+    "strike_out_partner",
+    Partner,
+    "先に、それぞれの相手方を変更してください。変更できない場合は、この相手方の編集または合併・承継の登録を行ってください。",
+)
 
 
 @transaction.atomic

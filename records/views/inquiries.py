@@ -11,6 +11,7 @@ from records.models import Inquiry, InquiryState
 from records.services import inquiries
 from records.views.base import PROPOSALS, ProposalFormView
 from web.editing import ActionView, ServiceFormView
+from web.forms import ReasonForm
 
 
 class AskInquiryView(ProposalFormView):
@@ -64,6 +65,14 @@ class CloseInquiryView(ActionView):
     success_message = "照会を終了しました。"
 
 
+class ReopenInquiryView(ServiceFormView):
+    queryset = Inquiry.objects.all()
+    form_class = ReasonForm
+    service = inquiries.reopen_inquiry
+    heading = "照会の終了の取消し"
+    submit_label = "取消し"
+
+
 def _context(request: HttpRequest, inquiry: Inquiry) -> dict[str, Any]:
     asks = inquiry.state != InquiryState.CLOSED and inquiries.is_asker(inquiry, request.user)
     return {
@@ -73,6 +82,7 @@ def _context(request: HttpRequest, inquiry: Inquiry) -> dict[str, Any]:
         "may_answer": rules.may_on(request.user, "answer_inquiry", inquiry),
         "may_ask_again": asks and inquiry.state == InquiryState.ANSWERED,
         "may_close": asks,
+        "may_reopen": inquiry.state == InquiryState.CLOSED and inquiries.is_asker(inquiry, request.user),
     }
 
 

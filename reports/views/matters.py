@@ -32,7 +32,7 @@ QUESTIONS = {
     "enforcement": ("施行状況の調査（法第165条第1項）", answers.enforcement),
     "my_number": ("特定個人情報の取扱いの報告（番号法）", answers.my_number),
 }
-_CHANGES = ("edit_matter", "answer_matter", "edit_visit", "add_visit_finding")
+_CHANGES = ("edit_matter", "answer_matter", "edit_visit", "add_visit_finding", "strike_out_matter")
 
 
 class MatterListView(ListView):

@@ -8,13 +8,15 @@ from dataclasses import replace
 import pytest
 from django.urls import URLResolver, get_resolver
 
-from organization.permissions import RULES, Rule
+from organization.permissions import RULES, Rule, finals
 from organization.permissions.grants import EDITS, READS, page
 from organization.roles import Role
 from tests.organization.test_permission_walk import WITHOUT_PAGE
 from tests.test_wording import JAPANESE, ROOT, files
 
-GOES_BACK = re.compile("(undo|reopen|revoke|take_back|send_back|return|remove|cancel|withdraw|drop|abandon|reject|un)")
+GOES_BACK = re.compile(
+    "(undo|reopen|revoke|take_back|send_back|return|remove|cancel|withdraw|drop|abandon|reject|un|strike_out|end_own)"
+)
 # Reverses that were released without `needs_reason`; demanding one now would refuse their POSTs. Add none.
 RELEASED_WITHOUT_REASON = {
     "cancel_import",
@@ -31,6 +33,19 @@ RELEASED_WITHOUT_REASON = {
 }
 # Their services demand it: once the members are convened; sealed, out of the trail; once the table is published.
 REASON_IN_SERVICE = {"remove_agenda_item", "return_referral", "return_copy", "edit_yearly_table"}
+# Reverses without a route of their own name.
+ON_OTHER_PAGES = {"request_access_change": "the pages of people and of their roles ask for it"}
+# Final, though nothing was issued, published, destroyed or sent. Add none.
+FINAL_WITHOUT_CAUSE = {
+    "receive_request": "a request cannot be struck out yet: its row must stay, with its number void",
+    "repeat_request": "as receive_request",
+    "redraft_letter": "a dropped draft cannot be revived; the new one has all that was typed",
+    "cancel_dispatch": "a cancellation cannot be withdrawn; a paper issued again is another paper",
+    "own_attachment": "nothing joins a paper's copy to the shared attachment again",
+    "report_instead": "it is offered only when the law leaves no meeting that could be asked",
+    "confirm_import": "an import creates and changes rows of many registers, which are corrected one by one",
+    "load_demo": "the samples are for a database that is thrown away",
+}
 # Edits that a state follows.
 MOVES_A_STATE = {"edit_documents": "a request is decided once no undecided document is left; remove_outcome opens it"}
 
@@ -69,6 +84,8 @@ def faults(rules):
             found.append(f"{action}: needs {'one' if action in writing else 'none'} of reverse, final and only")
         elif rule.final and not (JAPANESE.search(rule.final) and rule.final.endswith("。")):
             found.append(f"{action}: its reason is no Japanese sentence")
+        elif rule.final and bool(rule.cause) == (action in FINAL_WITHOUT_CAUSE):
+            found.append(f"{action}: needs either a cause or a line in FINAL_WITHOUT_CAUSE")
         elif rule.reverse and (fault := fault_of_reverse(action, rules, writing)):
             found.append(f"{action}: {rule.reverse} {fault}")
     return found
@@ -80,7 +97,7 @@ def fault_of_reverse(action, rules, writing):
         return "is no other action that writes"
     if not set(rules[name].grants) - {Role.SYSTEM}:
         return "is granted to nobody"
-    if name not in WITHOUT_PAGE and name not in {route.name for route in routes()}:
+    if name not in WITHOUT_PAGE | ON_OTHER_PAGES and name not in {route.name for route in routes()}:
         return "has no page"
     is_step_again = GOES_BACK.match(action) and not GOES_BACK.match(name)
     if not (is_step_again or rules[name].needs_reason or name in RELEASED_WITHOUT_REASON | REASON_IN_SERVICE):
@@ -99,6 +116,8 @@ def test_every_action_that_may_write_has_a_reverse_or_is_final_or_changes_no_sta
         ({"close_incident": Rule("終了")}, "close_incident: needs one"),
         ({"new_step": page("新規", final="理由。", only=EDITS)}, "new_step: needs one"),
         ({"new_step": page("新規", final="Because.")}, "no Japanese sentence"),
+        ({"new_step": page("新規", final="理由。")}, "new_step: needs either a cause"),
+        ({"load_demo": page("見本", final=finals.SENT)}, "load_demo: needs either a cause"),
         ({"new_step": page("新規", reverse="undo_new_step")}, "no other action"),
         ({"new_step": page("新規", reverse="view_incident")}, "no other action"),
         ({"undo_opening": replace(RULES["undo_opening"], grants={})}, "granted to nobody"),
@@ -113,6 +132,8 @@ def test_the_exceptions_are_still_needed():
     reverses = {rule.reverse for rule in RULES.values()}
     excepted = RELEASED_WITHOUT_REASON | REASON_IN_SERVICE
     assert {name for name in excepted if name not in reverses or RULES[name].needs_reason} == set()
+    assert {name for name in FINAL_WITHOUT_CAUSE if not RULES[name].final} == set()
+    assert set(ON_OTHER_PAGES) <= reverses
 
 
 def test_a_service_that_sets_a_status_is_not_passed_off_as_an_edit():

@@ -57,14 +57,14 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
 
 
 def test_a_one_click_button_says_that_its_step_is_final():
-    assert "取り消せません" in drawn('{% post_button "close_inquiry" 1 "照会を終了" %}')
+    assert "取り消せません" in drawn('{% post_button "remind_survey" 1 "督促" %}')
     assert "取り消せません" not in drawn('{% post_button "cancel_paper_request" 1 "依頼の取消し" %}')
 
     def step(action, *, post=True):
         button = Button("実行", reverse(action, args=[1]) + "?then=1", post=post)
         return drawn('{% steps listed "手順" %}', listed=[Step("手順", button=button)])
 
-    assert f"この操作は取り消せません。{RULES['close_inquiry'].final}" in step("close_inquiry")
+    assert f"この操作は取り消せません。{RULES['remind_survey'].final}" in step("remind_survey")
     assert "取り消せません" not in step("close_incident") + step("publish_incident", post=False)
 
 

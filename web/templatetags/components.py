@@ -102,12 +102,12 @@ def _post_form(context: Context, url: str, label: SafeString, css: str, mark: st
 
 @register.simple_tag(takes_context=True)
 def final_note(context: Context, action: str = "") -> str:
-    """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; nothing where it can."""
+    """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; else its rule's caution."""
     match = getattr(context.get("request"), "resolver_match", None)
-    reason = _why_final(action or (match.url_name if match else ""))
-    if not reason:
+    rule = rules.RULES.get(action or (match.url_name if match else ""))
+    if rule is None or not (words := localize(_FINAL + rule.final if rule.final else rule.caution)):
         return ""
-    return format_html('<p class="note note-warn">{}<span>{}{}</span></p>', ui.icon("alert", "warn"), _FINAL, reason)
+    return format_html('<p class="note note-warn">{}<span>{}</span></p>', ui.icon("alert", "warn"), words)
 
 
 @register.simple_tag

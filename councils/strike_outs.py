@@ -1,0 +1,102 @@
+"""What of a council can be struck out."""
+
+from django.db.models import Model, Q
+
+from councils import models
+from councils.paper_kinds import Convocations, PublishedMinutes
+from councils.sheets.minutes import CODE
+from dispatches.models import Dispatch, Status
+from files.models import KeptPaper
+from history.dependants import Relation
+from organization.permissions.states import REJECTED, SETTLED
+from organization.strike_outs import StrikeOut
+
+_REMOVED = Q(is_removed=True)
+_HAS_OUTCOME = Q(outcome__is_undone=False)
+_APPOINTED = "先に、委員のページで委嘱を取り消してください。"
+
+BODY = StrikeOut(
+    "strike_out_body",
+    models.Body,
+    "使用している審議体の名称や定めの誤りは、マスタ管理で訂正してください。",
+    ways_out={models.Member: _APPOINTED, models.Appointment: _APPOINTED},
+    parts=[Relation(model, "body") for model in (models.BodyRule, models.OutcomePhrase, models.Term)],
+)
+TERM = StrikeOut(
+    "strike_out_term",
+    models.Term,
+    "会議のある期の番号や期間の誤りは、マスタ管理で訂正してください。",
+    ways_out={models.Appointment: _APPOINTED},
+)
+# Being on a meeting's list is no use of the seat yet; an absence counts in the quorum of a meeting that is over.
+_NOT_COUNTED = Q(came=None) | Q(came=False) & ~Q(meeting__status=models.MeetingStatus.CLOSED)
+APPOINTMENT = StrikeOut(
+    "strike_out_appointment",
+    models.Appointment,
+    "出欠や議長の記録が誤りであれば、先に会議の「出欠」で未入力に戻してください。退任は、解嘱の日を入力します。",
+    parts=[
+        Relation(models.OfficeHolding, "appointment"),
+        Relation(models.Attendance, "appointment", _NOT_COUNTED),
+        Relation(models.Presence, "attendance", _REMOVED),
+        Relation(models.Chairing, "attendance", _REMOVED),
+    ],
+    owners=[Relation(models.Appointment, "member")],
+)
+AMENDMENT = StrikeOut(
+    "strike_out_amendment",
+    models.Amendment,
+    "先に、会議の次第から議題を削除してください。",
+    parts=[Relation(models.ComparedProvision, "amendment")],
+    detached=[Relation(models.AgendaItem, "amendment", _REMOVED)],
+)
+CONSULTATION = StrikeOut(
+    "strike_out_consultation",
+    models.Consultation,
+    "結果が誤りであれば、先に会議の進行の「訂正」で取り消してください。",
+    detached=[Relation(models.AgendaItem, "consultation", ~_HAS_OUTCOME)],
+)
+
+
+def _refusal_of_meeting(pk: int) -> str:
+    if not models.Minutes.objects.filter(meeting=pk, imported_from__isnull=False).exists():
+        return "取り消せるのは、会議要録から取り込んだ会議だけです。開催しない会議は、中止してください。"
+    if models.Minutes.history.filter(meeting=pk, status=models.MinutesStatus.PUBLISHED).exists():
+        return "会議要録を公開したことがあるため、取り消せません。会議要録の訂正または公開の停止を行ってください。"
+    return ""
+
+
+def _papers_of_meeting(pk: int) -> list[Model]:
+    minutes = models.Minutes.objects.filter(meeting=pk).values("pk")
+    asked = Q(kind=PublishedMinutes.code, row__in=minutes) | Q(kind=Convocations.code, row=pk)
+    kept = KeptPaper.objects.filter(sheet=CODE, row__in=minutes)
+    return [*Dispatch.objects.filter(asked, status=Status.DRAFT), *kept]
+
+
+# An import only links a proposal that was decided before; the meeting may have been used for others since.
+_ONLY_LINKED = Q(proposal__status__in=[*SETTLED, REJECTED]) & ~(_HAS_OUTCOME & Q(outcome__moved_file=True))
+IMPORTED_MEETING = StrikeOut(
+    "strike_out_meeting",
+    models.Meeting,
+    "内容の誤りは、会議と会議要録の編集で訂正してください。",
+    ways_out={
+        models.AgendaItem: "先に、案件の議題や持ち越した議題の結果を取り消し、次第から削除してください。",
+        models.FollowUp: "先に、要対応事項の報告を取り消すか、対応不要としてください。",
+    },
+    parts=[
+        *(
+            Relation(model, "meeting")
+            for model in (models.Attendance, models.Chairing, models.WardAttendee, models.AgendaBlock, models.Vote)
+        ),
+        Relation(models.Presence, "attendance"),
+        Relation(models.AgendaItem, "meeting", Q(proposal=None) | _REMOVED | _ONLY_LINKED),
+        Relation(models.Outcome, "item"),
+        Relation(models.MeetingPaper, "meeting"),
+        Relation(models.MeetingAttachment, "paper"),
+        Relation(models.Minutes, "meeting"),
+        Relation(models.Utterance, "minutes"),
+        Relation(models.FollowUp, "meeting", Q(status=models.FollowUpStatus.DROPPED)),
+    ],
+    owners=[Relation(models.AgendaItem, "consultation")],
+    loose=_papers_of_meeting,
+    refusal=_refusal_of_meeting,
+)

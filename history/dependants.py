@@ -1,0 +1,58 @@
+"""What refers to a row, found from the model relations."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from django.db.models import ForeignKey, ManyToOneRel, Model, Q, QuerySet
+
+Rows = dict[type[Model], set[int]]
+
+
+@dataclass(frozen=True)
+class Relation:
+    """The rows of `model` that refer to a row by the foreign key `name`, and meet `condition`."""
+
+    model: type[Model]
+    name: str
+    condition: Q | None = None
+
+    @property
+    def target(self) -> type[Model]:
+        """The model that they refer to."""
+        field = self.model._meta.get_field(self.name)
+        if not isinstance(field, ForeignKey):
+            raise TypeError(f"{field} is no foreign key")
+        return field.related_model
+
+    def to(self, rows: Rows) -> QuerySet:
+        """Those that refer to one of `rows`."""
+        keys = rows.get(self.target, ())
+        return self.model._base_manager.filter(self.condition or Q(), **{f"{self.name}__in": keys})
+
+
+def with_parts(rows: Iterable[Model], parts: Sequence[Relation]) -> Rows:
+    """`rows` and their own parts. A part's own parts are listed after it."""
+    own: Rows = {}
+    for row in rows:
+        own.setdefault(type(row), set()).add(row.pk)
+    for part in parts:
+        if keys := set(part.to(own).values_list("pk", flat=True)):
+            own.setdefault(part.model, set()).update(keys)
+    return own
+
+
+def dependants(own: Rows, among: Rows | None = None) -> Rows:
+    """The other rows that refer to one of `own`, or to one of `among`. History rows do not count."""
+    targets = own if among is None else among
+    found: Rows = {}
+    for relation in _relations(targets):
+        if keys := set(relation.to(targets).values_list("pk", flat=True)) - own.get(relation.model, set()):
+            found.setdefault(relation.model, set()).update(keys)
+    return found
+
+
+def _relations(models: Iterable[type[Model]]) -> Iterator[Relation]:
+    for model in models:
+        for one in model._meta.get_fields(include_hidden=True):
+            if isinstance(one, ManyToOneRel) and one.field.db_constraint:  # type: ignore[attr-defined]
+                yield Relation(one.field.model, one.field.name)

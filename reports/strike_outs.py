@@ -1,0 +1,14 @@
+"""What of the reports can be struck out."""
+
+from django.db.models import Q
+
+from history.dependants import Relation
+from organization.strike_outs import StrikeOut
+from reports.models import CommissionMatter, VisitedDepartment, VisitFinding
+
+MATTER = StrikeOut(
+    "strike_out_matter",
+    CommissionMatter,
+    "先に、指摘事項の訂正で、その指摘事項を取り消してください。",
+    parts=[Relation(VisitedDepartment, "matter"), Relation(VisitFinding, "matter", Q(is_removed=True))],
+)

@@ -5,7 +5,7 @@ import uuid
 from django.utils import timezone
 
 from audits.models import AuditItem, AuditPaper, TrailCheck, TrainingKind
-from audits.services.findings import add_finding, report_improvement
+from audits.services.findings import add_finding, confirm_improvement, report_improvement
 from audits.services.papers import draft_audit_paper
 from audits.services.planning import name_auditor, plan_audit
 from audits.services.results import Said, answer_audit, settle_audit
@@ -24,16 +24,18 @@ def audits():
     today, office = timezone.localdate(), person("kokai-tanto")
     year = fiscal_year.of(today)
     written, settled = (_held(clerk, year, today, office) for clerk in ("koseki-tanto", "shuno-tanto"))
-    open_finding, told = (
+    open_finding, told, done = (
         add_finding(settled, item=None, text=text, due_on=today, actor=office, on=today)
-        for text in ("鍵の貸出簿がない。", "廃棄の記録がない。")
+        for text in ("鍵の貸出簿がない。", "廃棄の記録がない。", "点検の記録がない。")
     )
     early = add_finding(written, item=None, text="施錠の記録がない。", due_on=None, actor=office, on=today)
     settle_audit(settled, actor=office, on=today)
-    report_improvement(
-        told, improvement="記録簿を作った。", improved_on=today, proof=picture(), lock=told.lock,
-        actor=person("shuno-tanto"), on=today,
-    )  # fmt: skip
+    for one in (told, done):
+        report_improvement(
+            one, improvement="記録簿を作った。", improved_on=today, proof=picture(), lock=one.lock,
+            actor=person("shuno-tanto"), on=today,
+        )  # fmt: skip
+    confirm_improvement(done, actor=office, on=today)
     paper = draft_audit_paper(fiscal_year=year, paper_day=today, token=uuid.uuid4(), actor=office)
     steps = ["view_audit", "edit_audit", "name_auditor", "answer_audit", "attach_audit_evidence", "add_finding"]
     return [
@@ -50,6 +52,7 @@ def audits():
         Page("report_improvement", "shuno-tanto", [open_finding.pk]),
         Page("view_auditfinding", "kokai-tanto", [told.pk]),
         Page("return_improvement", "kokai-tanto", [told.pk]),
+        Page("undo_improvement_confirmation", "kokai-tanto", [done.pk]),
         Page("withdraw_finding", "kokai-tanto", [open_finding.pk]),
         Page("move_finding_due", "kokai-tanto", [open_finding.pk]),
         Page("draft_audit_paper", "kokai-tanto"),

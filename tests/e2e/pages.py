@@ -319,6 +319,7 @@ def organization():
         Page("stand_in", "kanri", query=f"?charge={head.pk}"),
         *[Page(name, "kokai-tanto") for name in ("layout_list", "adopt_all_layouts", "create_own_letter")],
         *[Page("edit_layout", "kokai-tanto", [code]) for code in ("letter-extension", "linkage-record")],
+        Page("undo_adoption", "kokai-tanto", ["letter-extension"]),
     ]
 
 
@@ -509,7 +510,7 @@ def asked():
         Page("view_inquiry", clerk.username, [thread.pk]),
         Page("answer_inquiry", clerk.username, [thread.pk]),
         Page("view_inquiry", "kansa", [to_it.pk]),
-        Page("ask_again", "kokai-tanto", [done.pk]),
+        *[Page(name, "kokai-tanto", [done.pk]) for name in ("ask_again", "reopen_inquiry")],
         Page("view_proposal", "kokai-tanto", [sent.pk]),
     ]
 
@@ -521,7 +522,7 @@ def partners():
         Page("create_partner", "shuno-tanto"),
         Page("view_partner", "kansa", [partner.pk]),
         Page("edit_partner", "kokai-tanto", [partner.pk]),
-        Page("succeed_partner", "shuno-tanto", [partner.pk]),
+        *[Page(name, "shuno-tanto", [partner.pk]) for name in ("succeed_partner", "strike_out_partner")],
         *[Page(name, "kokai-tanto", [partner.pk]) for name in ("undo_partner_succession", "undo_partner_rename")],
         Page("criterion_list", "kansa", query="?as_of=R4.1.24"),
         Page("criterion_list", "shuno-tanto"),

@@ -33,4 +33,5 @@ def reports():
         Page("matter_list", office),
         Page("record_matter", office),
         *[Page(name, office, [row.pk]) for name in ("view_commissionmatter", "edit_matter", "answer_matter")],
+        Page("strike_out_matter", office, [row.pk]),
     ]

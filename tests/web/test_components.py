@@ -68,6 +68,12 @@ def test_a_one_click_button_says_that_its_step_is_final():
     assert "取り消せません" not in step("close_incident") + step("publish_incident", post=False)
 
 
+def test_the_page_of_a_removal_says_what_entering_it_again_does_not_bring_back():
+    note = drawn('{% final_note "cancel_training" %}')
+    assert "入力済みの内容は引き継がれません。" in note
+    assert "取り消せません" not in note
+
+
 def test_a_menu_of_actions_is_left_out_when_nothing_is_allowed():
     template = "{% more_actions %} {{ links }} {% endmore_actions %}"
     assert drawn(template, links="") == ""

@@ -56,7 +56,7 @@ def test_the_page_of_a_final_step_says_so_once_and_why():
                     continue  # it offers no issuing yet
                 notes = texts(answer, of_class("note-warn"))
                 said[page.name] = notes.count(f"この操作は取り消せません。{reason}")
-    assert {"erase_request", "answer_followup", "publish_batch"} <= set(said)
+    assert {"erase_request", "convene_meeting", "publish_batch"} <= set(said)
     assert said == dict.fromkeys(said, 1)
 
 

@@ -1,0 +1,92 @@
+"""Runs the pairs of a table: each start is built once, and each pair is rolled back."""
+
+import traceback
+from copy import copy
+from datetime import datetime, time
+from fnmatch import fnmatchcase
+from uuid import uuid4
+
+import pytest
+from django.db.models import Model
+from django.utils import timezone
+
+from history import chain
+from history.writing import request_id
+from tests.ending import end_transaction
+from tests.reverses.snapshots import differences
+
+
+def faults_of(pairs, w, observer, depth=0):
+    """What is wrong with `pairs`, whose first `depth` starts are the same and stand."""
+    faults = []
+    for pair in pairs:
+        if len(pair.start.path) == depth:
+            try:
+                with observer.trial(pair.action):
+                    faults += [f"{pair.action}: {fault}" for fault in _run(pair, copy(w), observer)]
+            except Exception:
+                faults.append(f"{pair.action}: {traceback.format_exc(limit=-6)}")
+    for start in dict.fromkeys(pair.start.path[depth] for pair in pairs if len(pair.start.path) > depth):
+        own, name = copy(w), start.build.__name__
+        try:
+            with observer.trial(name), pytest.MonkeyPatch.context() as patched:
+                if start.on:
+                    patched.setattr(timezone, "now", _clock(start.on))
+                _call(start.build, own, observer)
+                faults += faults_of([pair for pair in pairs if start in pair.start.path], own, observer, depth + 1)
+        except Exception:
+            faults.append(f"the start {name}: {traceback.format_exc(limit=-6)}")
+    return faults
+
+
+def _clock(day):
+    ahead = datetime.combine(day, time(9), timezone.get_default_timezone()) - datetime.now().astimezone()
+    return lambda: datetime.now().astimezone() + ahead
+
+
+def _run(pair, w, observer):
+    def take(action, call):
+        result, logged = _call(call, w, observer)
+        if pair.logged_as.get(action, action) not in logged:
+            faults.append(f"the trail has {sorted(logged)}, not {action}")
+        elif action in pair.logged_as and action in logged:
+            faults.append(f"the trail has {action} itself")
+        return result, observer.snapshot()
+
+    faults, before = [], observer.snapshot()
+    w.result, done = take(pair.action, pair.step)
+    if not (changes := differences(before, done)):
+        faults.append("the step changed nothing that users see")
+    _, undone = take(pair.reverse, pair.undo)
+    if changes and not differences(done, undone):
+        faults.append(f"{pair.reverse} changed nothing that users see")
+    faults += _undeclared(f"after {pair.reverse}", differences(before, undone), pair.stays, {})
+    if pair.goes_both_ways:
+        _, again = take(pair.action, pair.step)
+        faults += _undeclared("taken again", differences(done, again), pair.stays_again, pair.stays)
+    elif pair.stays_again:
+        faults.append("it is not taken again")
+    return faults
+
+
+def _undeclared(when, lines, declared, allowed):
+    globs = [*declared, *allowed]
+    faults = [f"{when}: {line[:400]}" for line in lines if not any(fnmatchcase(line, glob) for glob in globs)]
+    for glob, reason in declared.items():
+        if not (reason and any(fnmatchcase(line, glob) for line in lines)):
+            faults.append(f"{when}: {glob!r} has no reason or matches nothing")
+    return faults
+
+
+def _call(function, w, observer):
+    """As a request of its own would. Returns the result, and the actions that the trail has of it."""
+    for name, row in vars(w).items():
+        if isinstance(row, Model):
+            setattr(w, name, type(row)._base_manager.get(pk=row.pk))
+    request = uuid4().hex
+    with observer.writing() as written, request_id(request):
+        result = function(w)
+        end_transaction()
+    trails = [model for table, model in chain.tables().items() if table in written]
+    rows = [model.objects.filter(request_id=request).values_list("action", flat=True) for model in trails]
+    return result, {action for actions in rows for action in actions}

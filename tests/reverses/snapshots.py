@@ -1,0 +1,164 @@
+"""What users see at one moment, and how two such moments differ.
+
+Reading every view takes a second. So a table is read again only after a write to it, and a view only when one of the
+tables that its queries named has a content with which it has not been read yet.
+"""
+
+import re
+from collections import defaultdict
+from contextlib import contextmanager
+from datetime import datetime, timedelta
+from functools import cache
+
+from django.db import connection
+from django.utils import timezone
+
+from history import chain
+from organization.models import Assignment, Department, User
+from tests.reverses.views import views
+from tests.reverses.ward import WATCHERS
+from tests.writes import rolled_back
+
+_READ = re.compile(r'(?:FROM|JOIN) "(\w+)"')
+_WRITE = re.compile(r'\s*(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
+_TIME = re.compile(r"\d+(?::\d\d(?::\d\d)?|時\d+分)")
+UNSEEN = {"lock", "agenda_lock", "base_lock", "token"}  # against concurrent edits and double clicks
+# Nothing is deleted: such a row stands for one that is gone. Whether a view still shows it is compared.
+STRUCK_OUT = {"is_removed": True, "is_undone": True, "is_linked": False}
+
+
+@cache
+def tracked():
+    return {model.instance_type._meta.db_table: model.instance_type for model in chain.tables().values()}
+
+
+@contextmanager
+def tables_named(pattern):
+    """The tables that the block's queries read or write."""
+    found = set()
+
+    def note(execute, sql, *rest):
+        found.update(pattern.findall(sql))
+        return execute(sql, *rest)
+
+    with connection.execute_wrapper(note):
+        yield found
+
+
+def _plain(value):
+    """A step that is taken again has another time of day; a view's times are compared as their fields."""
+    if isinstance(value, datetime) and abs(value - timezone.now()) < timedelta(hours=1):
+        return "(now)"
+    return bytes(value) if isinstance(value, memoryview) else value
+
+
+def _fields(model):
+    names = [field.attname for field in model._meta.concrete_fields if field.name not in UNSEEN]
+    rows = model._base_manager.order_by("pk").values(*names)
+    return {row.pop(model._meta.pk.attname): {name: _plain(value) for name, value in row.items()} for row in rows}
+
+
+def _without_times(rows):
+    return {
+        key: {name: _TIME.sub("(time)", value) if isinstance(value, str) else value for name, value in row.items()}
+        for key, row in rows.items()
+    }
+
+
+class Observer:
+    """Follows the writes of one ward. All of them must go through `writing`, and all rollbacks through `trial`."""
+
+    def __init__(self, ward):
+        self.watchers = {who: getattr(ward, who).pk for who in WATCHERS}
+        self.contents, self.fields = {}, {}  # by table: what stands for its content, and the rows that users see
+        self.readings, self.views = defaultdict(list), {}
+        self._read_tables(tracked())
+
+    @contextmanager
+    def writing(self):
+        with tables_named(_WRITE) as written:
+            yield written
+        self._read_tables(written)
+
+    @contextmanager
+    def trial(self, name):
+        kept = dict(self.contents), dict(self.fields)
+        try:
+            with rolled_back(name):
+                yield
+        finally:
+            self.contents, self.fields = kept
+            connection.last_acts, connection.unlinked = {}, {}
+
+    def snapshot(self):
+        """By the name of a model or a view, its rows."""
+        today = timezone.localdate()
+        seen = dict(self.fields)
+        for place, (name, reach, read) in self._views(today):
+            seen[name, place] = self._reading((name, place, reach, today), read)
+        return seen
+
+    def _read_tables(self, tables):
+        for table in tables:
+            if model := tracked().get(table):
+                rows = _fields(model)
+                self.contents[table] = hash(repr(rows))
+                self.fields[model.__name__, table] = {
+                    pk: row
+                    for pk, row in rows.items()
+                    if not any(row.get(name) is value for name, value in STRUCK_OUT.items())
+                }
+            else:
+                self.contents[table] = object()
+
+    def _views(self, today):
+        """Made anew when the people change, who keep their assignments once they have read them."""
+        key = today, *(self.contents[model._meta.db_table] for model in (User, Assignment, Department))
+        if key not in self.views:
+            users = User.objects.in_bulk(self.watchers.values())
+            places = defaultdict(int)  # several task sources may have one code
+            self.views[key] = []
+            for name, user, read in views({who: users[pk] for who, pk in self.watchers.items()}, today):
+                places[name] += 1
+                reach = user and (user.pk, frozenset(user.roles_today), frozenset(user.department_ids_today))
+                self.views[key].append((places[name], (name, reach, read)))
+        return self.views[key]
+
+    def _reading(self, key, read):
+        for contents, rows in reversed(self.readings[key]):
+            if all(self.contents.get(table) == content for table, content in contents):
+                return rows
+        with tables_named(_READ) as tables:
+            rows = _without_times(read())
+        self.readings[key].append(([(table, self.contents.get(table)) for table in tables], rows))
+        return rows
+
+
+def differences(before, after):
+    """One line for each: `Proposal.status: 'draft' -> 'submitted'`, `list proposal_list gained 件名=…`, `… lost …`.
+
+    A row that has only another key is the same row.
+    """
+    lines = []
+    for view in sorted(before.keys() | after.keys()):
+        name, old, new = view[0], before.get(view, {}), after.get(view, {})
+        if old == new:
+            continue
+        lost = {key: row for key, row in old.items() if row != new.get(key)}
+        gained = {key: row for key, row in new.items() if row != old.get(key)}
+        for key, row in list(lost.items()):
+            if twins := [other for other, same in gained.items() if same == row]:
+                del lost[key], gained[twins[0]]
+        for key in [key for key in lost if key in gained]:
+            was, now = lost.pop(key), gained.pop(key)
+            changed = [column for column in was | now if was.get(column) != now.get(column)]
+            lines += [f"{name}.{column}: {was.get(column)!r} -> {now.get(column)!r}" for column in changed]
+        for verb, rows in (("lost", lost), ("gained", gained)):
+            lines += [f"{name} {verb} {_in_words(row)}" for row in rows.values()]
+    return lines
+
+
+def _in_words(row):
+    """Its state comes first, where a glob can name it."""
+    names = sorted(row, key=lambda name: name not in {"status", "state", "状態"})
+    return " ".join(f"{name}={row[name]}" for name in names if row[name])

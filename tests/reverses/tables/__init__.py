@@ -1,0 +1,1 @@
+"""The pairs of a step and its reverse, one module for each subject."""

@@ -1,0 +1,43 @@
+"""A reverse leads back to what users saw before the step."""
+
+from importlib import import_module
+from pkgutil import iter_modules
+
+import pytest
+
+from history.memo import Memo
+from organization.permissions import RULES
+from tests.reverses import tables
+from tests.reverses.not_run import NOT_RUN
+from tests.reverses.running import faults_of
+from tests.reverses.snapshots import Observer
+from tests.reverses.ward import build_ward
+from tests.wards import standing
+
+SUBJECTS = [module.name for module in iter_modules(tables.__path__)]
+
+
+def pairs_of(subject):
+    return import_module(f"{tables.__name__}.{subject}").PAIRS
+
+
+@pytest.fixture(scope="module")
+def run(django_db_setup, django_db_blocker):
+    with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
+        # A kept result makes no query, so the observer would not learn which tables it follows from.
+        patched.setattr(Memo, "get", lambda memo, key, compute, trail=None: compute())
+        observer = Observer(ward)
+        yield lambda pairs: faults_of(pairs, ward, observer)
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("subject", SUBJECTS)
+def test_each_reverse_leads_back(run, subject):
+    if faults := run(pairs_of(subject)):
+        pytest.fail("\n".join(faults), pytrace=False)
+
+
+def test_every_reversible_rule_is_run_or_listed_with_a_reason():
+    covered = {action for subject in SUBJECTS for pair in pairs_of(subject) for action in pair.covers}
+    reversible = {action for action, rule in RULES.items() if rule.reverse}
+    assert sorted(reversible - covered) == sorted(action for action, reason in NOT_RUN.items() if reason)

@@ -1,0 +1,37 @@
+"""The rows that all pairs share."""
+
+from types import SimpleNamespace
+
+from history.writing import SYSTEM
+from organization.models import Role
+from public.fields import ACTIVITY_CHOICES
+from public.models import PublicPolicy
+from tests.ending import end_transaction
+from tests.organization.factories import DepartmentFactory, person
+from tests.seeds import seed_layouts
+
+# Whose tasks are compared. A list is read by the first of them who may open it.
+WATCHERS = ["office", "clerk", "head", "other_clerk", "secretary", "auditor", "admin"]
+
+
+def build_ward():
+    """Two 課 and the office, a person for each role, the layouts, and a policy that publishes all that can be."""
+    department = DepartmentFactory(name="収納課")
+    other, office = (DepartmentFactory(name=name, parent=department.parent) for name in ("税務課", "情報公開課"))
+    posts = {
+        "clerk": (Role.CLERK, department),
+        "head": (Role.HEAD, department),
+        "other_clerk": (Role.CLERK, other),
+        "other_head": (Role.HEAD, other),
+        "office": (Role.OFFICE, office),
+        "secretary": (Role.SECRETARIAT, office),
+        "it": (Role.IT, office),
+        "auditor": (Role.AUDITOR, office),
+        "admin": (Role.ADMIN, office),
+    }
+    people = {name: person(role, unit, f"見本 {name}") for name, (role, unit) in posts.items()}
+    seed_layouts(SYSTEM)
+    policy = PublicPolicy(basis="見本の要綱", activity_fields=list(dict(ACTIVITY_CHOICES)), publishes_reports=True)
+    policy.save_as(SYSTEM, action="load_demo")
+    end_transaction()
+    return SimpleNamespace(department=department, other_department=other, office_department=office, **people)

@@ -81,3 +81,8 @@ class Pair:
     def covers(self):
         """The rules whose reverse it runs."""
         return {self.action, self.reverse} if self.goes_both_ways else {self.action}
+
+
+def in_turn(*calls):
+    """One `undo` of several calls: what went back to its draft takes more than one step to get where it was."""
+    return lambda w: [call(w) for call in calls]

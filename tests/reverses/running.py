@@ -31,7 +31,7 @@ def faults_of(pairs, w, observer, depth=0):
         try:
             with observer.trial(name), pytest.MonkeyPatch.context() as patched:
                 if start.on:
-                    patched.setattr(timezone, "now", _clock(start.on))
+                    patched.setattr(timezone, "now", clock(start.on))
                 _call(start.build, own, observer)
                 faults += faults_of([pair for pair in pairs if start in pair.start.path], own, observer, depth + 1)
         except Exception:
@@ -39,7 +39,7 @@ def faults_of(pairs, w, observer, depth=0):
     return faults
 
 
-def _clock(day):
+def clock(day):
     ahead = datetime.combine(day, time(9), timezone.get_default_timezone()) - datetime.now().astimezone()
     return lambda: datetime.now().astimezone() + ahead
 
@@ -51,19 +51,21 @@ def _run(pair, w, observer):
             faults.append(f"the trail has {sorted(logged)}, not {action}")
         elif action in pair.logged_as and action in logged:
             faults.append(f"the trail has {action} itself")
-        return result, observer.snapshot()
+        return result
 
     faults, before = [], observer.snapshot()
-    w.result, done = take(pair.action, pair.step)
-    if not (changes := differences(before, done)):
+    fields_before = dict(observer.fields)
+    w.result = take(pair.action, pair.step)
+    fields_done, done = dict(observer.fields), pair.goes_both_ways and observer.snapshot()
+    if not (changes := differences(fields_before, fields_done)):
         faults.append("the step changed nothing that users see")
-    _, undone = take(pair.reverse, pair.undo)
-    if changes and not differences(done, undone):
+    take(pair.reverse, pair.undo)
+    if changes and not differences(fields_done, observer.fields):
         faults.append(f"{pair.reverse} changed nothing that users see")
-    faults += _undeclared(f"after {pair.reverse}", differences(before, undone), pair.stays, {})
+    faults += _undeclared(f"after {pair.reverse}", differences(before, observer.snapshot()), pair.stays, {})
     if pair.goes_both_ways:
-        _, again = take(pair.action, pair.step)
-        faults += _undeclared("taken again", differences(done, again), pair.stays_again, pair.stays)
+        take(pair.action, pair.step)
+        faults += _undeclared("taken again", differences(done, observer.snapshot()), pair.stays_again, pair.stays)
     elif pair.stays_again:
         faults.append("it is not taken again")
     return faults

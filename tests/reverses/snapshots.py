@@ -1,7 +1,8 @@
 """What users see at one moment, and how two such moments differ.
 
-Reading every view takes a second. So a table is read again only after a write to it, and a view only when one of the
-tables that its queries named has a content with which it has not been read yet.
+Reading every view takes a second, nearly all of it in building queries. So a table is read again only after a write to
+it, a view's SQL is run again only when one of its tables has a new content, and the view itself only when that SQL has
+a new result.
 """
 
 import re
@@ -22,7 +23,7 @@ from tests.writes import rolled_back
 _READ = re.compile(r'(?:FROM|JOIN) "(\w+)"')
 _WRITE = re.compile(r'\s*(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
 _TIME = re.compile(r"\d+(?::\d\d(?::\d\d)?|時\d+分)")
-UNSEEN = {"lock", "agenda_lock", "base_lock", "token"}  # against concurrent edits and double clicks
+LOCKS = {"lock", "agenda_lock", "base_lock"}
 # Nothing is deleted: such a row stands for one that is gone. Whether a view still shows it is compared.
 STRUCK_OUT = {"is_removed": True, "is_undone": True, "is_linked": False}
 
@@ -33,16 +34,30 @@ def tracked():
 
 
 @contextmanager
-def tables_named(pattern):
-    """The tables that the block's queries read or write."""
-    found = set()
+def _queries():
+    found = []
 
-    def note(execute, sql, *rest):
-        found.update(pattern.findall(sql))
-        return execute(sql, *rest)
+    def note(execute, sql, params, *rest):
+        found.append((sql, params))
+        return execute(sql, params, *rest)
 
     with connection.execute_wrapper(note):
         yield found
+
+
+class _Select:
+    """A query of a view, with a hash of its result for each content of its tables."""
+
+    def __init__(self, sql, params):
+        self.sql, self.params, self.tables, self.results = sql, params, set(_READ.findall(sql)), {}
+
+    def result(self, contents):
+        key = tuple(map(contents.get, self.tables))
+        if key not in self.results:
+            with connection.cursor() as cursor:
+                cursor.execute(self.sql, self.params)
+                self.results[key] = hash(repr(cursor.fetchall()))
+        return self.results[key]
 
 
 def _plain(value):
@@ -53,7 +68,7 @@ def _plain(value):
 
 
 def _fields(model):
-    names = [field.attname for field in model._meta.concrete_fields if field.name not in UNSEEN]
+    names = [field.attname for field in model._meta.concrete_fields if field.name not in LOCKS]
     rows = model._base_manager.order_by("pk").values(*names)
     return {row.pop(model._meta.pk.attname): {name: _plain(value) for name, value in row.items()} for row in rows}
 
@@ -71,13 +86,16 @@ class Observer:
     def __init__(self, ward):
         self.watchers = {who: getattr(ward, who).pk for who in WATCHERS}
         self.contents, self.fields = {}, {}  # by table: what stands for its content, and the rows that users see
-        self.readings, self.views = defaultdict(list), {}
+        self.views, self.selects, self.readings = {}, {}, defaultdict(list)
         self._read_tables(tracked())
 
     @contextmanager
     def writing(self):
-        with tables_named(_WRITE) as written:
+        """After the block, the set has the tables that it wrote."""
+        written = set()
+        with _queries() as queries:
             yield written
+        written.update(found[1] for sql, _ in queries if (found := _WRITE.match(sql)))
         self._read_tables(written)
 
     @contextmanager
@@ -104,7 +122,7 @@ class Observer:
                 rows = _fields(model)
                 self.contents[table] = hash(repr(rows))
                 self.fields[model.__name__, table] = {
-                    pk: row
+                    pk: row | {"token": None}  # against double clicks; where a URL has it, the view shows that
                     for pk, row in rows.items()
                     if not any(row.get(name) is value for name, value in STRUCK_OUT.items())
                 }
@@ -125,13 +143,19 @@ class Observer:
         return self.views[key]
 
     def _reading(self, key, read):
-        for contents, rows in reversed(self.readings[key]):
-            if all(self.contents.get(table) == content for table, content in contents):
+        for results, rows in reversed(self.readings[key]):
+            if all(select.result(self.contents) == result for select, result in results):
                 return rows
-        with tables_named(_READ) as tables:
+        with _queries() as queries:
             rows = _without_times(read())
-        self.readings[key].append(([(table, self.contents.get(table)) for table in tables], rows))
+        selects = [self._select(sql, params) for sql, params in queries if _READ.search(sql)]
+        self.readings[key].append(([(select, select.result(self.contents)) for select in selects], rows))
         return rows
+
+    def _select(self, sql, params):
+        if (key := (sql, repr(params))) not in self.selects:
+            self.selects[key] = _Select(sql, params)
+        return self.selects[key]
 
 
 def differences(before, after):

@@ -1,5 +1,6 @@
 """A reverse leads back to what users saw before the step."""
 
+from dataclasses import replace
 from importlib import import_module
 from pkgutil import iter_modules
 
@@ -41,3 +42,23 @@ def test_every_reversible_rule_is_run_or_listed_with_a_reason():
     covered = {action for subject in SUBJECTS for pair in pairs_of(subject) for action in pair.covers}
     reversible = {action for action, rule in RULES.items() if rule.reverse}
     assert sorted(reversible - covered) == sorted(action for action, reason in NOT_RUN.items() if reason)
+
+
+@pytest.mark.django_db
+def test_a_pair_that_does_nothing_or_leaves_something_fails(run):
+    pair = next(one for one in pairs_of("registers") if one.action == "register_activity")
+    idle = replace(pair, step=lambda w: None, undo=lambda w: None)
+    unreversed = replace(idle, step=lambda w: getattr(w, "result", None) or pair.step(w), stays={"Proposal*": "none"})
+    faults = "\n".join(run([idle, unreversed]))
+    expected = [
+        "the trail has [], not register_activity",
+        "the step changed nothing",
+        "the trail has [], not undo_activity_registration",
+        "ActivityVersion.status: 'submitted' -> 'registered'",
+        "list activity_list gained",
+        "of office lost",
+        "public activities gained",
+        "count movements gained",
+        "'Proposal*' has no reason or matches nothing",
+    ]
+    assert [words for words in expected if words not in faults] == [], faults

@@ -1,15 +1,18 @@
 """The rows that all pairs share."""
 
+from datetime import date
 from types import SimpleNamespace
 
 from history.writing import SYSTEM
 from organization.models import Role
 from public.fields import ACTIVITY_CHOICES
 from public.models import PublicPolicy
+from records.businesses import Business
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
 
+DAY = date(2026, 3, 2)  # for `start(on=…)`; every further day has all views read anew
 # Whose tasks are compared. A list is read by the first of them who may open it.
 WATCHERS = ["office", "clerk", "head", "other_clerk", "secretary", "auditor", "admin"]
 
@@ -35,3 +38,8 @@ def build_ward():
     policy.save_as(SYSTEM, action="load_demo")
     end_transaction()
     return SimpleNamespace(department=department, other_department=other, office_department=office, **people)
+
+
+def business_of(version):
+    """As a migrated record names it."""
+    return Business(version.activity_id, version.name, version.activity.number or "")

@@ -1,0 +1,214 @@
+"""業務登録 and 個人情報ファイル."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.utils import timezone
+
+from file_register import services as files
+from file_register.scans import attach_file_scan, remove_file_scan
+from files.kinds import FileType
+from history.writing import SYSTEM
+from organization.reorganizing import reorganize
+from records.kinds import OUTSOURCING
+from registry import corrections
+from registry import services as activities
+from registry.scans import attach_activity_scan, remove_activity_scan
+from registry.transfers import services as transfers
+from tests.file_register.factories import VALUES as FILE
+from tests.file_register.factories import counted, published
+from tests.files.conftest import SAMPLES
+from tests.records.factories import migrated, token
+from tests.registry.factories import VALUES as ACTIVITY
+from tests.reverses.pairs import REASON, Pair, start
+from tests.reverses.remains import STORED_FILE, attached_again, returned, withdrawn_first_version, withdrawn_version
+from tests.reverses.running import clock
+from tests.reverses.ward import DAY, business_of
+
+SINCE = date(2024, 4, 1)
+SCAN = {"name": "見本.pdf", "content": SAMPLES[FileType.PDF]}
+
+
+def create_activity(w):
+    values = ACTIVITY | {"number_as_printed": "1303-01", "responsible": w.department.head_title}
+    return activities.create_activity(department=w.department, values=values, token=token(), actor=w.clerk)
+
+
+def create_personal_file(w):
+    return files.create_personal_file(department=w.department, values=FILE, token=token(), actor=w.clerk)
+
+
+def shared_pairs(model, create, services, furnish, first_registration_leaves):
+    """Both registers have these steps. Returns the start at which an entry is in force, and the pairs."""
+    attach, detach, submit, send_back, withdraw, resume, register, unregister, revise, abolish, revive = services
+
+    @start(on=DAY)
+    def nothing(w):
+        pass
+
+    @start(nothing)
+    def draft(w):
+        w.version = create(w)
+
+    @start(draft)
+    def submitted(w):
+        submit(w.version, actor=w.clerk)
+
+    @start(submitted)
+    def registered(w):
+        w.version = register(w.version, on=SINCE, actor=w.office)
+        furnish(w)
+
+    @start(registered)
+    def change_submitted(w):
+        w.change = submit(revise(w.version, reason=REASON, actor=w.clerk), actor=w.clerk)
+
+    def withdraw_result(w):
+        withdraw(w.result, reason=REASON, actor=w.clerk)
+
+    return registered, [
+        Pair(create.__name__, nothing, create, withdraw_result, stays=withdrawn_first_version(model)),
+        Pair(
+            attach.__name__,
+            draft,
+            lambda w: attach(w.version, **SCAN, actor=w.clerk),
+            lambda w: detach(w.result, reason=REASON, actor=w.clerk),
+            stays=STORED_FILE,
+            stays_again=attached_again(f"{model}Scan"),
+        ),
+        Pair(
+            submit.__name__,
+            draft,
+            lambda w: submit(w.version, actor=w.clerk),
+            lambda w: send_back(w.version, reason=REASON, actor=w.office),
+            stays=returned(f"{model}Version.return_reason: '' -> *", "task *_drafts of *差戻し*"),
+        ),
+        Pair(
+            withdraw.__name__,
+            submitted,
+            lambda w: withdraw(w.version, reason=REASON, actor=w.clerk),
+            lambda w: resume(w.version, reason=REASON, actor=w.clerk),
+        ),
+        Pair(
+            register.__name__,
+            submitted,
+            lambda w: register(w.version, on=DAY, actor=w.office),
+            lambda w: unregister(w.version, reason=REASON, actor=w.office),
+            stays=first_registration_leaves,
+        ),
+        Pair(
+            register.__name__,
+            change_submitted,
+            lambda w: register(w.change, on=DAY, reason=REASON, actor=w.office),
+            lambda w: unregister(w.change, reason=REASON, actor=w.office),
+        ),
+        Pair(
+            revise.__name__,
+            registered,
+            lambda w: revise(w.version, reason=REASON, actor=w.clerk),
+            withdraw_result,
+            stays=withdrawn_version(model),
+        ),
+        Pair(
+            abolish.__name__,
+            registered,
+            lambda w: abolish(w.version, on=DAY, reason=REASON, actor=w.office),
+            lambda w: revive(w.version, reason=REASON, actor=w.office),
+        ),
+    ]
+
+
+def add_record(w):
+    migrated(OUTSOURCING, department=w.department, business=business_of(w.version))
+
+
+def publish(w):
+    w.entry = published(counted(w.version, "2,000人", SINCE), SINCE)
+
+
+activity, ACTIVITY_PAIRS = shared_pairs(
+    "Activity",
+    create_activity,
+    [
+        attach_activity_scan, remove_activity_scan, activities.submit_activity, activities.return_activity,
+        activities.withdraw_activity, corrections.undo_activity_withdrawal, activities.register_activity,
+        corrections.undo_activity_registration, activities.revise_activity, activities.abolish_activity,
+        corrections.undo_activity_abolition,
+    ],
+    add_record,
+    {"Activity.number: None -> '1303-01'": "a number that was given out is never given to another business"},
+)  # fmt: skip
+file, FILE_PAIRS = shared_pairs(
+    "PersonalFile",
+    create_personal_file,
+    [
+        attach_file_scan, remove_file_scan, files.submit_personal_file, files.return_personal_file,
+        files.withdraw_personal_file, files.undo_file_withdrawal, files.register_personal_file,
+        files.undo_file_registration, files.revise_personal_file, files.abolish_personal_file,
+        files.undo_file_abolition,
+    ],
+    publish,
+    {},
+)  # fmt: skip
+
+
+def transfer(w):
+    return transfers.transfer_activity(w.version, department=w.other_department, on=DAY, reason=REASON, actor=w.office)
+
+
+def plan_and_complete_transfer(w):
+    """The reverse takes back the plan too."""
+    with pytest.MonkeyPatch.context() as patched:
+        patched.setattr(timezone, "now", clock(DAY - timedelta(days=7)))
+        planned = transfer(w)
+    return transfers.complete_activity_transfer(planned, actor=w.office)
+
+
+def undo_transfer(w):
+    transfers.undo_activity_transfer(w.result, reason=REASON, actor=w.office)
+
+
+@start(file)
+def department_merged(w):
+    reorganize([w.department], [w.other_department], on=DAY, actor=SYSTEM, reason="組織改正のため")
+    w.version = w.version.file.versions.latest("valid_from")
+
+
+def rename_section(w):
+    names = {"section_name": "", "organ_name": ""}
+    return files.rename_file_section(
+        w.version, department=w.other_department, on=DAY, **names, reason=REASON, actor=w.office
+    )
+
+
+def undo_renaming(w):
+    """As every undone registration, the change waits for the office again, which withdraws it."""
+    change = files.undo_file_registration(w.result, reason=REASON, actor=w.office)
+    files.withdraw_personal_file(change, reason=REASON, actor=w.office)
+
+
+PAIRS = [
+    *ACTIVITY_PAIRS,
+    Pair("transfer_activity", activity, transfer, undo_transfer, stays=withdrawn_version("Activity")),
+    Pair(
+        "complete_activity_transfer",
+        activity,
+        plan_and_complete_transfer,
+        undo_transfer,
+        stays=withdrawn_version("Activity"),
+    ),
+    *FILE_PAIRS,
+    Pair(
+        "rename_file_section",
+        department_merged,
+        rename_section,
+        undo_renaming,
+        stays=withdrawn_version("PersonalFile"),
+    ),
+    Pair(
+        "remove_file_entry",
+        file,
+        lambda w: files.remove_file_entry(w.version.file, on=DAY, reason=REASON, actor=w.office),
+        lambda w: files.correct_entry_days(w.entry, published_on=SINCE, removed_on=None, reason=REASON, actor=w.office),
+    ),
+]

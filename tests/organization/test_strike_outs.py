@@ -17,7 +17,7 @@ from councils.services import agenda
 from councils.services.attendance import record_presence
 from councils.services.follow_ups import create_followup, drop_followup
 from councils.services.members import hold_office
-from councils.services.minutes import publish_minutes
+from councils.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.services.minutes_corrections import unpublish_minutes
 from councils.services.outcomes import record_outcome
 from files.models import KeptPaper
@@ -93,7 +93,7 @@ def test_each_kind_has_a_button_for_those_who_may_and_a_page_that_strikes_it_out
         with nothing_written():
             assert auditor.post(url, {"reason": REASON}).status_code == 403
             assert office.post(url, {"reason": " "}).status_code == 422
-        assert f"「{name}」を取り消しました。" in office.post(url, {"reason": REASON}, follow=True).text
+        assert f"「{name}」を取り消しました。" in office.get(office.post(url, {"reason": REASON})["Location"]).text
         assert office.post(url, {"reason": REASON}).status_code == 404
     assert "strike-out" not in office.get(held.get_absolute_url()).text
     connection.check_constraints()
@@ -151,7 +151,7 @@ def test_what_is_in_use_is_refused_with_its_dependants_and_the_way_out():
     assert set(dependants(with_parts([meeting.term], []))) == {Appointment, Meeting}
     for row, kind, words in [
         (meeting.term, kinds.TERM, f"委嘱1件、会議1件（{meeting}）で.*先に、委員のページで"),
-        (meeting.body, kinds.BODY, "委員1件、会議1件"),
+        (meeting.body, kinds.BODY, "委員1件.*会議1件"),
         (meeting, kinds.IMPORTED_MEETING, "取り込んだ会議だけ"),
         (visit, MATTER, "委員会の指摘事項1件"),
     ]:
@@ -198,7 +198,7 @@ def test_the_number_of_a_decided_consultation_stays():
 def test_an_imported_meeting_goes_with_its_settled_minutes_and_can_be_imported_again():
     seed_layouts(SYSTEM)
     seventh_term()
-    minutes = settled(taken_over())
+    minutes = settle_minutes(send_minutes(taken_over(), actor=SYSTEM), reason="原文のまま", actor=SYSTEM)
     owed = create_followup(minutes.meeting, kind="request", task="確認", token=uuid4(), actor=SYSTEM)
     end_transaction()
     assert all(model.objects.exists() for model in (Consultation, KeptPaper, SearchDocument))

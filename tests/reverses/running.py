@@ -82,9 +82,7 @@ def _undeclared(when, lines, declared, allowed):
 
 def _call(function, w, observer):
     """As a request of its own would. Returns the result, and the actions that the trail has of it."""
-    for name, row in vars(w).items():
-        if isinstance(row, Model):
-            setattr(w, name, type(row)._base_manager.get(pk=row.pk))
+    _read_again(w)
     request = uuid4().hex
     with observer.writing() as written, request_id(request):
         result = function(w)
@@ -92,3 +90,10 @@ def _call(function, w, observer):
     trails = [model for table, model in chain.tables().items() if table in written]
     rows = [model.objects.filter(request_id=request).values_list("action", flat=True) for model in trails]
     return result, {action for actions in rows for action in actions}
+
+
+def _read_again(w):
+    for model in {type(row) for row in vars(w).values() if isinstance(row, Model)}:
+        keys = {name: row.pk for name, row in vars(w).items() if type(row) is model}
+        rows = model._base_manager.in_bulk(keys.values())
+        vars(w).update({name: rows[pk] for name, pk in keys.items()})

@@ -1,3 +1,5 @@
 """The reversible rules whose reverse no pair runs, each with the reason."""
 
-NOT_RUN = {}
+NOT_RUN = {
+    "restart_job": "jobs are not tracked: it writes no history row, and changes only the list of jobs, which is a log",
+}

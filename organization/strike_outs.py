@@ -20,7 +20,7 @@ class StrikeOut:
     """The declaration of one kind. A relation that it does not name refuses the strike-out.
 
     action    the rule, the route and the name in the trail
-    way_out   what to do about a dependant; `ways_out` says it for single models
+    way_out   what to do about a dependant; `ways_out` says it for models that can be cleared away
     parts     the rows that go with it
     detached  the rows that stay, and lose their reference to it
     owners    references to a row that goes too, once nothing else refers to it
@@ -55,7 +55,9 @@ def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
     if not (found := {model: keys for model, keys in found.items() if keys}):
         return ""
     named = "、".join(_in_words(model, keys, actor) for model, keys in found.items())
-    ways = dict.fromkeys(kind.ways_out.get(model, kind.way_out) for model in found)
+    # It is no use to clear some dependants away while others must stay.
+    can_clear = found.keys() <= kind.ways_out.keys()
+    ways = dict.fromkeys(kind.ways_out[model] for model in found) if can_clear else [kind.way_out]
     return f"「{row}」は、{named}で使用されているため、取り消せません。{''.join(ways)}"
 
 

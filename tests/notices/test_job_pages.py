@@ -132,7 +132,9 @@ def test_the_list_asks_as_much_for_many_jobs_as_for_one(job, kind, clerk, sign_i
 @pytest.mark.both_engines
 def test_its_owner_calls_off_what_waits_and_others_do_not(kind, clerk, sign_in):
     done = []
-    job = jobs.start(kind(lambda job, progress: done.append(job), cancellable=True), title="印刷", owner=clerk)
+    job = jobs.start(
+        kind(lambda job, progress: done.append(job), cancellable=True, repeatable=True), title="印刷", owner=clerk
+    )
     cancel = reverse("cancel_job", args=[job.pk])
     assert sign_in(person(Role.OFFICE)).post(cancel).status_code == 403
     client = sign_in(clerk)
@@ -144,6 +146,9 @@ def test_its_owner_calls_off_what_waits_and_others_do_not(kind, clerk, sign_in):
     jobs.run(job.pk)
     assert done == []
     assert client.post(cancel).status_code == 409
+    client.post(reverse("restart_job", args=[job.pk]))
+    jobs.run(job.pk)
+    assert done == [job]
 
 
 @pytest.mark.both_engines

@@ -146,11 +146,12 @@ def test_a_member_who_attended_stays_and_one_who_did_not_leaves_the_quorum():
 
 
 def test_what_is_in_use_is_refused_with_its_dependants_and_the_way_out():
-    meeting, visit = sitting(members=1), matter(kind=MatterKind.VISIT)
+    meeting, visit, seat = sitting(members=1), matter(kind=MatterKind.VISIT), AppointmentFactory()
     add_visit_finding(visit, department=None, text="見本の指摘", due_on=None, on=visit.received_on, actor=SYSTEM)
     assert set(dependants(with_parts([meeting.term], []))) == {Appointment, Meeting}
     for row, kind, words in [
-        (meeting.term, kinds.TERM, f"委嘱1件、会議1件（{meeting}）で.*先に、委員のページで"),
+        (meeting.term, kinds.TERM, f"委嘱1件、会議1件（{meeting}）で.*取り消せません。会議のある期"),
+        (seat.term, kinds.TERM, "委嘱1件で.*先に、委員のページで"),
         (meeting.body, kinds.BODY, "委員1件.*会議1件"),
         (meeting, kinds.IMPORTED_MEETING, "取り込んだ会議だけ"),
         (visit, MATTER, "委員会の指摘事項1件"),

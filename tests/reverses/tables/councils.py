@@ -108,7 +108,13 @@ MEETINGS = [
             ["Meeting gained status=cancelled *", "list meeting_list gained 状態=中止 *"], "it stays listed as 中止"
         ),
     ),
-    Pair("add_agenda_item", meeting, add_item, remove_item),
+    Pair(
+        "add_agenda_item",
+        meeting,
+        add_item,
+        remove_item,
+        stays_again={"AgendaItem * title=制度について *": "it comes behind the removed one"},
+    ),
     Pair(
         "put_on_agenda",
         meeting,

@@ -202,6 +202,7 @@ PAIRS = [
         lambda w: papers.create_paper(w.proposal, layout=layout(), token=token(), actor=w.clerk),
         remove_paper,
         stays=SECTIONS,
+        stays_again={"Paper * position=*": "it comes behind the removed one"},
     ),
     Pair(
         "answer_check",

@@ -25,6 +25,12 @@ from tests.reverses.ward import DAY
 RULE = {"session_restart": "fiscal_year", "consultation_restart": "never", "quorum": "half"}
 
 
+def parts(*models):
+    """For `stays_again`."""
+    globs = [f"{model} {verb} *_id=*" for model in models for verb in ("lost", "gained")]
+    return dict.fromkeys(globs, "they belong to the row that was entered again, which has another key")
+
+
 def strike(kind):
     """The row is taken off `w`, which reads its rows again."""
     return lambda w: strike_out(vars(w).pop("result"), kind=kind, reason=REASON, actor=w.office)
@@ -76,6 +82,7 @@ PAIRS = [
             name="見本の審査会", short_name="審査会", kind="appeals", rule=RULE, actor=w.office
         ),
         strike(strike_outs.BODY),
+        stays_again=parts("BodyRule", "OutcomePhrase"),
     ),
     Pair(
         "begin_term",
@@ -88,6 +95,7 @@ PAIRS = [
         council,
         lambda w: members.appoint(w.term, surname="見本", actor=w.secretary),
         strike(strike_outs.APPOINTMENT),
+        stays_again=parts("Appointment"),
     ),
     Pair(
         "appoint_members",
@@ -101,9 +109,18 @@ PAIRS = [
         council,
         lambda w: import_minutes(w.stored, actor=w.secretary).meeting,
         strike(strike_outs.IMPORTED_MEETING),
+        stays_again=parts(
+            "AgendaBlock", "AgendaItem", "Attendance", "Presence", "Chairing", "Outcome", "Minutes", "Utterance"
+        ),
         logged_as={"confirm_minutes_import": "import_minutes"},
     ),
-    Pair("create_amendment", council, lambda w: an_amendment(), strike(strike_outs.AMENDMENT)),
+    Pair(
+        "create_amendment",
+        council,
+        lambda w: an_amendment(),
+        strike(strike_outs.AMENDMENT),
+        stays_again=parts("ComparedProvision"),
+    ),
     Pair("record_matter", council, lambda w: matter(DAY, DAY, w.office), strike(MATTER)),
     Pair(
         "create_partner",
@@ -116,6 +133,7 @@ PAIRS = [
         meeting,
         lambda w: agenda.give_number(w.item, actor=w.secretary),
         strike(strike_outs.CONSULTATION),
+        stays_again={"AgendaItem.consultation_id: *": "the same number, in a row with another key"},
     ),
     Pair(
         "answer_followup",

@@ -159,6 +159,9 @@ class RemoveAppealEventView(RemovalView):
     heading = "審理の経過の取消し"
     rows = "appeal_events"
 
+    def perform(self, form: RemovalForm) -> AppealEvent:
+        return hearing.remove_appeal_event(self.object, actor=self.user, **form.arguments())
+
 
 class RedecideView(RowFormView):
     form_class = forms.RedecideForm

@@ -15,7 +15,7 @@ from disclosures.holders import Holders, is_outside_the_act
 from disclosures.models import Appeal, AppealEvent, EventKind, NewWithholding, OutcomeKind, Ruling
 from disclosures.outcomes import REASONED
 from disclosures.services.documents import NoSuchGround, grounds_of
-from disclosures.services.entries import enter, write
+from disclosures.services.entries import enter, remove_row, write
 from disclosures.services.rows import locked_row, require_day
 from history.writing import Actor
 
@@ -58,6 +58,29 @@ def record_appeal_event(
     if kind == EventKind.ORDER:  # a second order is sent too
         for party in appeal.case.appeal_parties.standing().filter(appeal=appeal, order_told_on__lt=happened_on):
             write(party, actor, "record_appeal_event", {"order_told_on": None}, {})
+    return event
+
+
+@transaction.atomic
+def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> AppealEvent:
+    """審理の経過の取消し. A later order had cleared the day on which the one before it was sent, which comes back.
+
+    Raises RowTakenBack, ReasonRequired.
+    """
+    action = "remove_appeal_event"
+    event = remove_row(event, action=action, reason=reason, actor=actor)
+    order = last_of(list(event.appeal.events.standing()), EventKind.ORDER)
+    if event.kind != EventKind.ORDER or order is None:
+        return event
+    for party in event.case.appeal_parties.standing().filter(appeal=event.appeal, order_told_on=None):
+        versions = party.history.order_by("history_id")
+        told = versions.exclude(order_told_on=None).last()
+        if told is None or told.order_told_on < order.happened_on:
+            continue
+        # Not a day that was cleared because its letter had not left.
+        if versions.filter(history_id__gt=told.history_id)[0].action == "record_appeal_event":
+            party.order_told_on = told.order_told_on
+            party.save_as(actor, action=action, reason=reason)
     return event
 
 

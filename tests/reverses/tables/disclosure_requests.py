@@ -1,0 +1,273 @@
+"""開示等請求, from the referral to the end, with its letters and its appeals."""
+
+from datetime import timedelta
+
+from disclosures.appeals.services import course, hearing, parties, reversals
+from disclosures.appeals.services.parties import Person
+from disclosures.kinds import RequestKind
+from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
+from disclosures.recipients import Recipient
+from disclosures.services import (
+    closing,
+    corrections,
+    deciding,
+    extending,
+    recipients,
+    referring,
+    representation,
+    third_parties,
+)
+from disclosures.services.documents import Found
+from disclosures.services.entries import remove_row
+from disclosures.services.letters import drop_letter
+from disclosures.services.people import Proof
+from dispatches.services.afterwards import record_sending, revoke_sending
+from dispatches.services.issues import Particulars
+from tests.disclosures import letters, steps
+from tests.disclosures.factories import proof_kind, received, requester_kind, terms
+from tests.dispatches.desk import dispatch_of
+from tests.reverses.pairs import REASON, Pair, start
+from tests.reverses.remains import returned
+from tests.reverses.ward import DAY
+
+RECEIVED_ON, YESTERDAY, DUE = (DAY + timedelta(days=days) for days in (-10, -1, 14))
+ENCRYPTED_ANEW = "the same words have another ciphertext each time"
+APPELLANT = {"AppealParty gained * role=appellant": "a part of the removed appeal, which is shown only with it"}
+NEW_OUTCOME = {"Document.outcome_id: *": "the second outcome is a row of its own"}
+
+
+def remove(row, action, w):
+    remove_row(row, action=action, reason=REASON, actor=w.office)
+
+
+@start(on=DAY)
+def opened(w):
+    """By a representative, who can lose the authority."""
+    proofs = [Proof(proof_kind(proves), RECEIVED_ON) for proves in (Proves.IDENTITY, Proves.AUTHORITY)]
+    agent = {"requester_kind": requester_kind("任意代理人", is_representative=True)}
+    w.case = received(RECEIVED_ON, values=agent, person={"principal_name": "本人"}, proofs=proofs)
+
+
+def refer(w):
+    return steps.asked(w.case, w.department, due_on=DUE, on=DAY, actor=w.office)[0]
+
+
+@start(opened)
+def referred(w):
+    w.referral, w.withheld = refer(w), steps.name_withheld()
+
+
+def answer(w):
+    steps.answered(w.referral, Found(steps.TITLE, 3, [w.withheld]), on=DAY, actor=w.clerk)
+
+
+@start(referred)
+def answered(w):
+    answer(w)
+
+
+def decide(w, kind=OutcomeKind.PARTIAL):
+    return steps.decided(w.case, kind, decided_on=YESTERDAY, on=DAY, actor=w.office)
+
+
+def remove_outcome(w):
+    deciding.remove_outcome(w.result, reason=REASON, actor=w.office)
+
+
+@start(answered)
+def decided(w):
+    w.outcome = decide(w)
+
+
+@start(decided)
+def letter_issued(w):
+    letter = letters.edited(letters.drafted(w.case, paper_day=DAY))
+    given = {"harmless": "題名の一部であるため。", "particulars": Particulars(sends_later=True)}
+    w.dispatch = dispatch_of(letters.issue_letter(letter, lock=letter.lock, on=DAY, actor=w.office, **given))
+
+
+@start(decided)
+def notified(w):
+    deciding.notify_outcome(w.outcome, notified_on=YESTERDAY, on=DAY, actor=w.office)
+
+
+def execute(w):
+    return steps.executed(w.outcome, on=DAY, actor=w.office, paid_on=DAY)
+
+
+@start(notified)
+def executed(w):
+    execute(w)
+
+
+def file_appeal(w):
+    return course.file_appeal(w.outcome, filed_on=YESTERDAY, claim="全部の開示を求める。", on=DAY, actor=w.office)
+
+
+@start(notified)
+def appealed(w):
+    w.appeal = file_appeal(w)
+
+
+def order(w, day=DAY):
+    given = {"kind": EventKind.ORDER, "happened_on": day, "due_on": DUE, "note": "理由を記載してください。"}
+    return hearing.record_appeal_event(w.appeal, on=DAY, actor=w.office, **given)
+
+
+@start(appealed)
+def order_told(w):
+    order(w, YESTERDAY)
+    parties.notify_party(w.case.appeal_parties.get(), days={"order_told_on": YESTERDAY}, on=DAY, actor=w.office)
+
+
+@start(appealed)
+def advised(w):
+    course.consult_appeal(w.appeal, consulted_on=DAY, number="1", on=DAY, actor=w.office)
+    course.report_appeal(w.appeal, reported_on=DAY, on=DAY, actor=w.office)
+
+
+@start(opened)
+def corrected(w):
+    terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
+    w.case = received(RECEIVED_ON, kind=RequestKind.CORRECTION, values={"disclosed_on": RECEIVED_ON})
+    steps.answered(refer(w), on=DAY)
+    decide(w, OutcomeKind.ACCEPTED)
+
+
+def take_back_extension(w):
+    extending.take_back_extension(w.case, reason=REASON, actor=w.office)
+
+
+PAIRS = [
+    Pair(
+        "refer_request",
+        opened,
+        refer,
+        lambda w: referring.remove_referral(w.result, reason=REASON, on=DAY, actor=w.office),
+    ),
+    Pair(
+        "ask_request_correction",
+        opened,
+        lambda w: corrections.ask_request_correction(
+            w.case, text="年度を記載してください。", asked_on=YESTERDAY, due_on=DUE, on=DAY, actor=w.office
+        ),
+        lambda w: corrections.take_back_request_correction(w.result, reason=REASON, actor=w.office),
+        stays_again={"RequestCorrection * text=* asked_on=2026-03-01 due_on=2026-03-16": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "extend_request",
+        opened,
+        lambda w: extending.extend_request(
+            w.case, extended_on=DAY, extension_reason="確認に時間を要する。", lock=w.case.lock, on=DAY, actor=w.office
+        ),
+        take_back_extension,
+    ),
+    Pair(
+        "notify_mass",
+        opened,
+        lambda w: extending.notify_mass(
+            w.case,
+            mass_notified_on=DAY,
+            rest_by=DAY + timedelta(days=120),
+            mass_reason="著しく大量である。",
+            lock=w.case.lock,
+            on=DAY,
+            actor=w.office,
+        ),
+        take_back_extension,
+    ),
+    Pair(
+        "ask_third_party",
+        opened,
+        lambda w: third_parties.ask_third_party(
+            w.case, document=None, name="架空　次郎", address="", asked_on=DAY, due_on=DUE, on=DAY, actor=w.office
+        ),
+        lambda w: remove(w.result, "remove_third_party", w),
+    ),
+    Pair(
+        "file_inaction_appeal",
+        opened,
+        lambda w: course.file_inaction_appeal(w.case, filed_on=DAY, claim="決定を求める。", on=DAY, actor=w.office),
+        lambda w: remove(w.result, "remove_appeal", w),
+        stays=APPELLANT,
+    ),
+    Pair(
+        "withdraw_request",
+        referred,
+        lambda w: deciding.withdraw_request(w.case, withdrawn_on=DAY, on=DAY, actor=w.office),
+        remove_outcome,
+    ),
+    Pair(
+        "answer_referral",
+        referred,
+        answer,
+        lambda w: referring.return_referral(w.referral, reason=REASON, due_on=DUE, on=DAY, actor=w.office),
+        stays=returned("Referral.return_reason: '' -> *", "task referrals of *.state: * -> '差戻し'")
+        | dict.fromkeys(["Document gained *", "Withholding gained *"], "the answer stays in the form, to be corrected"),
+    ),
+    Pair(
+        "report_authority_loss",
+        answered,
+        lambda w: representation.report_authority_loss(w.case, reported_on=DAY, on=DAY, actor=w.office),
+        lambda w: representation.revoke_authority_loss(w.case, reason=REASON, actor=w.office),
+        stays_again=NEW_OUTCOME | {"Outcome * kind=withdrawn decided_on=2026-03-02 reason=*": ENCRYPTED_ANEW},
+    ),
+    Pair("decide_request", answered, decide, remove_outcome, stays_again=NEW_OUTCOME),
+    Pair(
+        "draft_letter",
+        decided,
+        lambda w: letters.drafted(w.case, paper_day=DAY, actor=w.office),
+        lambda w: drop_letter(w.result, actor=w.office),
+        stays={
+            "Letter gained status=dropped *": "nothing is deleted: the draft stays, marked as dropped",
+            "Look gained *": "the drafter has seen the name, which the log of looks keeps",
+        },
+    ),
+    Pair(
+        "record_sending",
+        letter_issued,
+        lambda w: record_sending(w.dispatch, sent_on=DAY, way="letter", on=DAY, actor=w.office),
+        lambda w: revoke_sending(w.dispatch, reason=REASON, on=DAY, actor=w.office),
+        stays=dict.fromkeys(
+            ["Dispatch.reason: '' -> *", "Dispatch.sealed: '' -> *"],
+            "the reason is encrypted in the row, and shown only once the paper is cancelled",
+        ),
+    ),
+    Pair("execute_disclosure", notified, execute, lambda w: remove(w.result, "remove_execution", w)),
+    Pair(
+        "close_request",
+        executed,
+        lambda w: closing.close_request(w.case, retention_years=5, on=DAY, actor=w.office),
+        lambda w: closing.reopen_request(w.case, reason=REASON, actor=w.office),
+        stays={"DisclosureRequest.retention_years: None -> 5": "the form of the next closing proposes them"},
+    ),
+    Pair("file_appeal", notified, file_appeal, lambda w: remove(w.result, "remove_appeal", w), stays=APPELLANT),
+    Pair(
+        "join_appeal",
+        appealed,
+        lambda w: parties.join_appeal(
+            w.appeal, person=Person(name="架空法人"), joined_on=DAY, opposes=True, on=DAY, actor=w.office
+        ),
+        lambda w: parties.remove_participant(w.result, reason=REASON, actor=w.office),
+        stays_again={"AppealParty * role=participant name=* joined_on=2026-03-02 opposes=True": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "record_appeal_event",
+        order_told,
+        order,
+        lambda w: hearing.remove_appeal_event(w.result, reason=REASON, actor=w.office),
+        stays_again={"AppealEvent * kind=order happened_on=2026-03-02 due_on=2026-03-16 note=*": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "rule_appeal",
+        advised,
+        lambda w: course.rule_appeal(w.appeal, ruled_on=DAY, ruling=Ruling.UPHELD, on=DAY, actor=w.office),
+        lambda w: reversals.undo_appeal_ruling(w.appeal, reason=REASON, actor=w.office),
+    ),
+    Pair(
+        "list_recipients",
+        corrected,
+        lambda w: recipients.list_recipients(w.case, recipients=[Recipient("架空市長")], actor=w.office),
+        lambda w: remove(w.case.recipient_notices.standing().get(), "remove_recipient", w),
+    ),
+]

@@ -117,6 +117,10 @@ PAIRS = [
             ],
             "it ends with the day, because the letters of that day need their layout",
         ),
+        stays_again=dict.fromkeys(
+            ["SheetLayout.valid_to: None -> *", "SheetLayout gained code=letter-own-2 *"],
+            "a new letter, beside the one that has ended",
+        ),
     ),
     Pair(
         "import_register",

@@ -183,6 +183,7 @@ PAIRS = [
             w.case, document=None, name="架空　次郎", address="", asked_on=DAY, due_on=DUE, on=DAY, actor=w.office
         ),
         lambda w: remove(w.result, "remove_third_party", w),
+        stays_again={"ThirdParty * name=* asked_on=2026-03-02 due_on=2026-03-16": ENCRYPTED_ANEW},
     ),
     Pair(
         "file_inaction_appeal",
@@ -222,6 +223,10 @@ PAIRS = [
             "Letter gained status=dropped *": "nothing is deleted: the draft stays, marked as dropped",
             "Look gained *": "the drafter has seen the name, which the log of looks keeps",
         },
+        stays_again=dict.fromkeys(
+            ["Letter.status: 'draft' -> 'dropped'", "Letter gained status=draft *"],
+            "a new draft, beside the dropped one",
+        ),
     ),
     Pair(
         "record_sending",
@@ -241,7 +246,14 @@ PAIRS = [
         lambda w: closing.reopen_request(w.case, reason=REASON, actor=w.office),
         stays={"DisclosureRequest.retention_years: None -> 5": "the form of the next closing proposes them"},
     ),
-    Pair("file_appeal", notified, file_appeal, lambda w: remove(w.result, "remove_appeal", w), stays=APPELLANT),
+    Pair(
+        "file_appeal",
+        notified,
+        file_appeal,
+        lambda w: remove(w.result, "remove_appeal", w),
+        stays=APPELLANT,
+        stays_again={"Appeal * filed_on=2026-03-01 claim=*": ENCRYPTED_ANEW},
+    ),
     Pair(
         "join_appeal",
         appealed,

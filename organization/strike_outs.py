@@ -64,7 +64,7 @@ def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
 @transaction.atomic
 def strike_out(row: Model, *, kind: StrikeOut, reason: str, actor: Actor) -> None:
     """Delete `row` with its parts. Raises NotPermitted, ReasonRequired, DomainError."""
-    locked = kind.model._base_manager.select_for_update().filter(pk=row.pk).first()
+    locked = kind.model._base_manager.select_for_update(of=("self",)).filter(pk=row.pk).first()
     if locked is None:
         raise DomainError("既に取り消されています。")
     rules.require(actor, kind.action, locked)

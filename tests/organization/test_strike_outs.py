@@ -67,6 +67,7 @@ def a_partner(name="見本商事"):
     return create_partner(values={"name": name}, token=uuid4(), actor=SYSTEM)
 
 
+@pytest.mark.both_engines
 def test_each_kind_has_a_button_for_those_who_may_and_a_page_that_strikes_it_out():
     seed_layouts(SYSTEM)
     term = seventh_term()

@@ -57,15 +57,21 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
 
 
 def test_a_one_click_button_says_that_its_step_is_final():
-    assert "取り消せません" in drawn('{% post_button "close_inquiry" 1 "照会を終了" %}')
+    assert "取り消せません" in drawn('{% post_button "remind_survey" 1 "督促" %}')
     assert "取り消せません" not in drawn('{% post_button "cancel_paper_request" 1 "依頼の取消し" %}')
 
     def step(action, *, post=True):
         button = Button("実行", reverse(action, args=[1]) + "?then=1", post=post)
         return drawn('{% steps listed "手順" %}', listed=[Step("手順", button=button)])
 
-    assert f"この操作は取り消せません。{RULES['close_inquiry'].final}" in step("close_inquiry")
+    assert f"この操作は取り消せません。{RULES['remind_survey'].final}" in step("remind_survey")
     assert "取り消せません" not in step("close_incident") + step("publish_incident", post=False)
+
+
+def test_the_page_of_a_removal_says_what_entering_it_again_does_not_bring_back():
+    note = drawn('{% final_note "cancel_training" %}')
+    assert "入力済みの内容は引き継がれません。" in note
+    assert "取り消せません" not in note
 
 
 def test_a_menu_of_actions_is_left_out_when_nothing_is_allowed():

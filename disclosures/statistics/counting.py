@@ -1,4 +1,4 @@
-"""数え方: three counts that are never mixed: persons, requests, and what came of them (docs/decisions/0020)."""
+"""数え方: three counts that are never mixed: persons, requests, and what came of them (docs/annual-report.md)."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date

@@ -28,7 +28,7 @@ from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
-from exchange.reading.shapes import Record
+from exchange.rows import Record
 from exchange.versioned import ID, VersionedResource, is_number
 from file_register.defaults import organ_name
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart

@@ -5,7 +5,7 @@ from contextlib import suppress
 from functools import cache
 
 from exchange.drafts import Remark
-from exchange.reading.shapes import Record
+from exchange.rows import Record
 from incidents.department_cells import departments_in
 from incidents.sharing import line_of
 from incidents.table_book import DEPARTMENTS, KIND, NUMBER

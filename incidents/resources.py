@@ -18,8 +18,8 @@ from exchange import registers
 from exchange.columns import Column
 from exchange.drafts import Draft, Remark
 from exchange.lives import ACTION, Faults
-from exchange.reading.shapes import Record
 from exchange.resources import STRANGER, RegisterResource, Step, no_step
+from exchange.rows import Record
 from exchange.versioned import ID, id_text
 from history.bulk import create_all_as
 from history.writing import Actor

@@ -16,7 +16,7 @@ from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft
 from exchange.lives import Entry, Faults, Life
-from exchange.reading.shapes import Record
+from exchange.rows import Record
 from exchange.states import by_number
 from exchange.versioned import ID, VersionedResource, id_text
 from registry.kinds import ItemKind

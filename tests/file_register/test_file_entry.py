@@ -10,7 +10,7 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from exchange import importing, registers
-from exchange.reading.options import Options
+from exchange.options import Options
 from file_register import sheets as file_entry
 from file_register.models import PersonalFileVersion
 from file_register.services import abolish_personal_file

@@ -15,7 +15,7 @@ from common.tables.writing import csv_bytes
 from exchange import importing, registers
 from exchange.cells import UnknownValueError
 from exchange.drafts import Draft
-from exchange.reading.options import Options
+from exchange.options import Options
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import KINDS, LINKAGE, OUTSOURCING

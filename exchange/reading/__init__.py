@@ -1,1 +1,0 @@
-"""Former paths of `exchange.options`, `exchange.rows` and `exchange.importing.report`."""

@@ -1,5 +1,0 @@
-"""Moved to `exchange.options`."""
-
-from exchange.options import TAKEABLE, LeftOut, Options
-
-__all__ = ["TAKEABLE", "LeftOut", "Options"]

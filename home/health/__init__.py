@@ -1,1 +1,0 @@
-"""Released paths that a ward's own settings may name. The code is in `operations.health`."""

@@ -11,19 +11,19 @@ from datetime import date
 from django.db.models import OuterRef, Prefetch, Q, QuerySet, Subquery
 
 from common.wareki import BLANK, PartialDate
+from incidents.cases.repeats import months_before
+from incidents.duties.holders import holders_of
 from incidents.duties.severity import CERTAIN_CODES, HEAD_CODES, UNKNOWN_DATA, Severity, severity_of
-from incidents.holders import holders_of
 from incidents.models import ActorKind, Counted, DutyAnswer, DutyReply, Incident, Quantity
 from incidents.models.incidents import MY_NUMBER_OR_SERIOUS
-from incidents.repeats import months_before
 
 
 @dataclass(frozen=True)
 class Accident:
     """重大事故, or (`is_settled` false) a case of which the log does not say yet whether it is one.
 
-    `organs`: the 実施機関 that hold its data (`incidents.holders.organ_key`); empty where none is known. `is_recent`:
-    it occurred or became known within the year. `is_of_my_number`: false while even that is open.
+    `organs`: the 実施機関 that hold its data (`incidents.duties.holders.organ_key`); empty where none is known.
+    `is_recent`: it occurred or became known within the year. `is_of_my_number`: false while even that is open.
     """
 
     incident: Incident

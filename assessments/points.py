@@ -11,7 +11,7 @@ from assessments.procedure import HEARING, next_step
 from assessments.thresholds import Threshold
 from common.protection import Level
 from common.wareki import format_date
-from incidents.repeats import months_before
+from incidents.cases.repeats import months_before
 
 RENEWAL_YEARS = 5  # 規則第15条, 指針
 PUBLISHED_YEARS = 3  # how long the 評価書 of a 事務 that has ended can still be read

@@ -23,7 +23,7 @@ from assessments.models import (
 from assessments.points import Facts, Point, known_day, points_of
 from assessments.thresholds import Count, Threshold, judge
 from file_register.models import FileCount, PersonalFileVersion
-from incidents.holders import organ_key
+from incidents.duties.holders import organ_key
 
 
 @dataclass(frozen=True)

@@ -1,6 +1,6 @@
 """監査の資料の様式 (print_sheet code `audit-paper`): headings and set words from the layout, texts as typed.
 
-It is set like the council's reports on incidents (incidents.sheets.statements), whose fragment it shares.
+It is set like the council's reports on incidents (incidents.statements.sheets), whose fragment it shares.
 """
 
 from collections.abc import Mapping
@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from audits.models import AuditPaper, PaperStatus
 from files import issued
 from incidents.models import Style
-from incidents.sheets import statements
+from incidents.statements import sheets as statements
 from printing.sheets import Sheet, register
 
 CODE = "audit-paper"

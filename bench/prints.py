@@ -31,7 +31,7 @@ from files import issued
 from files.models import KeptPaper
 from history.writing import SYSTEM
 from incidents.models import YearlyTable
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
 from printing import glyphs, imprint, output, pdf, sheets
 from printing.batch import Entry, Volume, chunks
 from records.kinds import LINKAGE

@@ -1,0 +1,6 @@
+"""事故: an incident from its report to its publication, one package a subject.
+
+In the order of the work: `cases`, `timeline`, `duties`, `statements`, `spreading`, `publication`.
+"""
+
+import common.old_paths  # noqa: F401

@@ -9,8 +9,8 @@ from django.urls import reverse
 
 from common import leaks
 from incidents.models import CauseCode, Incident, IncidentKind, LeakPolicy, PublicationPolicy, Statement
-from incidents.sheets.statements import code_of
 from incidents.statements.joint_releases import readable_about
+from incidents.statements.sheets import code_of
 from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
 from web.register_admin import RegisterAdminMixin
 

@@ -9,19 +9,19 @@ class IncidentsConfig(AppConfig):
 
     def ready(self) -> None:
         from dispatches import kinds
-        from incidents.demo import load_incidents
-        from incidents.demo_publication import load_publication
-        from incidents.demo_statements import load_statements
+        from incidents.demo.demo import load_incidents
+        from incidents.demo.demo_publication import load_publication
+        from incidents.demo.demo_statements import load_statements
         from incidents.disposing import register_incidents
+        from incidents.importing.resources import register_resource
         from incidents.keeping import register_purposes
         from incidents.models import Incident
-        from incidents.resources import register_resource
+        from incidents.publication.sheets import register_yearly_table
         from incidents.search import register_documents
         from incidents.shares import register_shares
-        from incidents.sheets.statements import register_statements
-        from incidents.sheets.yearly_table import register_yearly_table
         from incidents.statements.files import register_statement_files
         from incidents.statements.paper_kind import STATEMENTS
+        from incidents.statements.sheets import register_statements
         from records.demo import register_part
         from registry.count_columns import register_count
 

@@ -7,9 +7,9 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse_lazy
 
+from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.duties.standing import Duties, may_owe, owing
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
-from incidents.narrowing import TO_FINISH, TO_REPORT
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 

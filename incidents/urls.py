@@ -2,22 +2,12 @@
 
 from django.urls import path
 
+from incidents.cases.views import case, dates, log, measures, similar
+from incidents.duties.views import duties, tellings
+from incidents.publication.views import counts, publication, years
+from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
-from incidents.views import (
-    case,
-    counts,
-    dates,
-    duties,
-    log,
-    measures,
-    publication,
-    similar,
-    spread_answers,
-    spreading,
-    tellings,
-    timeline,
-    years,
-)
+from incidents.timeline import views as timeline
 from web.menu import in_menu
 
 urlpatterns = [

@@ -11,7 +11,6 @@ from uuid import UUID
 from django.db.models import Prefetch, QuerySet
 
 from common.wareki import PartialDate, format_date
-from incidents import publishing
 from incidents.models import (
     Counted,
     Incident,
@@ -21,6 +20,7 @@ from incidents.models import (
     PublicationPolicy,
     Quantity,
 )
+from incidents.publication import publishing
 from incidents.search import cases_of
 from public.entries import Entry, Event, Page, Ref
 from public.fields import INCIDENT_FIELDS, labels

@@ -10,7 +10,7 @@ from django.utils import timezone
 from common.municipality import localize
 from common.tables.writing import csv_bytes
 from incidents.models import YearlyTable
-from incidents.sheets import yearly_table as sheet
+from incidents.publication import sheets as sheet
 from printing import output, sheets
 from public.framing import answer_csv, answer_json, for_everybody, show, today
 from public.open_data import licence

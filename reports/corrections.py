@@ -8,7 +8,7 @@ from typing import Any
 
 from common.municipality import localize
 from history.conflicts import Difference
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
 from reports.facts import facts_of
 from reports.models import AnnualReport
 from reports.provenance import CARRIED_OVER, Declarations

@@ -19,7 +19,7 @@ from disclosures.statistics.tables import Figures
 from file_register.kinds import PublicRegister
 from file_register.models import PersonalFileVersion, PublicEntry
 from incidents.models import Statement, YearlyTable
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
 from records import surveys
 from records.models import LinkageVersion, OutsourcingVersion
 from records.surveys import Totals

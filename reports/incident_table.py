@@ -5,9 +5,10 @@ from functools import lru_cache
 from typing import Any
 
 from common.wareki import PartialDate
-from incidents import figures, told
+from incidents.cases import figures
 from incidents.models import ActorKind, Certainty, Quantity, YearlyTable
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
+from incidents.publication import told
 
 IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"  # released
 

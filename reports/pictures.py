@@ -14,8 +14,8 @@ from disclosures.statistics.behind import DAYS, Figure
 from disclosures.statistics.printed import headings
 from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
-from incidents import counts
 from incidents.models import Incident, YearlyTable
+from incidents.publication import counts
 from organization.models import Department, DepartmentKind
 from records import pace
 from records.kinds import KINDS

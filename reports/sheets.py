@@ -1,7 +1,7 @@
 """運用状況の紙: the report of a year for screen and paper (domain §6.10); sheet code `annual-report`.
 
 Of an issued report everything is frozen: figures, texts, and the wording of the layouts. Its 表6 is laid out as
-`incidents.sheets.yearly_table` says, so that no 「同上」 looks back over the edge of a page.
+`incidents.publication.sheets` says, so that no 「同上」 looks back over the edge of a page.
 """
 
 import re
@@ -23,7 +23,7 @@ from disclosures.statistics import comparing
 from disclosures.statistics import printed as words
 from files import issued
 from incidents.models import YearlyTable
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
 from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 from reports.facts import Facts, facts_of

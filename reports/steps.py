@@ -11,7 +11,7 @@ from common import fiscal_year
 from common.municipality import localize
 from common.wareki import format_date
 from dispatches.steps import awaits_request, request_step
-from incidents.services.yearly_tables import obstacles
+from incidents.publication.services.yearly_tables import obstacles
 from reports.checks import Check, mismatches, unknown_figures
 from reports.facts import Facts
 from reports.models import AnnualReport, ReportedRegister

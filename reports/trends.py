@@ -10,8 +10,8 @@ from common import charts, fiscal_year
 from common.charts import Columns
 from common.wareki import FIRST_DAY
 from disclosures.models import DisclosureRequest
-from incidents import counts
 from incidents.models import Incident, YearlyTable
+from incidents.publication import counts
 from records import surveys
 from reports.facts import stocks
 from reports.provenance import PROVISIONAL, Declarations, Provenance

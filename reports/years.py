@@ -6,7 +6,7 @@ from typing import NamedTuple
 from common import fiscal_year
 from common.year_input import requested_year
 from disclosures.models import DisclosureRequest
-from incidents import yearly
+from incidents.publication import yearly
 from reports.models import AnnualReport, CarriedOverYear
 
 LEAST = 6  # years to choose from, though nothing may be registered of some

@@ -89,7 +89,7 @@ SECOND_NAMES = {
 # Headings that an import accepts, and the headings of outgoing papers that others have worded.
 OTHERS_WORDS = {
     "exchange/importing/synonyms.py": "事案",
-    "incidents/resources.py": "事案",
+    "incidents/importing/resources.py": "事案",
     "incidents/statements/composition.py": "事案",
     "fixtures/layouts/letters.json": "事案",
 }

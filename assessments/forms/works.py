@@ -16,7 +16,7 @@ from common.business_number import with_example_lazy
 from common.validators import reason_text
 from disclosures.forms.parts import day_box
 from file_register.models import PersonalFile
-from incidents.forms.registered import OneActivityField, RegisteredField
+from incidents.cases.forms.registered import OneActivityField, RegisteredField
 from organization import rules
 from organization.models import Department, User
 from web.forms import CaseForm, area

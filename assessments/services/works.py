@@ -17,7 +17,7 @@ from file_register.models import PersonalFile
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
-from incidents.tying import tied
+from incidents.cases.tying import tied
 from organization import rules
 from organization.models import Department
 

@@ -20,8 +20,8 @@ from history.anchors import Anchor
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor, SystemActor
-from incidents.staff_names import require_no_staff_names
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
+from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
 from printing import output, sheets
 from printing.prose.filling import is_unfilled

@@ -1,4 +1,4 @@
-"""Numbers and bands of counts. What is counted is for the caller to say: `common.persons`, `incidents.figures`."""
+"""Numbers and bands of counts. The caller says what is counted: `common.persons`, `incidents.cases.figures`."""
 
 import re
 import unicodedata

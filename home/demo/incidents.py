@@ -9,8 +9,12 @@ from common.wareki import PartialDate
 from common.working_days import rolled
 from history.writing import SYSTEM
 from home.demo.scenario import Scenario, token
+from incidents.cases.figures import parse
+from incidents.cases.services import reporting
+from incidents.cases.sharing import Shared
+from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
-from incidents.figures import parse
+from incidents.importing.taking_over import TableCase, closed_case, take_over
 from incidents.models import (
     CauseCode,
     DutyReply,
@@ -20,9 +24,6 @@ from incidents.models import (
     Recipient,
     SecondaryDamage,
 )
-from incidents.services import duties, reporting
-from incidents.sharing import Shared
-from incidents.taking_over import TableCase, closed_case, take_over
 from organization.demo import SAMPLE
 from registry.demo import MARK
 

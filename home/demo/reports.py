@@ -11,7 +11,7 @@ from history.writing import SYSTEM
 from home.demo.registers import FIRST_YEAR
 from home.demo.scenario import Scenario
 from incidents.models import YearlyTable
-from incidents.services.yearly_tables import edit_yearly_table
+from incidents.publication.services.yearly_tables import edit_yearly_table
 from notices.models import Notice
 from notices.services import read_notice
 from organization.charge_holders import holders

@@ -1,6 +1,6 @@
-"""報告義務の読み: under which heads of the law a case falls, and by when what goes out (domain §3.5).
+"""報告義務: which heads of the law an incident falls under, the deadlines, and who was notified (domain §3.5).
 
-`facts` suggests, `answers` knows what was answered by a day, `clocks` counts, `standing` puts a case together.
+Start at `standing.py`, which combines `facts.py` (suggestions), `asking.py` (questions) and `clocks.py` (deadlines).
 """
 
 from common.leaks import BY_CODE, Head, Law

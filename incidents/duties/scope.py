@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from common.leaks import LAWS_OF, OUTSIDE_68, Law
 from common.regime import Body
-from incidents.holders import Holder, holders_of
+from incidents.duties.holders import Holder, holders_of
 from incidents.models import Incident, IncidentStatus
 
 

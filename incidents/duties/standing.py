@@ -17,10 +17,10 @@ from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, i
 from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.coverage import Coverage, Gap, coverage_of, has_grown, notice_gap, report_gap
 from incidents.duties.facts import suggest
+from incidents.duties.holders import holders_of
 from incidents.duties.past_facts import PastFacts
 from incidents.duties.scope import Scope, scope_of
 from incidents.duties.severity import Severity, severity_of
-from incidents.holders import holders_of
 from incidents.models import (
     DutyAnswer,
     DutyReply,

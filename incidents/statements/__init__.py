@@ -1,1 +1,4 @@
-"""An incident's papers (事故の書類): drafted from its facts, checked, edited and issued."""
+"""An incident's outgoing papers (速報, 確報, 本人通知, press release): drafted from its facts, checked and issued.
+
+Start at `services.py`.
+"""

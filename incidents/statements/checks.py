@@ -19,10 +19,10 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
-from incidents.sheets.statements import code_of
-from incidents.staff_names import require_no_staff_names
 from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.facts import Facts, facts_of
+from incidents.statements.sheets import code_of
+from incidents.statements.staff_names import require_no_staff_names
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL

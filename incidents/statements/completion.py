@@ -9,12 +9,12 @@ from django.db import transaction
 from common.formfields import WholeDateField
 from common.wareki import PartialDate, format_date
 from history.writing import Actor
-from incidents import figures
+from incidents.cases import figures
+from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import edit_incident
 from incidents.models import LEAK_REPORTS, Counted, Incident, Statement
-from incidents.publishing import PUBLISHING, names_in
-from incidents.services.measures import edit_measures
-from incidents.services.publishing import is_published
-from incidents.services.reporting import edit_incident
+from incidents.publication.publishing import PUBLISHING, names_in
+from incidents.publication.services.publishing import is_published
 from incidents.statements import completeness
 from incidents.statements.checks import require_known, sections_to_edit
 from incidents.statements.composition import DETAILS

@@ -11,7 +11,6 @@ from typing import Any
 
 from common.leaks import DATA_NAMES, Law
 from common.wareki import BLANK, format_date
-from incidents import citing, printed_rows
 from incidents.duties.coverage import names_my_number
 from incidents.models import (
     Audience,
@@ -25,9 +24,11 @@ from incidents.models import (
     Strand,
     Telling,
 )
-from incidents.printed_rows import Entry
+from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET
+from incidents.timeline import printed_rows
+from incidents.timeline.printed_rows import Entry
 from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL
 

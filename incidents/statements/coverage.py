@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from common.leaks import NOTICE_ARTICLES
 from history.sealed import STAND_IN
-from incidents import citing, figures
+from incidents.cases import figures
 from incidents.duties import found_heads
 from incidents.duties.coverage import Coverage, counts_of, coverage_of, items_in, names_my_number
 from incidents.duties.facts import persons_of
 from incidents.models import Counted, Statement, StatementKind, StatementSection
+from incidents.statements import citing
 
 
 def named_by(statement: Statement, behind: Sequence[StatementSection], recipients: int | None) -> Coverage:

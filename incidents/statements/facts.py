@@ -8,8 +8,8 @@ from common.leaks import Head
 from common.wareki import BLANK, PartialDate
 from incidents.duties import found_heads
 from incidents.models import Audience, Counted, Incident, StatementKind, Strand, Telling, TimelineEvent
-from incidents.printed_rows import Entry, in_order
 from incidents.statements.joint_releases import statements_about
+from incidents.timeline.printed_rows import Entry, in_order
 
 
 @dataclass(frozen=True)

@@ -9,9 +9,8 @@ from common import municipality
 from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from common.regime import Body
 from common.wareki import format_date
-from incidents import citing, printed_rows
+from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
-from incidents.holders import holders_of
 from incidents.models import (
     LEAK_REPORTS,
     ActorKind,
@@ -23,7 +22,9 @@ from incidents.models import (
     StatementKind,
     Strand,
 )
+from incidents.statements import citing
 from incidents.statements.facts import Facts
+from incidents.timeline import printed_rows
 from organization.models import Department
 from organization.municipality import organ_name, signature
 from printing import letterhead

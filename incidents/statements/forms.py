@@ -14,7 +14,7 @@ from common.values.dates import Side
 from common.wareki import format_date
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
-from incidents.forms.tellings import MOST_PERSONS
+from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import (
     LEAK_REPORTS,
     Incident,

@@ -11,10 +11,10 @@ from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from history.writing import Actor
 from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, Means, Statement, StatementKind, Telling
-from incidents.sheets.statements import code_of
 from incidents.statements import form_items, services
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.recipients import notice_recipients
+from incidents.statements.sheets import code_of
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}

@@ -19,6 +19,7 @@ from files import services as files
 from history.errors import DomainError
 from history.once import AlreadySent, sent_before
 from history.writing import Actor
+from incidents.cases.services.receipts import receipt_number_of
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
@@ -30,8 +31,6 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.statements import DUTY_PAPERS
-from incidents.services.receipts import receipt_number_of
-from incidents.sheets.statements import code_of
 from incidents.statements import composition, form_items
 from incidents.statements.checks import (
     FactsChanged,
@@ -57,6 +56,7 @@ from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.notice_keys import give_key
+from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets

@@ -14,8 +14,8 @@ from common.views import go_to
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
+from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
-from incidents.sheets.statements import code_of
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
     NotJoinable,
@@ -30,7 +30,7 @@ from incidents.statements.completion import complete_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
-from incidents.views.answering import LIST_PAGE, IncidentFormView, find_incident
+from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from web.editing import ActionView, ServiceFormView, ServiceView

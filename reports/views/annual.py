@@ -17,7 +17,7 @@ from common.released import figure_as_released
 from common.views import go_to
 from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
-from incidents.services.yearly_tables import publish_yearly_table
+from incidents.publication.services.yearly_tables import publish_yearly_table
 from organization import rules
 from printing import catalog, output
 from printing.answering import answer_pdf

@@ -12,8 +12,8 @@ from common.text import name_key
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
+from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, IncidentStatus
-from incidents.services.reporting import report_incident
 from safeguards.models import LoggedSystem, LogReview
 from safeguards.services.rows import cancel, locked, require_past, write
 

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_GET
 
 from common.paging import ListPage
 from history import changes
-from incidents.forms.case import ReportIncidentForm
+from incidents.cases.forms.case import ReportIncidentForm
 from organization import rules
 from organization.models.departments import heir_for
 from safeguards.board import evidence

@@ -9,7 +9,7 @@ from assessments.models import AssessedWork, Occasion
 from assessments.standing import standings
 from common.protection import Level
 from history.writing import SYSTEM
-from incidents.services.duties import NoMyNumber, settle_severity
+from incidents.duties.services.duties import NoMyNumber, settle_severity
 from organization.models import Role
 from tests.assessments.factories import assessed, published, started, submitted, with_sheet, work
 from tests.incidents.factories import answered, edited, known

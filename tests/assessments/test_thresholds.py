@@ -9,7 +9,7 @@ from assessments.models import AssessedWork
 from assessments.standing import standings
 from common.protection import Level
 from history.writing import SYSTEM
-from incidents.services.reporting import cancel_incident
+from incidents.cases.services.reporting import cancel_incident
 from tests.assessments.factories import TODAY, counted, policy, work
 from tests.file_register.factories import counted as file_counted
 from tests.file_register.factories import registered_file

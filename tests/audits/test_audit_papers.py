@@ -18,8 +18,8 @@ from audits.services.papers import (
 )
 from history.errors import IssuedIsFrozen
 from history.writing import SYSTEM
-from incidents.staff_names import NamesStaff
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
+from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from tests.audits.factories import TODAY, AuditItemFactory, planned, settled
 from tests.incidents.pages import boxes, signed_in

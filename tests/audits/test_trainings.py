@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from audits.models import Training
 from history.writing import SYSTEM
-from incidents.services.measures import edit_measures
+from incidents.cases.services.measures import edit_measures
 from organization import rules
 from organization.models import Role
 from records.models import Partner

@@ -17,17 +17,17 @@ from councils.services.minutes_corrections import republish_minutes
 from councils.services.papers import add_paper
 from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
-from incidents.addressees import Whom
-from incidents.chronicle_reading import read
+from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import accept_incident, cancel_incident
+from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, TimelineEvent
-from incidents.services.measures import edit_measures
-from incidents.services.publishing import decide_publication
-from incidents.services.reporting import accept_incident, cancel_incident
-from incidents.services.spread_answers import answer_spread
-from incidents.services.spreading import close_spread
-from incidents.services.tellings import edit_tellings
-from incidents.services.timeline import edit_timeline
+from incidents.publication.services.publishing import decide_publication
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services.spread_answers import answer_spread
+from incidents.spreading.services.spreading import close_spread
 from incidents.statements.services import draft_statement
+from incidents.timeline.chronicle_reading import read
+from incidents.timeline.services import edit_timeline
 from organization.models import Department
 from records.services.conditions import fulfil_conditions
 from records.services.settling import decide_proposal

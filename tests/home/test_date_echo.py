@@ -14,7 +14,7 @@ from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.middleware import DateEchoMiddleware
 from home.views import date_echo
-from incidents.forms.facts import OccurrenceField
+from incidents.cases.forms.facts import OccurrenceField
 from organization.models import Role
 from tests.organization.factories import person
 from web.forms import ECHO

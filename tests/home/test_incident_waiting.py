@@ -12,7 +12,7 @@ from bench.visitors import Visitor
 from common.countdown import Countdown
 from common.wareki import format_date
 from history.writing import SYSTEM
-from incidents.services.reporting import cancel_incident
+from incidents.cases.services.reporting import cancel_incident
 from organization.models import Role
 from tests.home import dashboards
 from tests.home.dashboards import days_left

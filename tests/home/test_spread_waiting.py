@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 
 from history.writing import SYSTEM
-from incidents.services.spread_answers import answer_spread
-from incidents.services.spreading import close_spread
+from incidents.spreading.services.spread_answers import answer_spread
+from incidents.spreading.services.spreading import close_spread
 from organization.models import Role
 from tests.home import dashboards
 from tests.incidents.factories import known, spread

@@ -13,25 +13,20 @@ from dispatches.models import Dispatch
 from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.writing import SYSTEM
-from incidents.addressees import Whom
-from incidents.chronicle_reading import Line
+from incidents.cases.services import measures, reporting, reversals
+from incidents.duties.services import duties, tellings
 from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, IncidentStatus, Publication, StatementKind, StatementStatus
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
-from incidents.publishing import Period
-from incidents.services import (
-    duties,
-    measures,
-    publishing,
-    reporting,
-    reversals,
-    spreading,
-    statements,
-    tellings,
-    timeline,
-)
+from incidents.publication.publishing import Period
+from incidents.publication.services import publishing
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services import spreading
+from incidents.statements import services as statements
 from incidents.statements.checks import behind_the_facts
+from incidents.timeline import services as timeline
+from incidents.timeline.chronicle_reading import Line
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending

@@ -9,14 +9,14 @@ from django.utils import timezone
 
 from files.models import StoredFile
 from history.writing import SYSTEM, Actor
-from incidents import sharing
-from incidents.addressees import Whom
+from incidents.cases import sharing
+from incidents.cases.figures import parse
+from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
+from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
-from incidents.figures import parse
 from incidents.models import DutyReply, Incident, IncidentKind, Spread, Statement, StatementStatus
-from incidents.services.duties import answer_duties
-from incidents.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
-from incidents.services.spreading import open_spread
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services.spreading import open_spread
 from organization.models import Department
 from tests.councils.factories import ReferenceFactory
 from tests.organization.factories import DepartmentFactory

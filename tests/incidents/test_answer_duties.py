@@ -12,12 +12,12 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from history.errors import StaleEdit
 from history.writing import SYSTEM
+from incidents.cases.services import reporting
+from incidents.cases.steps import tab_url
 from incidents.duties import found_heads
+from incidents.duties.services.duties import NotAsked, answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy
-from incidents.services import reporting
-from incidents.services.duties import NotAsked, answer_duties
-from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent

@@ -9,11 +9,11 @@ from django.core.exceptions import ValidationError
 from history.errors import DomainError, StaleEdit
 from history.once import AlreadySent
 from history.writing import SYSTEM
-from incidents.addressees import Whom
-from incidents.figures import parse
+from incidents.cases.figures import parse
+from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentKind, IncidentStatus, SpreadAnswer
-from incidents.services.reporting import cancel_incident
-from incidents.services.spread_answers import (
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services.spread_answers import (
     AlreadyReported,
     CaseStands,
     NothingFound,
@@ -21,7 +21,7 @@ from incidents.services.spread_answers import (
     enter_spread_answer,
     report_found,
 )
-from incidents.services.spreading import close_spread, reopen_spread
+from incidents.spreading.services.spreading import close_spread, reopen_spread
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted

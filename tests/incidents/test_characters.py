@@ -5,8 +5,8 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
+from incidents.cases.steps import tab_url
 from incidents.models import Incident
-from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.wareki import PartialDate, format_date
-from incidents.chronicle_reading import read
+from incidents.timeline.chronicle_reading import read
 
 
 def told(text, after="令和3年11月30日"):

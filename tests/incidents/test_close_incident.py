@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
+from incidents.duties.services.duties import answer_duties, exempt_notice
 from incidents.models import DutyReply, Incident, IncidentStatus
-from incidents.services.duties import answer_duties, exempt_notice
-from incidents.services.reporting import StillOpen, close_incident, reopen_incident
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent

@@ -11,8 +11,8 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from common.wareki import parse
 from history.writing import SYSTEM
+from incidents.cases.steps import tab_url
 from incidents.models import CauseCode, Counted, Incident, Part
-from incidents.steps import tab_url
 from organization.models import Role
 from records.kinds import OUTSOURCING, PROVISION
 from records.models import Partner

@@ -9,12 +9,12 @@ from django.urls import reverse
 
 from history.errors import StaleEdit
 from history.writing import SYSTEM
+from incidents.cases.services import reporting
+from incidents.cases.services.measures import edit_measure, edit_measures, remove_measure
+from incidents.cases.services.rows import RowGone
+from incidents.cases.stamps import stamp
+from incidents.cases.steps import tab_url
 from incidents.models import Measure
-from incidents.services import reporting
-from incidents.services.measures import edit_measure, edit_measures, remove_measure
-from incidents.services.rows import RowGone
-from incidents.stamps import stamp
-from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import edited, reported

@@ -13,12 +13,12 @@ from files.forms import Upload
 from files.kinds import FileType
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
+from incidents.cases.services import reporting
+from incidents.cases.services.rows import RowGone
+from incidents.cases.stamps import stamp
+from incidents.cases.steps import tab_url
+from incidents.duties.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.models import Telling
-from incidents.services import reporting
-from incidents.services.rows import RowGone
-from incidents.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
-from incidents.stamps import stamp
-from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES

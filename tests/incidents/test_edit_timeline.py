@@ -9,12 +9,12 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from common.wareki import BLANK
 from history.writing import SYSTEM
-from incidents.chronicle_reading import read
+from incidents.cases.services import reporting
+from incidents.cases.services.rows import RowGone
+from incidents.cases.steps import tab_url
 from incidents.models import TimelineEvent
-from incidents.services import reporting
-from incidents.services.rows import RowGone
-from incidents.services.timeline import edit_event, edit_timeline, move_event, remove_event
-from incidents.steps import tab_url
+from incidents.timeline.chronicle_reading import read
+from incidents.timeline.services import edit_event, edit_timeline, move_event, remove_event
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import reported

@@ -9,11 +9,11 @@ from django.urls import reverse
 
 from history.errors import StaleEdit
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import cancel_incident
+from incidents.cases.steps import tab_url
+from incidents.duties.services.duties import NoticeNotOwed, exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption
-from incidents.services.duties import NoticeNotOwed, exempt_notice
-from incidents.services.reporting import cancel_incident
-from incidents.steps import tab_url
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent

@@ -5,9 +5,9 @@ from django.db.models import Count, Sum
 from hypothesis import given
 from hypothesis import strategies as st
 
+from incidents.cases.figures import UNITS, Figure, parse, read, read_whole, unknown
+from incidents.cases.figures import words as in_words
 from incidents.duties.facts import persons_of
-from incidents.figures import UNITS, Figure, parse, read, read_whole, unknown
-from incidents.figures import words as in_words
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import MixedUnits, total, totals, totals_told
 from tests.incidents.factories import reported

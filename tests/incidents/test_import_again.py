@@ -7,9 +7,9 @@ import pytest
 
 from common.tables.writing import csv_bytes
 from history.writing import SYSTEM
+from incidents.cases.repeats import repeats
+from incidents.cases.services.reporting import close_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from incidents.repeats import repeats
-from incidents.services.reporting import close_incident
 from organization.models import Role
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import signed_in

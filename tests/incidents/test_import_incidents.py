@@ -14,9 +14,9 @@ from django.urls import reverse
 
 from common.tables.writing import csv_bytes
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, IncidentStatus, Publication, Quantity
 from incidents.models.quantities import totals
-from incidents.services.reporting import cancel_incident
 from organization.models import Role
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in

@@ -3,7 +3,7 @@
 import pytest
 
 from common.tables.writing import csv_bytes
-from incidents.case_book import state_of, with_parts
+from incidents.importing.case_book import state_of, with_parts
 from incidents.models import Incident
 from tests.incidents.tables import figures, ward_kinds
 from tests.organization.factories import DepartmentFactory

@@ -9,8 +9,8 @@ from bench.incidents import add
 from bench.timing import statements
 from bench.visitors import Visitor
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from incidents.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from tests.ending import end_transaction
 from tests.incidents.factories import IncidentKindFactory, reported

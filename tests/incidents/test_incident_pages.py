@@ -11,8 +11,8 @@ from django.utils import timezone
 from common.wareki import format_date
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
+from incidents.cases.services import reporting
 from incidents.models import Incident, IncidentStatus
-from incidents.services import reporting
 from notices.models import Notice
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize

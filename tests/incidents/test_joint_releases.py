@@ -7,12 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import cancel_incident
+from incidents.cases.steps import tab_url
 from incidents.models import Publication, Statement, StatementKind
-from incidents.services.publishing import PressReleaseIsOut, decide_publication
-from incidents.services.reporting import cancel_incident
+from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.statements import services
 from incidents.statements.checks import NotJoinable, behind_the_facts
-from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import edited, known
 from tests.incidents.pages import signed_in

@@ -7,14 +7,14 @@ import pytest
 from common.leaks import NOTICE_ARTICLES, Law
 from common.wareki import format_date
 from history.writing import SYSTEM
-from incidents import publishing
+from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
+from incidents.cases.steps import tab_url
 from incidents.duties import owed_laws
 from incidents.duties.asking import likely
+from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, IncidentStatus, Publication, PublicationPolicy
-from incidents.services.duties import exempt_notice
-from incidents.services.reporting import StillOpen, close_incident, reopen_incident
-from incidents.steps import tab_url
+from incidents.publication import publishing
 from organization.models import Role
 from tests.home.dashboards import groups
 from tests.incidents.factories import answered, edited, known, sent

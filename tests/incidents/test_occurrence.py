@@ -5,11 +5,12 @@ import uuid
 import pytest
 from django.urls import reverse
 
-from incidents import occurrence, yearly
-from incidents.counts import by_years
+from incidents import occurrence
+from incidents.cases.steps import tab_url
 from incidents.models import Incident, YearlyTable
-from incidents.sheets.yearly_table import month_words
-from incidents.steps import tab_url
+from incidents.publication import yearly
+from incidents.publication.counts import by_years
+from incidents.publication.sheets import month_words
 from organization.models import Role
 from reports import incident_table
 from tests.incidents.factories import IncidentKindFactory, edited, reported

@@ -11,13 +11,19 @@ from django.urls import reverse
 from bench.timing import statements
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
-from incidents.addressees import SharedName, Whom, addressees, sections_on, units_of
+from incidents.cases.services.reporting import StillAsked, cancel_incident
 from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
-from incidents.services import spreading
-from incidents.services.reporting import StillAsked, cancel_incident
-from incidents.services.spread_answers import answer_spread
-from incidents.services.spreading import NobodyAsked, close_spread, move_spread_due, remind_spread, reopen_spread
-from incidents.spread_drafts import draft
+from incidents.spreading.addressees import SharedName, Whom, addressees, sections_on, units_of
+from incidents.spreading.services import spreading
+from incidents.spreading.services.spread_answers import answer_spread
+from incidents.spreading.services.spreading import (
+    NobodyAsked,
+    close_spread,
+    move_spread_due,
+    remind_spread,
+    reopen_spread,
+)
+from incidents.spreading.spread_drafts import draft
 from notices.models import Notice
 from organization.models import Department, Role
 from organization.reorganizing import NewDepartment, reorganize

@@ -13,8 +13,8 @@ from files.services import content_of
 from history.writing import SYSTEM
 from incidents.duties import found_heads
 from incidents.models import StatementKind
-from incidents.sheets.statements import code_of
 from incidents.statements import checks, composition, services
+from incidents.statements.sheets import code_of
 from organization.models import OrganHead, Role, Ward
 from organization.services import name_ward
 from printing import output, sheets

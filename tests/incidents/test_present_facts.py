@@ -8,15 +8,15 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from history.writing import SYSTEM
+from incidents.cases.figures import parse
+from incidents.cases.services.reporting import StillOpen, close_incident
+from incidents.cases.services.rows import count
+from incidents.cases.steps import tab_url
 from incidents.duties.coverage import Coverage, items_in, notice_gap
+from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
-from incidents.figures import parse
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
-from incidents.services.duties import exempt_notice
-from incidents.services.reporting import StillOpen, close_incident
-from incidents.services.rows import count
 from incidents.statements import checks, composition
-from incidents.steps import tab_url
 from organization.models import Role
 from printing.models import SheetLayout
 from tests.home.test_incident_waiting import groups

@@ -15,12 +15,12 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
-from incidents import publishing
+from incidents.cases.services.reporting import PublishedWords, accept_incident, cancel_incident
+from incidents.cases.steps import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
-from incidents.services import publishing as services
-from incidents.services.reporting import PublishedWords, accept_incident, cancel_incident
-from incidents.staff_names import NamesStaff
-from incidents.steps import tab_url
+from incidents.publication import publishing
+from incidents.publication.services import publishing as services
+from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, answered, edited, reported, sent

@@ -6,9 +6,9 @@ from django.utils import timezone
 
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import accept_incident, cancel_incident
+from incidents.cases.services.reversals import NotUndoable, undo_incident_acceptance, undo_incident_cancellation
 from incidents.models import Incident, StatementKind
-from incidents.services.reporting import accept_incident, cancel_incident
-from incidents.services.reversals import NotUndoable, undo_incident_acceptance, undo_incident_cancellation
 from organization.models import Role
 from tests.incidents.factories import known, reported, sent
 from tests.incidents.pages import signed_in

@@ -11,12 +11,12 @@ from django.urls import reverse
 
 from common.wareki import PartialDate
 from history.writing import SYSTEM
-from incidents.chronicle_reading import read
+from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import cancel_incident
+from incidents.duties.services.tellings import edit_tellings, remove_telling
 from incidents.models import CauseCode, IncidentKind
-from incidents.services.measures import edit_measures
-from incidents.services.reporting import cancel_incident
-from incidents.services.tellings import edit_tellings, remove_telling
-from incidents.services.timeline import edit_timeline
+from incidents.timeline.chronicle_reading import read
+from incidents.timeline.services import edit_timeline
 from organization.models import Role
 from records.models import Partner
 from search import queries, writing

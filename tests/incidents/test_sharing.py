@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from incidents.cases.sharing import Shared, parse, written
 from incidents.models import IncidentDepartment, Part
-from incidents.sharing import Shared, parse, written
 
 
 def test_each_department_carries_its_part_and_keeps_its_place():

@@ -14,11 +14,11 @@ from bench.visitors import Visitor
 from common.paging import PER_PAGE
 from common.wareki import parse
 from history.writing import SYSTEM
+from incidents.cases.repeats import months_before, repeats
+from incidents.cases.services.reporting import cancel_incident
+from incidents.cases.similar import similar_to
+from incidents.cases.views.answering import with_parts
 from incidents.models import CauseCode
-from incidents.repeats import months_before, repeats
-from incidents.services.reporting import cancel_incident
-from incidents.similar import similar_to
-from incidents.views.answering import with_parts
 from organization.models import Role
 from records.models import Partner
 from tests.ending import end_transaction

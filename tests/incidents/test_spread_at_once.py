@@ -7,10 +7,10 @@ import pytest
 
 from history.errors import StaleEdit
 from history.writing import SYSTEM
-from incidents.addressees import Whom
-from incidents.figures import parse
+from incidents.cases.figures import parse
 from incidents.models import Incident, IncidentKind, Spread, SpreadAnswer
-from incidents.services.spread_answers import answer_spread, report_found
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services.spread_answers import answer_spread, report_found
 from organization.models import Department
 from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory

@@ -11,11 +11,11 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from history import bulk
 from history.writing import SYSTEM
-from incidents.addressees import Whom
+from incidents.cases.steps import tab_url
 from incidents.models import Incident, Spread, SpreadAnswer
-from incidents.services.spread_answers import answer_spread
-from incidents.services.spreading import close_spread
-from incidents.steps import tab_url
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services.spread_answers import answer_spread
+from incidents.spreading.services.spreading import close_spread
 from organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.incidents.pages import as_released, boxes, signed_in

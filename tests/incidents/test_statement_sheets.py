@@ -11,11 +11,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from incidents.cases.steps import tab_url
 from incidents.models import Incident, Statement
 from incidents.statements.comparison import compare
 from incidents.statements.facts import facts_of
 from incidents.statements.services import drafted_now
-from incidents.steps import tab_url
 from organization.models import User
 from printing import output, sheets
 from printing.models import SheetLayout

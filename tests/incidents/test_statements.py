@@ -15,8 +15,11 @@ from files.services import content_of
 from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
 from history.once import AlreadySent
 from history.writing import SYSTEM
+from incidents.cases.figures import parse
+from incidents.cases.services.reporting import accept_incident
+from incidents.cases.services.rows import count
+from incidents.cases.steps import tab_url
 from incidents.duties.standing import duties_of
-from incidents.figures import parse
 from incidents.models import (
     Counted,
     DutyAnswer,
@@ -30,13 +33,10 @@ from incidents.models import (
     StatementStatus,
     TimelineEvent,
 )
-from incidents.services.reporting import accept_incident
-from incidents.services.rows import count
-from incidents.staff_names import NamesStaff
 from incidents.statements import checks, services
 from incidents.statements.completeness import LEAK_ITEMS
 from incidents.statements.services import Words
-from incidents.steps import tab_url
+from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing.errors import MissingGlyphs

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
+from incidents.cases.steps import tab_url
 from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
 from incidents.statements import checks, composition, services
-from incidents.steps import tab_url
 from organization.models import Role
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in

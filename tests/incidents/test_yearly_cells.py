@@ -5,14 +5,15 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from common.fields import typed_date
-from incidents import headings, occurrence, told
-from incidents.department_cells import departments_in
+from incidents import occurrence
+from incidents.cases.figures import UNITS, Figure, parse, unknown
 from incidents.ditto import DITTO, contract, expand, is_ditto
-from incidents.figures import UNITS, Figure, parse, unknown
-from incidents.headings import Headed
+from incidents.importing.department_cells import departments_in
+from incidents.importing.table_book import number_of
 from incidents.models import ActorKind, Certainty
-from incidents.table_book import number_of
-from incidents.told import Told
+from incidents.publication import headings, told
+from incidents.publication.headings import Headed
+from incidents.publication.told import Told
 
 CAUSES = st.lists(st.sampled_from(["", "確認不足", "管理不足", "周知不足"]) | st.text(max_size=8), max_size=12)
 WORDS = st.text(st.sampled_from("同報者のメールを一齐送信（）()【】、。 BCC2名分件"), min_size=1, max_size=20).map(

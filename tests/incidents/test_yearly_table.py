@@ -13,9 +13,9 @@ from hypothesis import strategies as st
 from bench.visitors import Visitor
 from common import wareki
 from history.writing import SYSTEM
-from incidents import yearly
 from incidents.models import Incident, IncidentStatus, YearlyTable
-from incidents.sheets import yearly_table
+from incidents.publication import sheets as yearly_table
+from incidents.publication import yearly
 from organization.models import Role, User
 from printing.layouts import read_seeds
 from tests.incidents.tables import RESTORED, figures

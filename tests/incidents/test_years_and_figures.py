@@ -15,11 +15,11 @@ from common import charts, fiscal_year
 from common.wareki import format_date
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
-from incidents import counts
+from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, YearlyTable
-from incidents.services.reporting import accept_incident, cancel_incident
-from incidents.services.yearly_tables import NotReady, edit_yearly_table
-from incidents.staff_names import NamesStaff
+from incidents.publication import counts
+from incidents.publication.services.yearly_tables import NotReady, edit_yearly_table
+from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import IncidentKindFactory, edited, reported

@@ -10,9 +10,9 @@ from django.utils import timezone
 from bench.timing import statements
 from common.tables.reading import read_table
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import PublicationPolicy, YearlyTable
-from incidents.services.reporting import accept_incident, cancel_incident
-from incidents.services.yearly_tables import edit_yearly_table
+from incidents.publication.services.yearly_tables import edit_yearly_table
 from search import writing
 from tests.incidents.factories import edited, reported
 from tests.organization.factories import DepartmentFactory

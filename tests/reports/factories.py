@@ -6,7 +6,7 @@ from typing import Any
 
 from history.writing import SYSTEM, Actor
 from incidents.models import YearlyTable
-from incidents.services.yearly_tables import edit_yearly_table
+from incidents.publication.services.yearly_tables import edit_yearly_table
 from printing.models import SheetLayout
 from reports.models import AnnualReport, CarriedOverYear, CommissionMatter, MatterKind
 from reports.services.annual import issue_annual_report

@@ -17,7 +17,7 @@ from files.issued import content_of
 from files.models import KeptPaper
 from history.errors import IssuedIsFrozen, StaleEdit
 from history.writing import SYSTEM
-from incidents.services.reporting import accept_incident, cancel_incident
+from incidents.cases.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from organization.rules import NotPermitted
 from registry.services import abolish_activity

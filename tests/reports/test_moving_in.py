@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from common.tables.reading import read_table
 from history.writing import SYSTEM
-from incidents.services.reporting import accept_incident
+from incidents.cases.services.reporting import accept_incident
 from organization.models import Role
 from organization.services import name_ward
 from public.models import PublicPolicy

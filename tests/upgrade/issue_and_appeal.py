@@ -12,7 +12,7 @@ from disclosures.models import LetterKind, Outcome, OutcomeKind
 from disclosures.services.appeals import consult_appeal, file_appeal
 from disclosures.services.documents import Found
 from history.writing import SYSTEM
-from incidents.services.statements import draft_statement, issue_statement
+from incidents.statements.services import draft_statement, issue_statement
 from printing.prose.filling import TO_FILL
 from records.kinds import KINDS
 from tests.councils.factories import meeting_of

@@ -10,7 +10,7 @@ from councils.models import Term
 from councils.services.convening import convene_meeting
 from disclosures.models import LetterKind
 from history.writing import SYSTEM
-from incidents.services.statements import draft_statement, issue_statement
+from incidents.statements.services import draft_statement, issue_statement
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from records.kinds import KINDS

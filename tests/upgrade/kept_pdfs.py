@@ -15,7 +15,7 @@ def digests():
     from files import issued
     from files.models import KeptPaper
     from incidents.models import Statement
-    from incidents.sheets.statements import code_of
+    from incidents.statements.sheets import code_of
     from printing import output, sheets
 
     kept, codes = KeptPaper.objects.exclude(file=None), [sheet.code for sheet in sheets.all_sheets()]

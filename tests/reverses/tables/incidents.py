@@ -4,10 +4,13 @@ from datetime import timedelta
 
 from common import fiscal_year
 from common.wareki import parse
-from incidents import figures
-from incidents.addressees import Whom
+from incidents.cases import figures
+from incidents.cases.services import reporting, reversals
+from incidents.duties.services import tellings
 from incidents.models import SpreadReply, StatementKind
-from incidents.services import reporting, reversals, spread_answers, spreading, tellings, yearly_tables
+from incidents.publication.services import yearly_tables
+from incidents.spreading.addressees import Whom
+from incidents.spreading.services import spread_answers, spreading
 from incidents.statements import services as statements
 from tests.incidents import factories
 from tests.records.factories import token

@@ -1,0 +1,178 @@
+"""事故の入力らん: the report of a department, and what is completed later."""
+
+import uuid
+from collections.abc import Collection
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.municipality import localize_lazy
+from common.validators import reason_text
+from common.wareki import PartialDate, Precision, format_date
+from incidents.cases import figures, sharing
+from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
+from incidents.cases.services.reporting import EDITABLE
+from incidents.models import Counted, Incident
+from incidents.publication.publishing import PUBLISHING
+from incidents.publication.services.publishing import is_published
+from organization import rules
+from organization.models import Department, User
+from web.forms import area
+
+_FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
+
+
+class ReportIncidentForm(IncidentForm):
+    """事故の報告: what decides whether a 速報 is owed comes first; whoever knows more unfolds the rest."""
+
+    SECTIONS = (
+        (
+            "詳細（判明している場合に入力）",
+            (
+                "handled", "channel", "recipient", "recovery", "secondary_damage",
+                "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
+                "cause_certainty", "actor_note", "partner", "activity", "outsourcing", "provision", "personal_file",
+            ),
+        ),
+    )  # fmt: skip
+
+    department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
+    token = forms.UUIDField(widget=forms.HiddenInput)
+    # Tells this page from a program written for a release in which 発覚日 could be left out.
+    asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
+    field_order = (
+        "title", "department", "kind", "occurred_on", "noticed_on", "actor", "department_knew_on", "summary",
+        "quantities", "data_items",
+    )  # fmt: skip
+
+    def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if may_accept:
+            self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
+        sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
+        mine = rules.permitted(sections, actor, "report_incident")
+        self.fields["department"].queryset = mine
+        if mine.count() > 1:  # nobody reports for the first department of the list by mistake
+            self.fields["department"].empty_label = "選択してください"
+        self.fields["department"].label_from_instance = lambda department: department.full_name
+        self.fields["token"].initial = uuid.uuid4
+        self.fields["noticed_on"].initial = format_date(timezone.localdate())
+        self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        return {
+            "department": given["department"],
+            "values": self.values(),
+            "figures": given["quantities"],
+            "handled": given["handled"],
+            "token": given["token"],
+            "accept": given.get("accept", False),
+        }
+
+
+class EditIncidentForm(IncidentForm):
+    """事故の編集; the office names all departments, and when it knew and reported."""
+
+    opens_all = True
+
+    office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
+    reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
+    departments = forms.CharField(
+        label="所管",
+        widget=area(2),
+        validators=[reason_text],
+        help_text="1行に1課。連名の順に、役割は課名の後に入力します。"
+        "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
+    )
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
+    reason = forms.CharField(
+        label="訂正の理由",
+        required=False,
+        widget=area(2),
+        validators=[reason_text],
+        help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。",
+    )
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    field_order = (
+        "title", "kind", "actor", "departments", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on",
+        "reported_on",
+    )  # fmt: skip
+
+    def __init__(self, *args: Any, for_office: bool, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if incident.publication not in PUBLISHING:
+            del self.fields["names_checked"]
+        if not is_published(incident):
+            del self.fields["reason"]
+        if not for_office:
+            for name in _FOR_OFFICE:
+                del self.fields[name]
+
+    @classmethod
+    def of(cls, incident: Incident) -> dict[str, Any]:
+        """What the boxes show."""
+        shown = {name: getattr(incident, name) for name in (*EDITABLE, "lock")}
+        words = {True: "yes", False: "no", None: ""}
+        for name in OPEN_QUESTIONS:
+            shown[name] = words[shown[name]]
+        counted = list(incident.quantities.filter(is_removed=False))
+        return shown | {
+            "quantities": figures.written(one for one in counted if one.counted == Counted.AFFECTED),
+            "handled": figures.written(one for one in counted if one.counted == Counted.HANDLED),
+            "departments": sharing.written(incident.departments.filter(is_removed=False)),
+        }
+
+    def clean_departments(self) -> list[sharing.Shared]:
+        """The departments with their parts, each once."""
+        try:
+            return sharing.parse(self.cleaned_data["departments"])
+        except ValueError as refusal:
+            raise forms.ValidationError(str(refusal)) from None
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        return {
+            "values": self.values(),
+            "figures": given["quantities"],
+            "handled": given["handled"],
+            "departments": given.get("departments"),
+            "reason": given.get("reason", ""),
+            "names_checked": given.get("names_checked", False),
+            "lock": given["lock"],
+        }
+
+
+class LackingFactsForm(EditIncidentForm):
+    """不足項目の入力: the fields of `asked` alone, each required; a question may be answered 未確認."""
+
+    SECTIONS = ()
+
+    def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, incident=incident, **kwargs)
+        self.incident = incident
+        kept = {*asked, "lock", "names_checked", "reason"}
+        self.fields = {name: field for name, field in self.fields.items() if name in kept}
+        self.optional_notes = dict.fromkeys(OPEN_QUESTIONS, "")
+        for name in self.fields.keys() & set(asked):
+            if name in OPEN_QUESTIONS:
+                self.fields[name].widget = forms.RadioSelect(choices=self.fields[name].widget.choices)
+            else:
+                self.fields[name].required = True
+
+    def clean_noticed_on(self) -> PartialDate:
+        """Deadlines are counted from a day."""
+        day: PartialDate = self.cleaned_data["noticed_on"]
+        if day.precision != Precision.DAY:
+            raise forms.ValidationError("発覚日は、年月日まで入力してください。")
+        return day
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; what is not asked stays as it is."""
+        counts = self.incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
+        self.cleaned_data.setdefault("quantities", [figures.of(row) for row in counts])
+        self.cleaned_data["handled"] = None
+        return super().arguments()

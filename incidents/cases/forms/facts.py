@@ -1,0 +1,187 @@
+"""事故の事実の入力らん: what a department and the office write alike."""
+
+from typing import Any
+
+from django import forms
+from django.db.models import Q
+from django.urls import reverse_lazy
+from django.utils import timezone
+
+from common.fields import PartialDateFormField
+from common.municipality import localize_lazy
+from common.validators import long_text, reason_text
+from common.values.dates import Around
+from common.wareki import PartialDate, Precision, era_of
+from incidents import occurrence
+from incidents.cases import figures
+from incidents.cases.forms.registered import registered_fields
+from incidents.cases.services.reporting import EDITABLE
+from incidents.models import (
+    ActorKind,
+    CauseCertainty,
+    CauseCode,
+    Channel,
+    Identifiability,
+    IncidentKind,
+    Recipient,
+    Recovery,
+    SecondaryDamage,
+)
+from incidents.publication import told
+from web.forms import ECHO, CaseForm, area
+
+NOT_KNOWN = ("", "（未確認）")
+_KNOWN = {"": None, "yes": True, "no": False}
+# What may be true, false or not known yet, and how one says each.
+OPEN_QUESTIONS = {
+    "has_special_care": ("要配慮個人情報", "含む", "含まない"),
+    "has_my_number": ("特定個人情報", "含む", "含まない"),
+    "risks_property": ("財産的被害のおそれ", "あり", "なし"),
+    "is_wrongful": ("不正の目的のおそれ", "あり", "なし"),
+    "is_encrypted": ("高度な暗号化等", "あり", "なし"),
+    "loss_record_kept": ("持出し・使用の記録", "あり", "なし"),
+}
+_EXAMPLES = {
+    "has_special_care": "病歴、障害、犯罪の経歴など",
+    "has_my_number": "個人番号（マイナンバー）を含む個人情報",
+    "risks_property": "クレジットカード番号などが不正に利用されるおそれ",
+    "is_wrongful": "盗難、不正アクセス、不正な持出しなど",
+}
+
+
+class OccurrenceField(PartialDateFormField):
+    """発生日: a date, a range, or 不明."""
+
+    def parse(self, text: str, around: Around) -> PartialDate:
+        """Raises ValueError."""
+        return occurrence.parse(text, around=around)
+
+    def understood(self, day: PartialDate) -> dict[str, str]:
+        """As for every date, with 期間 and what 不明 means."""
+        if occurrence.is_unknown(day):
+            return {"understood": occurrence.display(day), "precision": "" if day else "発覚日の年度に計上します"}
+        precision = str(day.precision.label) if day and day.precision != Precision.DAY else ""
+        return {
+            "understood": occurrence.display(day),
+            "precision": "期間" if occurrence.ends_of(day) else precision,
+            "era": era_of(day.start).name if day.start and told.lacks_era(day.text) else "",
+        }
+
+    def validate(self, value: PartialDate) -> None:
+        """不明 is an answer."""
+        if not occurrence.is_unknown(value):
+            super().validate(value)
+
+
+def day_box(label: str, *, required: bool = False, help_text: str = "") -> PartialDateFormField:
+    """A day, a month or a year, with an echo of what was understood."""
+    return PartialDateFormField(label=label, required=required, help_text=help_text, widget=forms.TextInput(attrs=ECHO))
+
+
+def choice(label: str, choices: type, **options: Any) -> forms.ChoiceField:
+    """One of a few answers, or none yet."""
+    return forms.ChoiceField(label=label, choices=[NOT_KNOWN, *choices.choices], required=False, **options)  # type: ignore[attr-defined]
+
+
+def _figures(label: str, help_text: str) -> forms.CharField:
+    return forms.CharField(label=label, required=False, widget=area(2), validators=[reason_text], help_text=help_text)
+
+
+def _lines(label: str, rows: int, help_text: str = "") -> forms.CharField:
+    return forms.CharField(
+        label=label, required=False, widget=area(rows), validators=[reason_text], help_text=help_text
+    )
+
+
+class IncidentForm(CaseForm):
+    """事故: what a department knows in the first minutes, and behind it what is found out later."""
+
+    SECTIONS = (
+        ("発生経路と回収", ("channel", "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
+        (
+            "個人情報",
+            (
+                "data_items", "identifiability", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
+                "is_encrypted", "loss_record_kept",
+            ),
+        ),
+        ("原因", ("cause_code", "cause", "cause_certainty")),
+        (
+            "相手方と台帳",
+            ("actor_note", "partner", "activity", "outsourcing", "provision", "personal_file"),
+        ),
+    )  # fmt: skip
+
+    title = forms.CharField(label="件名", max_length=200, help_text="例：就学援助の通知の誤送付")
+    kind = forms.ModelChoiceField(label="種別", queryset=IncidentKind.objects.none(), empty_label="選択してください")
+    occurred_on = OccurrenceField(
+        label="発生日",
+        widget=forms.TextInput(attrs={"data-date-echo": reverse_lazy("occurrence_echo")}),
+        help_text="判明している範囲で入力します。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
+    )
+    noticed_on = day_box(
+        "発覚日",
+        help_text=localize_lazy("区または委託先などが最初に事態を知った日。区直営の事故では、報告期限の起算日です。"),
+    )
+    department_knew_on = day_box(
+        "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から起算します。"
+    )
+    summary = forms.CharField(
+        label="内容",
+        widget=area(5),
+        validators=[long_text],
+        help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
+    )
+    quantities = _figures("件数・人数", "対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明")
+    handled = _figures("取扱数", "件数・人数と異なる場合。例：提出されたリーフレット276件")
+    channel = choice("発生経路", Channel)
+    recipient = choice("漏えい先", Recipient)
+    recovery = choice("回収の状況", Recovery)
+    secondary_damage = choice("二次被害", SecondaryDamage)
+    secondary_damage_note = _lines("二次被害の内容", 2)
+    data_items = _lines("個人情報の項目", 2, "例：氏名、住所")
+    identifiability = choice("本人の識別", Identifiability)
+    cause_code = forms.ModelChoiceField(
+        label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
+    )
+    cause = _lines("原因", 3, "氏名は入力しないでください。")
+    cause_certainty = choice("原因の確度", CauseCertainty)
+    actor = forms.ChoiceField(label="発生元", choices=ActorKind, initial=ActorKind.WARD)
+    actor_note = forms.CharField(
+        label="発生元の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name, (label, yes, no) in OPEN_QUESTIONS.items():
+            answers = [NOT_KNOWN, ("yes", yes), ("no", no)]
+            self.fields[name] = forms.ChoiceField(
+                label=label, choices=answers, required=False, help_text=_EXAMPLES.get(name, "")
+            )
+        self.fields |= registered_fields()
+        today = timezone.localdate()
+        # What the case bears already stays a choice when the ward no longer distinguishes it.
+        for name, model in (("kind", IncidentKind), ("cause_code", CauseCode)):
+            standing = Q(pk__in=model.objects.as_of(today)) | Q(pk=getattr(self.initial.get(name), "pk", None))
+            self.fields[name].queryset = model.objects.filter(standing)
+
+    def clean_quantities(self) -> list[figures.Figure]:
+        """The figures as read."""
+        return self._figures("quantities")
+
+    def clean_handled(self) -> list[figures.Figure]:
+        """The figures as read."""
+        return self._figures("handled")
+
+    def _figures(self, name: str) -> list[figures.Figure]:
+        try:
+            return figures.read_whole(self.cleaned_data[name])
+        except ValueError as refusal:
+            raise forms.ValidationError(str(refusal)) from None
+
+    def values(self) -> dict[str, Any]:
+        """What a service takes of EDITABLE."""
+        given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
+        unsent = [name for name in ("risks_property", "is_wrongful") if name not in self.data]  # by an older client
+        given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
+        return {name: value for name, value in given.items() if name not in unsent}

@@ -1,0 +1,237 @@
+"""事故の報告: a department reports, the office completes, closes, or cancels with a reason; nothing is deleted."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+
+from common.wareki import BLANK, PartialDate, format_date
+from history.errors import DomainError, ReasonRequired
+from history.once import AlreadySent, sent_before
+from history.writing import Actor
+from incidents import occurrence
+from incidents.cases.figures import Figure, of
+from incidents.cases.services.receipts import save_numbered
+from incidents.cases.services.rows import count, locked, name_departments
+from incidents.cases.sharing import Shared
+from incidents.duties.standing import duties_of
+from incidents.models import Counted, Incident, IncidentStatus, Quantity, SpreadStatus
+from incidents.publication.publishing import PUBLISHING, public_words
+from incidents.publication.services.publishing import is_published, require_public_words
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Department, Role
+
+EDITABLE = (
+    "title", "kind", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on", "reported_on",
+    "channel", "recipient", "summary", "cause_code", "cause", "cause_certainty", "actor", "actor_note", "partner",
+    "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
+    "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
+    "risks_property", "is_wrongful",
+)  # fmt: skip
+
+
+class StillOpen(DomainError):
+    """足りない事実: a case is not closed while something that its table prints is missing, or the law still asks."""
+
+    def __init__(self, missing: Sequence[str]) -> None:
+        super().__init__(f"終了するには、つぎの項目が必要です：{'、'.join(missing)}")
+
+
+class StillAsked(DomainError):
+    """回答待ちの横展開: others are still asked about the case."""
+
+    def __init__(self) -> None:
+        super().__init__("横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。")
+
+
+class PublishedWords(DomainError):
+    """公表した内容の訂正: what everybody has read is changed with a reason."""
+
+    def __init__(self, changed: Sequence[str]) -> None:
+        super().__init__(
+            f"公表した事故です。公表している内容（{'、'.join(changed)}）を変更するには、訂正の理由を入力してください。"
+        )
+
+
+@transaction.atomic
+def report_incident(
+    *,
+    department: Department,
+    values: Mapping[str, Any],
+    figures: Sequence[Figure],
+    token: UUID,
+    on: date,
+    actor: Actor,
+    handled: Sequence[Figure] = (),
+    source_note: str = "",
+    accept: bool = False,
+) -> Incident:
+    """事故の報告 by a department, which is the first of its 所管; the office is told that there is one, not of what.
+
+    The same `token` again gives the first one back. `values` of EDITABLE; `figures`: what was affected, `handled`: what
+    was at hand; `on`: today; `accept`: the office that reports takes it over in the same step.
+    Raises ValidationError (days in the wrong order or to come), AlreadySent.
+    """
+    rules.require(actor, "report_incident", department)
+    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
+    _count_unknown_date(incident)
+    given = {"department": department, **values, "occurred_on": incident.occurred_on}
+    if (there := sent_before(Incident, token, given)) is not None:
+        _require_same_figures(there, figures, handled)
+        return there
+    _check(incident, on)
+    try:
+        with transaction.atomic():
+            incident.save_as(actor, action="report_incident")
+    except IntegrityError:  # two clicks at the same moment
+        return Incident.objects.get(token=token)
+    name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
+    count(incident, figures, Counted.AFFECTED, actor, "report_incident")
+    count(incident, handled, Counted.HANDLED, actor, "report_incident")
+    for user in holders([Role.OFFICE], on):
+        tell(user, "事故の報告があります。", incident.get_absolute_url())
+    return accept_incident(incident, actor=actor) if accept else incident
+
+
+@transaction.atomic
+def edit_incident(
+    incident: Incident,
+    *,
+    values: Mapping[str, Any],
+    figures: Sequence[Figure],
+    departments: Sequence[Shared] | None,
+    lock: int,
+    on: date,
+    actor: Actor,
+    handled: Sequence[Figure] | None = None,
+    reason: str = "",
+    names_checked: bool = False,
+) -> Incident:
+    """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
+
+    `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
+    through for names. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName, ValidationError (days in the
+    wrong order or to come).
+    """
+    incident = locked(incident, actor, "edit_incident")
+    incident.check_lock(lock)
+    before = _public_facts(incident) if incident.publication in PUBLISHING else {}
+    for name in EDITABLE:
+        if name in values:
+            setattr(incident, name, values[name])
+    _count_unknown_date(incident)
+    _check(incident, on)
+    if departments is not None:
+        name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
+    count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
+    if handled is not None:
+        count(incident, handled, Counted.HANDLED, actor, "edit_incident", reason)
+    after = _public_facts(incident) if before else {}
+    changed = [label for label, value in after.items() if value != before[label]]
+    if changed:
+        require_public_words(incident, names_checked=names_checked)
+    if changed and is_published(incident):
+        if not reason.strip():
+            raise PublishedWords(changed)
+        incident.corrected_on = on
+    return incident.save_as(actor, action="edit_incident", reason=reason)
+
+
+@transaction.atomic
+def accept_incident(incident: Incident, *, actor: Actor) -> Incident:
+    """事故の受付: the office takes the case over from its department."""
+    incident = locked(incident, actor, "accept_incident")
+    incident.status = IncidentStatus.OPEN
+    incident.full_clean()
+    return save_numbered(incident, actor, "accept_incident")
+
+
+@transaction.atomic
+def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
+    """事故の終了 on a day. Raises StillOpen while the cause, a figure or a department is missing, a head of the law is
+
+    not answered, a report is owed, or the persons are neither told nor is that excused.
+    """
+    incident = locked(incident, actor, "close_incident")
+    duties = duties_of(incident, on)
+    missing = missing_facts(
+        incident,
+        has_figures=incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED).exists(),
+        has_departments=incident.departments.filter(is_removed=False).exists(),
+    )
+    missing += duties.open_points
+    if missing:
+        raise StillOpen(missing)
+    incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
+    incident.full_clean()
+    return incident.save_as(actor, action="close_incident")
+
+
+def missing_facts(incident: Incident, *, has_figures: bool, has_departments: bool) -> list[str]:
+    """The labels of what the yearly table prints and the case lacks; it is not closed without them."""
+    facts = {"原因": bool(incident.cause), "件数・人数": has_figures, "所管": has_departments}
+    return [label for label, is_there in facts.items() if not is_there]
+
+
+@transaction.atomic
+def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Incident:
+    """終了の取消し: something more became known. Raises ReasonRequired."""
+    incident = locked(incident, actor, "reopen_incident")
+    incident.status, incident.closed_under = IncidentStatus.OPEN, ""
+    incident.full_clean()
+    return incident.save_as(actor, action="reopen_incident", reason=reason)
+
+
+@transaction.atomic
+def cancel_incident(incident: Incident, *, reason: str, actor: Actor) -> Incident:
+    """事故の取消: it was none; the row stays with its reason. Raises ReasonRequired, StillAsked."""
+    incident = locked(incident, actor, "cancel_incident")
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["cancel_incident"].label)
+    if incident.spreads.filter(status=SpreadStatus.OPEN).exists():
+        raise StillAsked
+    incident.status, incident.cancel_reason = IncidentStatus.CANCELLED, reason
+    incident.full_clean()
+    return incident.save_as(actor, action="cancel_incident", reason=reason)
+
+
+def _public_facts(incident: Incident) -> dict[str, object]:
+    """公表する事実: by its label what everybody reads of the case, once it is published."""
+    figures = incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
+    return {
+        "種別": incident.kind_id,
+        "発生日": incident.occurred_on,
+        "発生元": incident.actor_words,
+        "内容": public_words(incident),
+        "原因": incident.cause,
+        "件数・人数": [str(row) for row in figures],
+        "所管": list(incident.departments.filter(is_removed=False).values_list("name", flat=True)),
+    }
+
+
+def _count_unknown_date(incident: Incident) -> None:
+    """Put an incident whose date is 不明 into the fiscal year in which it was found, else reported."""
+    found_on = incident.first_known_on or (PartialDate.of(incident.filed_on) if incident.filed_on else BLANK)
+    incident.occurred_on = occurrence.counted_from(incident.occurred_on, found_on)
+
+
+def _check(incident: Incident, on: date) -> None:
+    """Raise ValidationError for what the table refuses, and for days after `on`: nobody knows them yet."""
+    days = [(name, getattr(incident, name)) for name in EDITABLE if name.endswith("_on")]
+    if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
+        today = format_date(on)
+        raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
+    incident.full_clean()
+
+
+def _require_same_figures(incident: Incident, figures: Sequence[Figure], handled: Sequence[Figure]) -> None:
+    """Raise AlreadySent where the case was reported with other figures."""
+    first = Quantity.history.filter(incident=incident.pk, action="report_incident", history_type="+")
+    for counted, given in ((Counted.AFFECTED, figures), (Counted.HANDLED, handled)):
+        if [of(row) for row in first.filter(counted=counted).order_by("position")] != list(given):
+            raise AlreadySent(incident)

@@ -1,0 +1,90 @@
+"""事故の部分の書き込み: the case under its lock, its 所管 and its 件数・人数, row by row."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.utils import timezone
+
+from exchange.departments import DepartmentBook
+from history.errors import DomainError
+from history.writing import Actor
+from incidents.cases.figures import Figure, of
+from incidents.cases.sharing import Shared
+from incidents.cases.tying import tied
+from incidents.models import Counted, Incident, IncidentDepartment, Quantity
+from organization import rules
+from organization.models import Department
+
+
+class RowGone(DomainError):
+    """取り消された行: somebody took it out meanwhile."""
+
+    def __init__(self) -> None:
+        super().__init__("この行は、他の利用者が取り消しました。")
+
+
+def locked(incident: Incident, actor: Actor, action: str) -> Incident:
+    """The case as it stands, kept from others until the transaction ends. Raises NotPermitted."""
+    incident = Incident.objects.select_for_update().get(pk=incident.pk)
+    rules.require(actor, action, incident)
+    return incident
+
+
+def locked_row(row: Any, actor: Actor, action: str) -> Any:
+    """A line of a case (an event, a telling, a measure) as it stands, its case under lock. Raises RowGone."""
+    incident = locked(row.incident, actor, action)
+    found = type(row).objects.in_use().select_related("incident").filter(pk=row.pk, incident=incident).first()
+    if found is None:
+        raise RowGone
+    return found
+
+
+def name_departments(
+    incident: Incident,
+    shared: Sequence[Shared],
+    actor: Actor,
+    action: str,
+    reason: str = "",
+    own: Department | None = None,
+) -> list[IncidentDepartment]:
+    """Exactly these 所管 in this order, each tied to the department of that name where there is one.
+
+    `own`: the department that reported the case; its name means none other that bears it.
+    """
+    before = {row.name: row for row in incident.departments.filter(is_removed=False)}
+    named = {one.name for one in shared}
+    for row in before.values():
+        if row.name not in named:
+            row.is_removed = True
+            row.save_as(actor, action=action, reason=reason)
+    new = named - before.keys() - ({own.name} if own else set())
+    known = tied(DepartmentBook(), new, incident.occurred_on, timezone.localdate()) if new else {}
+    if own is not None:
+        known[own.name] = own
+    rows = []
+    for place, one in enumerate(shared):
+        row = before.get(one.name) or IncidentDepartment(
+            incident=incident, name=one.name, department=known.get(one.name)
+        )
+        rows.append(row)
+        if row.pk is None or (row.position, row.part) != (place, one.part):
+            row.position, row.part = place, one.part
+            row.full_clean()
+            row.save_as(actor, action=action, reason=reason)
+    return rows
+
+
+def count(
+    incident: Incident, figures: Sequence[Figure], counted: Counted, actor: Actor, action: str, reason: str = ""
+) -> None:
+    """Exactly these figures in this order; what stands already is not written again."""
+    before = list(incident.quantities.filter(is_removed=False, counted=counted))
+    if [of(row) for row in before] == list(figures):
+        return
+    for row in before:
+        row.is_removed = True
+        row.save_as(actor, action=action, reason=reason)
+    for place, figure in enumerate(figures):
+        row = Quantity(incident=incident, counted=counted, position=place, **figure._asdict())
+        row.full_clean()
+        row.save_as(actor, action=action, reason=reason)

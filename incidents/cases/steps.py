@@ -1,0 +1,357 @@
+"""対応の手順 of an incident, from the predicates that its services enforce and from what the user may do."""
+
+import uuid
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from django.urls import reverse
+
+from common.leaks import OUTSIDE_68, Head, Law
+from common.municipality import localize
+from common.regime import Body
+from common.wareki import format_date, month_day
+from dispatches.steps import UNDER_WAY, paper_step
+from incidents.cases import lacking
+from incidents.duties.clocks import Deadline
+from incidents.duties.standing import Duties
+from incidents.models import (
+    LEAK_REPORTS,
+    Audience,
+    DutyReply,
+    Incident,
+    IncidentStatus,
+    Publication,
+    PublicationPolicy,
+    Statement,
+    StatementKind,
+    StatementStatus,
+)
+from incidents.publication import publishing
+from incidents.publication.services.publishing import is_published
+from web.steps import Button, Link, Step
+
+_PAPERS = {
+    StatementKind.PROMPT: "速報",
+    StatementKind.FINAL: "確報",
+    StatementKind.NOTICE: "通知文",
+    StatementKind.PRESS_RELEASE: "プレスリリース",
+}
+_REPORT = "個人情報保護委員会への{}"
+
+
+def tab_url(incident: Incident, tab: str) -> str:
+    """One tab of the incident's page."""
+    return f"{incident.get_absolute_url()}?tab={tab}"
+
+
+@dataclass(frozen=True)
+class Progress:
+    """An incident that is not cancelled, with `shares` and `counts`, as it stands today; `may`: the user's actions."""
+
+    incident: Incident
+    duties: Duties
+    statements: Sequence[Statement]
+    policy: PublicationPolicy | None
+    may: Collection[str]
+
+    def steps(self) -> list[Step]:
+        """In the order in which they fall due."""
+        return [
+            self._acceptance(),
+            *self._of_the_department(),
+            self._with_own_rules(self._judgement()),
+            *self._severity(),
+            *self._reports(StatementKind.PROMPT),
+            *self._guideline_report(),
+            self._notice(),
+            self._publication(),
+            *self._reports(StatementKind.FINAL),
+            *self._follow_ups(),
+            self._closing(),
+        ]
+
+    def _url(self, action: str) -> str:
+        return reverse(action, args=[self.incident.pk])
+
+    def _button(self, label: str, action: str, *, post: bool = False) -> Button | None:
+        return Button(label, self._url(action), post=post) if action in self.may else None
+
+    def _ask(self, label: str, purpose: str) -> Button | None:
+        """Leads to the short form of what the case lacks for `purpose`."""
+        return Button(label, f"{self._url('edit_incident')}?only={purpose}") if "edit_incident" in self.may else None
+
+    def _links(self, label: str, action: str) -> list[Link]:
+        return [Link(label, self._url(action))] if action in self.may else []
+
+    @property
+    def _is_closed(self) -> bool:
+        return self.incident.status == IncidentStatus.CLOSED
+
+    @property
+    def _waiting(self) -> str:
+        """Why a step of the office has no button."""
+        is_accepted = self.incident.status != IncidentStatus.REPORTED
+        return localize("情報公開課が行います。" if is_accepted else "受付後に、情報公開課が行います。")
+
+    def _with_own_rules(self, step: Step) -> Step:
+        """What the national laws do not ask of the assembly, its own ordinance may."""
+        hint = OUTSIDE_68[Body.ASSEMBLY]
+        if hint not in self.duties.scope.outside_68 or self.duties.is_before_the_law:
+            return step
+        return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
+
+    def _acceptance(self) -> Step:
+        incident = self.incident
+        known, filed = incident.first_known_on.told(), incident.filed_on
+        told = [f"{known}発覚" if known else "", f"{month_day(filed)}報告" if filed else ""]
+        note = "、".join(filter(None, told))
+        if incident.status != IncidentStatus.REPORTED:
+            return Step("受付", done=True, note=note)
+        button = self._button("受付", "accept_incident", post=True)
+        return Step("受付", note=note if button else localize("情報公開課の受付を待っています。"), button=button)
+
+    def _of_the_department(self) -> Iterator[Step]:
+        """What the reporting department adds while the office does the rest."""
+        if "edit_timeline" not in self.may or "cancel_incident" in self.may:
+            return
+        yield Step(
+            "経緯の入力",
+            done=self.incident.events.in_use().exists(),
+            note="発生から現在までの経過と対応を、時系列で入力します。",
+            button=self._button("経緯を入力", "edit_timeline"),
+        )
+        yield Step(
+            "再発防止策の入力",
+            done=self.incident.measures.in_use().exists(),
+            button=self._button("再発防止策を入力", "edit_measures"),
+        )
+
+    def _judgement(self) -> Step:
+        duties, title = self.duties, "報告義務の判定"
+        links = [Link("判定の内容", tab_url(self.incident, "duties"))]
+        if duties.is_before_the_law and not duties.strays:
+            return Step(title, unneeded=True, note="報告義務の施行前の事故です。", links=links)
+        if not duties.answerable:
+            button = self._button("発覚日を入力", "edit_incident")
+            return Step(title, unneeded=self._is_closed, note=duties.knowing.words, button=button)
+        if duties.lacks_the_day:
+            links += self._links("発覚日を入力", "edit_incident")
+        needs_review = bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
+        if not duties.unsettled and not needs_review:
+            return Step(title, done=True, note=_applying(duties.found), links=links)
+        # A report that is owed already does not wait for the other heads.
+        is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
+        step = Step(title, optional=is_urgent or self._is_closed, links=links)
+        suggested = {question.head: question.suggestion.reply for question in duties.unsettled}
+        likely = [*duties.found, *(head for head, reply in suggested.items() if reply == DutyReply.YES)]
+        known = {head: reply for head, reply in suggested.items() if reply != DutyReply.UNKNOWN}
+        note = f"判定（参考）：{_applying(likely)}"
+        if not needs_review and known == suggested:
+            links += self._links("判定を変更", "answer_duties")
+            return replace(step, note=note, links=links, button=self._confirm(known))
+        left = _undecided([head for head in suggested if head not in known])
+        note = (f"{note}。" if likely else "") + ("判定後に事故の内容が変わりました。" if needs_review else left)
+        judge = self._button("報告義務を判定", "answer_duties")
+        if needs_review:
+            return replace(step, note=note, button=judge)
+        lacks_facts = bool(lacking.for_duties(self.incident, duties))
+        ask = self._ask("未確認の項目を入力", lacking.DUTIES) if lacks_facts else judge
+        by_head = self._links("要件ごとに判定", "answer_duties")
+        if DutyReply.YES in known.values() and (confirm := self._confirm(known)):
+            links += [Link(ask.label, ask.url)] if ask and lacks_facts else []
+            return replace(step, note=note, links=[*links, *by_head], button=confirm)
+        links += by_head if lacks_facts else []
+        return replace(step, note=note, links=links, button=ask, optional=step.optional or self._cannot_wait)
+
+    def _confirm(self, replies: Mapping[Head, DutyReply]) -> Button | None:
+        """Answers these heads in one click; the others stay open."""
+        fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in replies.items()}}
+        confirm = Button("この判定で確定", self._url("answer_duties"), post=True, fields=fields)
+        return confirm if "answer_duties" in self.may else None
+
+    @property
+    def _cannot_wait(self) -> bool:
+        """Whether something is due that must not wait for facts which may stay unknown for weeks."""
+        duties = self.duties
+        is_looked_into = all(question.answer for question in duties.unsettled)
+        return bool(duties.running) or (duties.lacks_guideline_report and is_looked_into) or self._is_due_to_publish
+
+    @property
+    def _is_due_to_publish(self) -> bool:
+        """直ちに公表: as decided, or before a decision as the criteria say."""
+        incident, policy = self.incident, self.policy
+        if self._is_closed or is_published(incident):
+            return False
+        if incident.publication:
+            return bool(incident.publication == Publication.AT_ONCE)
+        return policy is not None and any(map(policy.names, self.duties.found))
+
+    def _severity(self) -> Iterator[Step]:
+        if (severity := self.duties.severity) is None:
+            return
+        words = {True: "重大事故に該当します。評価書の修正と提出が必要です。", False: "重大事故に該当しません。"}
+        is_done = severity.is_serious is not None
+        yield Step(
+            "重大事故の判定",
+            done=is_done,
+            optional=True,
+            note=severity.why if severity.is_serious is None else words[severity.is_serious],
+            button=None if is_done else self._button("重大事故を判定", "settle_severity"),
+        )
+
+    def _undecided(self, title: str, due: date | None = None) -> Step:
+        """A step that nothing is known to ask for."""
+        if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
+            return self._with_own_rules(Step(title, unneeded=True))
+        return Step(title, note="報告義務に該当する場合に行います。", due=due)
+
+    def _reports(self, kind: StatementKind) -> Iterator[Step]:
+        title = _REPORT.format(_PAPERS[kind])
+        owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
+        for deadline in owed:
+            yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
+        due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
+        # The report under the guideline stands in for both only once no head may apply.
+        if not owed and (due or not self.duties.guideline_report):
+            yield self._undecided(title, due)
+
+    def _report(self, title: str, deadline: Deadline) -> Step:
+        if deadline.met_on:
+            kind = StatementKind.FINAL if deadline.is_met_by_final else deadline.kind
+            return self._sent(title, deadline.met_on, [kind], deadline.law)
+        note = f"{month_day(deadline.last)}まで{'が目安' if deadline.first else ''}。"
+        if not deadline.first and not self.incident.cause:
+            note += "原因と再発防止策の入力が必要です。"
+        return replace(self._to_send(title, note, deadline.kind, deadline.law), due=deadline.last)
+
+    def _follow_ups(self) -> Iterator[Step]:
+        for one in self.duties.follow_ups:
+            title = _REPORT.format(f"続報（{one.law.label}）")
+            yield self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
+
+    def _guideline_report(self) -> Iterator[Step]:
+        if (report := self.duties.guideline_report) is None:
+            return
+        title = _REPORT.format("報告（特定個人情報）")
+        if report.met_on:
+            yield self._sent(title, report.met_on, LEAK_REPORTS, Law.MY_NUMBER)
+        else:
+            note = "特定個人情報の漏えい等は、各号に該当しない場合も報告します。"
+            yield self._to_send(title, note, StatementKind.PROMPT, Law.MY_NUMBER)
+
+    def _notice(self) -> Step:
+        notice, title = self.duties.notice, "本人への通知"
+        if notice.issued_on and not notice.is_open:
+            sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
+            left = f"。{notice.remainder}{notice.exemption}" if notice.gap.words else ""
+            return replace(sent, note=sent.note + left)
+        if not notice.articles:
+            is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
+            return self._guideline_notice(title) if is_left_to_us else self._undecided(title)
+        links = self._links("通知しない場合", "exempt_notice")
+        if not notice.is_open:
+            return Step(title, unneeded=True, note=notice.exemption, links=links)
+        note = f"{notice.remainder}{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
+        note += "この通知は、不開示情報を理由に省略できません。" if notice.exemption else ""
+        return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
+
+    def _guideline_notice(self, title: str) -> Step:
+        """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
+        if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
+            return Step(title, done=True, note="本人への連絡を記録しています。")
+        note = "各号に該当しない場合も、事故の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"
+        return replace(self._to_send(title, note, StatementKind.NOTICE), optional=True)
+
+    def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
+        return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
+
+    def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
+        links = []
+        for row in [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on][-1:]:
+            pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
+            links = [Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", row.get_absolute_url()), Link("PDF出力", pdf)]
+        return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
+
+    def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+        begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
+        for row in begun[-1:]:
+            issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
+            shown = {"paper": _PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
+            return paper_step(Step(title, note=note), row.stage, row.dispatch_key, **shown)
+        if "draft_statement" not in self.may:
+            return Step(title, note=f"{note}{self._waiting}")
+        if kind == StatementKind.FINAL and self.duties.undecided:
+            note += "確報は、全ての号を判定した後に発出できます。"
+            return Step(title, note=note, button=self._button("報告義務を判定", "answer_duties"))
+        if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
+            url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
+            return Step(
+                title, note=f"{note}下書きは作成済みです。", button=Button(f"{_PAPERS[kind]}を確認して発出", url)
+            )
+        today = format_date(self.duties.day)
+        fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
+        button = Button(f"{_PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
+        return Step(title, note=note, button=button)
+
+    def _publication(self) -> Step:
+        incident, title = self.incident, "公表"
+        if is_published(incident):
+            return Step(title, done=True, note=f"{incident.published_on.told()}公表")
+        if incident.publication == Publication.WITHHELD:
+            return Step(title, unneeded=True, note="公表しないことに決定しています。")
+        # Closing does not wait for it, and the reports that the law asks for come first.
+        duties, is_due = self.duties, self._is_due_to_publish
+        waits = bool(duties.running) or duties.lacks_guideline_report if is_due else bool(duties.open_points)
+        step = Step(title, optional=self._is_closed or waits, due=duties.day if is_due else None)
+        decide = self._button("公表方法を決定", "decide_publication")
+        if changed := publishing.overtaken(incident, self.policy, self.duties):
+            return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
+        if incident.publication == Publication.BATCH:
+            links = [Link("一括公表", reverse("publish_batch"))] if decide else []
+            return replace(step, note="期間の終了後に、一括して公表します。", links=links)
+        if incident.publication == Publication.AT_ONCE:
+            url = f"{self._url('draft_statement')}?kind={StatementKind.PRESS_RELEASE}"
+            links = [Link("プレスリリースを作成", url)] if "draft_statement" in self.may else []
+            links += self._links("公表方法・内容を変更", "decide_publication")
+            button = self._button("公表日を登録", "publish_incident")
+            return replace(step, note="直ちに公表することに決定しています。", links=links, button=button)
+        told = publishing.suggestion(incident, self.policy, self.duties)
+        note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
+        if decide and is_due:
+            # The 確報 tells how the case is published, so this one click comes before it.
+            fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
+            at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
+            return replace(step, note=note, links=[Link(decide.label, decide.url)], button=at_once, optional=False)
+        return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
+
+    def _closing(self) -> Step:
+        incident, title = self.incident, "終了"
+        if self._is_closed:
+            # A case that came closed from a table was never judged here.
+            if self.duties.open_points and any(question.answer for question in self.duties.questions):
+                note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
+                return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))
+            return Step(title, done=True)
+        facts = lacking.for_closing(incident, self.duties)
+        note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""
+        ask = self._ask("不足項目を入力", lacking.CLOSING) if facts else None
+        if len(self.duties.open_points) > self.duties.lacks_the_day:
+            links = [Link(ask.label, ask.url)] if ask else []
+            return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)
+        if facts:
+            return Step(title, note=note, button=ask)
+        button = self._button("対応を終了", "close_incident", post=True)
+        return Step(title, note="" if button else self._waiting, button=button)
+
+
+def _undecided(heads: Sequence[Head]) -> str:
+    """In the words of the first of `heads`, which a clerk can check without knowing the rule."""
+    words = list(dict.fromkeys(f"「{head.words}」" for head in heads))
+    return f"報告が必要となる要件のうち、{''.join(words[:2])}{'など' * (len(words) > 2)}に該当するかが未確認です。"
+
+
+def _applying(heads: Sequence[Head]) -> str:
+    if not heads:
+        return "いずれの号にも非該当"
+    return f"{'、'.join(f'{head.article}（{head.words}）' for head in heads)}に該当"

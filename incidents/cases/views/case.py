@@ -1,0 +1,188 @@
+"""事故: the page of one case, a department's report, and what the office does with it."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
+
+from common import fiscal_year
+from history import changes
+from incidents.cases import lacking
+from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
+from incidents.cases.links import linked
+from incidents.cases.services import reporting as services
+from incidents.cases.services import reversals
+from incidents.cases.steps import Progress, tab_url
+from incidents.cases.views.answering import INCIDENTS, IncidentFormView, find_incident
+from incidents.cases.views.characters import characters_panel
+from incidents.cases.views.measures import measures_panel
+from incidents.cases.views.similar import similar_panel
+from incidents.duties.standing import duties_of
+from incidents.duties.views.duties import duties_panel
+from incidents.duties.views.tellings import tellings_panel
+from incidents.models import Incident, IncidentStatus, Statement
+from incidents.publication.publishing import policy_on
+from incidents.publication.views.publication import publication_panel
+from incidents.spreading.views.spreading import spreads_panel
+from incidents.statements.joint_releases import readable
+from incidents.statements.views import statements_panel
+from incidents.timeline.views import timeline_panel
+from organization import rules
+from organization.models import Role
+from web.editing import ActionView
+from web.forms import ReasonForm
+
+_ACTIONS = [
+    "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
+    "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
+    "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
+    "undo_incident_cancellation",
+]  # fmt: skip
+_TABS = {
+    "steps": "対応状況",
+    "facts": "事故の詳細",
+    "duties": "報告義務・公表",
+    "timeline": "経緯",
+    "statements": "書類",
+    "tellings": "報告・通知先",
+    "spreads": "横展開",
+    "history": "変更履歴",
+}
+# What each panel of a tab shows beside the case itself: its part of the template's context.
+Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
+PANELS: Mapping[str, Sequence[Panel]] = {
+    "steps": (similar_panel,),
+    "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
+    "duties": (duties_panel, publication_panel),
+    "timeline": (timeline_panel,),
+    "tellings": (tellings_panel,),
+    "spreads": (spreads_panel,),
+}
+
+
+@require_GET
+def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
+    """事故: its steps, or the tab that `?tab=` names; `?as_of=` alone asks for the duties of that day."""
+    incident = find_incident(request, "view_incident", pk)
+    tabs = {key: label for key, label in _TABS.items() if key != "spreads" or rules.may(request.user, "view_spread")}
+    tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
+    tab = tab if tab in tabs else "steps"
+    papers, may = (
+        list(readable(incident, request.user).with_dispatch()),
+        rules.allowed(request.user, _ACTIONS, incident),
+    )
+    if papers:
+        tabs["statements"] += f" {len(papers)}"
+    occurred = incident.occurred_on
+    context: dict[str, Any] = {
+        "incident": incident,
+        "may": may,
+        "tab": tab,
+        "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],
+        "year_label": fiscal_year.label(fiscal_year.of_span(occurred.start, occurred.end)) if occurred.start else "",
+    }
+    if tab == "steps" and incident.status != IncidentStatus.CANCELLED:
+        today = timezone.localdate()
+        duties = duties_of(incident, today)
+        context |= {"duties": duties, "steps": Progress(incident, duties, papers, policy_on(today), may).steps()}
+    elif tab == "statements":
+        context |= statements_panel(incident, papers)
+    elif tab == "history":
+        context["entries"] = _history(incident, papers)
+    for panel in PANELS.get(tab, ()):
+        context |= panel(request, incident)
+    return render(request, "incidents/incident.html", context)
+
+
+def _history(incident: Incident, papers: Sequence[Statement]) -> list[changes.Entry]:
+    """Of the case and its parts; a joint release's belongs to the case that it was drafted from."""
+    subjects: dict[Any, str] = {incident: ""}
+    subjects |= {paper: paper.get_kind_display() for paper in papers if paper.incident_id == incident.pk}
+    for name in ("departments", "quantities", "events", "duty_answers", "tellings", "measures"):
+        subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
+    return [replace(entry, subject=entry.subject.strip("、")) for entry in changes.entries(subjects, subjects)]
+
+
+class ReportIncidentView(IncidentFormView):
+    form_class = ReportIncidentForm
+    service = services.report_incident
+    heading = "事故の報告"
+    submit_label = "報告"
+    queryset = None
+    success_message = "事故を報告しました。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"actor": self.user, "may_accept": rules.may(self.user, "accept_incident")}
+
+
+class EditIncidentView(IncidentFormView):
+    form_class = EditIncidentForm
+    service = services.edit_incident
+    heading = "事故の編集"
+
+    @cached_property
+    def asked(self) -> list[str]:
+        """The fields that the step named by `?only=` lacks; none for the whole form."""
+        purpose = self.request.GET.get("only")
+        if purpose not in (lacking.DUTIES, lacking.CLOSING):
+            return []
+        find = lacking.for_duties if purpose == lacking.DUTIES else lacking.for_closing
+        return list(find(self.object, duties_of(self.object, self.today)))
+
+    @property
+    def title(self) -> str:
+        return "不足項目の入力" if self.asked else self.heading
+
+    def get_form_class(self) -> type[EditIncidentForm]:
+        return LackingFactsForm if self.asked else EditIncidentForm
+
+    def form_options(self) -> dict[str, Any]:
+        options = {"for_office": Role.OFFICE in self.user.roles_today, "incident": self.object}
+        return options | ({"asked": self.asked} if self.asked else {})
+
+
+class AcceptIncidentView(ActionView):
+    queryset = INCIDENTS
+    service = services.accept_incident
+    success_message = "受け付けました。"
+
+
+class CloseIncidentView(ActionView):
+    queryset = INCIDENTS
+    service = services.close_incident
+    success_message = "対応を終了しました。"
+
+
+class ReopenIncidentView(IncidentFormView):
+    form_class = ReasonForm
+    service = services.reopen_incident
+    heading = "終了の取消し"
+    submit_label = "対応中に戻す"
+
+
+class CancelIncidentView(IncidentFormView):
+    form_class = ReasonForm
+    service = services.cancel_incident
+    heading = "事故の取消し"
+    submit_label = "取消し"
+
+
+class UndoAcceptanceView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_acceptance
+    heading = "受付の取消し"
+    explanation = "受付待ちに戻り、所管課が事故を編集できるようになります。受付番号は変わりません。"
+    submit_label = "受付待ちに戻す"
+
+
+class UndoCancellationView(IncidentFormView):
+    form_class = ReasonForm
+    service = reversals.undo_incident_cancellation
+    heading = "取り消した事故の復元"
+    explanation = "取り消す前の状態に戻ります。公表済みの事故は、再び公開されます。報告期限は、当初の日から起算します。"
+    submit_label = "復元"

@@ -1,0 +1,67 @@
+"""再発防止策のページ."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.http import HttpRequest
+
+from common.views import as_of
+from incidents.cases.forms.measures import EditMeasureForm, MeasureForm
+from incidents.cases.services import measures as services
+from incidents.cases.views.answering import IncidentFormView, PartActionView, PartFormView
+from incidents.models import Incident, Measure
+
+
+@dataclass(frozen=True)
+class Shown:
+    """措置 on a day: whether it was done by then, else how many days are left (None: no day was set)."""
+
+    measure: Measure
+    is_done: bool
+    days_left: int | None
+    on: date
+
+
+def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    """再発防止策 as of the day asked, the open ones first."""
+    return {"measures": _shown(incident.measures.in_use(), as_of(request).day)}
+
+
+class EditMeasuresView(IncidentFormView):
+    form_class = MeasureForm
+    form_takes = {"on": "today"}
+    service = services.edit_measures
+    heading = "再発防止策"
+    submit_label = "追加"
+    template_name = "incidents/edit_measures.html"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return measures_panel(self.request, self.object)
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.request.path
+
+
+class EditMeasureView(PartFormView):
+    form_class = EditMeasureForm
+    form_takes = {"on": "today"}
+    service = services.edit_measure
+    heading = "再発防止策の編集"
+    parts = "measures"
+
+
+class RemoveMeasureView(PartActionView):
+    service = services.remove_measure
+    success_message = "再発防止策の1件を取り消しました。経過は履歴に残ります。"
+    parts = "measures"
+
+
+def _shown(measures: Iterable[Measure], on: date) -> list[Shown]:
+    rows = []
+    for measure in measures:
+        is_done = bool(measure.done_on and measure.done_on <= on)
+        left = (measure.due_on - on).days if measure.due_on and not is_done else None
+        rows.append(Shown(measure, is_done, left, on))
+    return sorted(rows, key=lambda row: row.is_done)

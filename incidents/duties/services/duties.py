@@ -1,0 +1,103 @@
+"""報告義務の判定と、本人への通知の例外: what is answered to each head of the law, and who is not told."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from django.db import transaction
+
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from incidents.cases.services.rows import locked
+from incidents.duties.severity import by_the_facts
+from incidents.duties.standing import duties_of
+from incidents.models import DutyAnswer, DutyReply, Incident
+from organization import rules
+
+
+class NotAsked(DomainError):
+    """問われていない号: the day of knowing is missing, or the law did not hold then."""
+
+    def __init__(self, why: str) -> None:
+        super().__init__(f"報告義務は判定できません。{why}")
+
+
+class NoticeNotOwed(DomainError):
+    """通知の義務なし: what is not owed needs no exception."""
+
+    def __init__(self) -> None:
+        super().__init__("報告義務に該当する号がないため、本人への通知の例外は記録できません。")
+
+
+class NoMyNumber(DomainError):
+    """A 重大事故 is one of 特定個人情報."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "特定個人情報を含まない事故は、重大事故に該当しません。含む場合は、先に事故の「特定個人情報」を修正してください。"
+        )
+
+
+@transaction.atomic
+def answer_duties(
+    incident: Incident, *, answers: Mapping[str, tuple[DutyReply, str]], lock: int, on: date, actor: Actor
+) -> Incident:
+    """報告義務の判定: to each head, by its code, a reply and its reason; heads left out stay as they are.
+
+    What was answered before stays in the history. The same answer with the same reason is none anew: one that the facts
+    have left since stays so. Raises StaleEdit, NotAsked, ValidationError (「非該当」 without a reason).
+    """
+    incident = locked(incident, actor, "answer_duties")
+    incident.check_lock(lock)
+    suggested = _suggestions(incident, answers, on)
+    before = {row.head: row for row in incident.duty_answers.all()}
+    for code, (reply, reason) in answers.items():
+        row = before.get(code) or DutyAnswer(incident=incident, head=code)
+        if row.pk and (row.reply, row.reason) == (reply, reason):
+            continue
+        row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
+        row.full_clean()
+        row.save_as(actor, action="answer_duties")
+    return incident.save_as(actor, action="answer_duties")
+
+
+def _suggestions(incident: Incident, answers: Mapping[str, tuple[DutyReply, str]], on: date) -> dict[str, DutyReply]:
+    """By head what the facts say to it on the day. Raises NotAsked where one of `answers` is not asked for."""
+    duties = duties_of(incident, on)
+    asked = {question.head.code: question.suggestion.reply for question in duties.answerable}
+    if not answers.keys() <= asked.keys():
+        words = "" if duties.is_known else duties.knowing.words
+        raise NotAsked(words or "".join(part.not_asked for part in duties.laws))
+    return asked
+
+
+@transaction.atomic
+def exempt_notice(incident: Incident, *, exemption: str, measure: str, lock: int, on: date, actor: Actor) -> Incident:
+    """本人に通知しない場合: the ground and what is done in its place; without a ground it is taken back.
+
+    Raises StaleEdit, NoticeNotOwed, ValidationError (a difficult notice without a measure in its place).
+    """
+    incident = locked(incident, actor, "exempt_notice")
+    incident.check_lock(lock)
+    if exemption and not duties_of(incident, on).notice.articles:
+        raise NoticeNotOwed
+    incident.notice_exemption, incident.substitute_measure = exemption, measure if exemption else ""
+    incident.exemption_decided_on = on
+    incident.full_clean()
+    return incident.save_as(actor, action="exempt_notice")
+
+
+@transaction.atomic
+def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: int, actor: Actor) -> Incident:
+    """Record whether the incident is a 重大事故. Raises StaleEdit, ReasonRequired, NoMyNumber."""
+    incident = locked(incident, actor, "settle_severity")
+    incident.check_lock(lock)
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["settle_severity"].label)
+    if is_serious and incident.has_my_number is False:
+        raise NoMyNumber
+    replies = dict(incident.duty_answers.values_list("head", "reply"))
+    found = by_the_facts(incident, incident.quantities.filter(is_removed=False), replies)
+    incident.is_serious, incident.serious_reason = is_serious, reason
+    incident.serious_ground = found.ground if found else ""
+    incident.full_clean()
+    return incident.save_as(actor, action="settle_severity", reason=reason)

@@ -1,0 +1,82 @@
+"""報告・通知先: entered, put right, and taken out with a reason; the letter that went out is never exchanged."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from files.forms import Upload
+from files.services import store
+from files.storage import digest_of
+from history.errors import ReasonRequired
+from history.writing import Actor
+from incidents.cases.services.rows import locked, locked_row
+from incidents.cases.stamps import check_stamp
+from incidents.keeping import LETTER
+from incidents.models import Incident, Telling
+from organization import rules
+
+TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
+
+
+@transaction.atomic
+def edit_tellings(
+    incident: Incident, *, values: Mapping[str, Any], on: date, actor: Actor, letter: Upload | None = None
+) -> Telling:
+    """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
+
+    The same again (two clicks) gives the first back. Raises ValidationError (told before there was anything to tell,
+    or on a day to come), FileRefused.
+    """
+    incident = locked(incident, actor, "edit_tellings")
+    row = Telling(incident=incident, **values)
+    _check(row, on)
+    row.full_clean()
+    for there in incident.tellings.in_use().select_related("letter"):
+        if _is_same(there, row, letter):
+            return there
+    if letter is not None:
+        row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
+    return row.save_as(actor, action="edit_tellings")
+
+
+@transaction.atomic
+def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Telling:
+    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
+    row = locked_row(row, actor, "edit_telling")
+    check_stamp(row, lock)
+    for name, value in values.items():
+        setattr(row, name, value)
+    _check(row, on)
+    row.full_clean()
+    return row.save_as(actor, action="edit_telling")
+
+
+@transaction.atomic
+def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
+    """報告・通知先の取消し: it stays in the trail, with its letter. Raises ReasonRequired, RowGone."""
+    row = locked_row(row, actor, "remove_telling")
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["remove_telling"].label)
+    row.is_removed = True
+    return row.save_as(actor, action="remove_telling", reason=reason)
+
+
+def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:
+    """Whether a telling that stands says the same, with the same letter."""
+    digest = there.letter.digest if there.letter else None
+    same_letter = digest == (digest_of(letter.content) if letter else None)
+    return same_letter and all(getattr(there, name) == getattr(row, name) for name in TELLING_FIELDS)
+
+
+def _check(row: Telling, on: date) -> None:
+    """Nothing is told before it happened or was known, nor before the day has come (ValidationError)."""
+    incident = row.incident
+    told = row.told_on
+    for label, day in (("発生日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):
+        if told.end and day.start and told.end < day.start:
+            raise ValidationError({"told_on": f"報告・通知日（{told.text}）が、{label}（{day.text}）より前です。"})
+    if told.start and told.start > on:
+        raise ValidationError({"told_on": f"報告・通知日（{told.text}）は、未来の日付です。"})

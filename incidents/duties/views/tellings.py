@@ -1,0 +1,53 @@
+"""報告・通知先のページ."""
+
+from typing import Any
+
+from django.http import HttpRequest
+
+from common.views import as_of
+from incidents.cases.views.answering import IncidentFormView, PartFormView
+from incidents.duties.forms.tellings import EditTellingForm, TellingForm
+from incidents.duties.services import tellings as services
+from incidents.models import Incident
+from web.forms import ReasonForm
+
+
+def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    """報告・通知先 by the day asked, the first told first; a day given only as a month stays where it begins."""
+    asked = request.GET.get("as_of", "")
+    rows = incident.tellings.as_of(as_of(request).day) if asked else incident.tellings.in_use()
+    return {"tellings": rows.select_related("letter")}
+
+
+class EditTellingsView(IncidentFormView):
+    form_class = TellingForm
+    form_takes = {"on": "today"}
+    service = services.edit_tellings
+    heading = "報告・通知先"
+    submit_label = "追加"
+    template_name = "incidents/edit_tellings.html"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {}  # the form's `of` is for a 知らせ, not for the case
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return tellings_panel(self.request, self.object)
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.request.path
+
+
+class EditTellingView(PartFormView):
+    form_class = EditTellingForm
+    form_takes = {"on": "today"}
+    service = services.edit_telling
+    heading = "報告・通知先の編集"
+    parts = "tellings"
+
+
+class RemoveTellingView(PartFormView):
+    form_class = ReasonForm
+    service = services.remove_telling
+    heading = "報告・通知先の取消し"
+    submit_label = "取消し"
+    parts = "tellings"

@@ -1,0 +1,47 @@
+"""The rows of an incident file, put into the form in which the register reads them."""
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import cache
+
+from exchange.drafts import Remark
+from exchange.rows import Record
+from incidents.cases.sharing import line_of
+from incidents.importing.department_cells import departments_in
+from incidents.importing.table_book import DEPARTMENTS, KIND, NUMBER
+
+_MERGED = 3  # cells merged with the row above that show a row without 番号 to be a part of it
+
+
+def one_row_each(records: Sequence[Record]) -> list[Record]:
+    """An incident that has a row for each of its departments, as one record."""
+    found: list[Record] = []
+    for record in records:
+        if found and _continues(found[-1], record):
+            name = record.cells[DEPARTMENTS]
+            found[-1].cells[DEPARTMENTS] += f"、{name}"
+            words = f"{record.place}行目は同じ事故の続きと読み、所管に「{name[:40]}」を加えました。"
+            found[-1].remarks.append(Remark(DEPARTMENTS, words))
+        else:
+            found.append(record)
+    return found
+
+
+def list_departments(records: Sequence[Record], is_known: Callable[[str], bool]) -> None:
+    """Part the names of each 所管 cell by 「、」, so that a name which the user has matched is found in it."""
+    names_in = cache(lambda cell: departments_in(cell, is_known))
+    for record in records:
+        with suppress(ValueError):  # told at its cell later
+            if len(names := names_in(record.cells.get(DEPARTMENTS, ""))) > 1:
+                record.cells[DEPARTMENTS] = "、".join(map(line_of, names))
+
+
+def _continues(above: Record, record: Record) -> bool:
+    names = above.cells.get(DEPARTMENTS), record.cells.get(DEPARTMENTS)
+    if not all(names) or names[0] == names[1] or not (record.cells.get(NUMBER) or len(record.merged) >= _MERGED):
+        return False
+    return all(
+        text == above.cells.get(label) or (label == KIND and not text)
+        for label, text in record.cells.items()
+        if label != DEPARTMENTS
+    )

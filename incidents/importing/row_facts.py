@@ -1,0 +1,191 @@
+"""行の事実: when, by whom and how many, from 内容 and from the columns that other offices have for them."""
+
+import re
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+
+from common import fiscal_year
+from common.values import Read, dates
+from common.wareki import BLANK, PartialDate
+from exchange.cells import UnknownValueError, used
+from exchange.drafts import Remark
+from incidents import occurrence
+from incidents.cases import actors, figures
+from incidents.cases.figures import Figure
+from incidents.models import ActorKind
+from incidents.models.quantities import PERSONS
+from incidents.publication import told
+from incidents.publication.told import Told
+
+TOLD, OCCURRED, NOTICED, YEAR, ACTOR = "内容", "発生日", "発覚日", "年度", "発生元"
+# Each heading with the unit of a bare number under it.
+COUNTS = {"件数・人数": "", "件数": "件", "世帯数": "世帯", "人数": PERSONS}
+ITEMS = "個人情報の項目"
+HEADINGS = (TOLD, OCCURRED, NOTICED, YEAR, ACTOR, ITEMS, *COUNTS)
+_NOUGHT = re.compile(r"[0０]\s*[^\W\d]{0,3}")
+_POINT_NOUGHT = re.compile(r"(?<=\d)\.00?\Z")  # 2.0, as programs export a whole number
+_SUBJECT = re.compile(r"(?P<actor>.{3,10}?)(?:の?(?:職員|従業員|社員|担当者))?(?:が|において)")
+_NOTED = re.compile(r"(?P<actor>[^（(:：]+)(?:[（(:：](?P<note>[^（()）]*)[）)]?)?")
+
+
+@dataclass
+class RowFacts:
+    """What the cells of a row say together; `told` is None where a heading has one of the `faults`."""
+
+    told: Told | None = None
+    noticed_on: PartialDate = BLANK
+    names_actor: bool = True  # false where the file has no place for it
+    faults: dict[str, ValueError] = field(default_factory=dict)
+    remarks: list[Remark] = field(default_factory=list)
+
+
+def is_list(headings: Collection[str]) -> bool:
+    """Whether a file has its dates in columns of their own, and not in 内容 as a printed table has."""
+    return OCCURRED in headings or NOTICED in headings
+
+
+def read(cells: Mapping[str, str]) -> RowFacts:
+    """The facts of a row; `cells` has those of HEADINGS that the file has."""
+    row = RowFacts()
+    year = _year(row, cells.get(YEAR, ""))
+    row.noticed_on = _noticed(row, _spelt_out(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
+    counts = _counts(row, cells)
+    if not counts and (beside_items := told.counted_apart(cells.get(ITEMS, ""))[1]):
+        counts = {TOLD: beside_items}
+    try:
+        found = told.read(cells[TOLD], needs_date=not is_list(cells), year=year, any_unit=not counts)
+    except ValueError as refusal:
+        row.faults[TOLD] = refusal
+        return row
+    if found.occurred_on:
+        used(Read(None, told.beside_date(cells[TOLD])), TOLD, row.remarks)
+    day = _occurred(row, found.occurred_on, cells.get(OCCURRED, ""), year)
+    found = _with_actor(row, replace(found, occurred_on=day, figures=_merged(row, found.figures, counts, cells)), cells)
+    row.told = None if row.faults else found
+    return row
+
+
+def _year(row: RowFacts, cell: str) -> int | None:
+    if not cell:
+        return None
+    try:
+        return occurrence.year_of(told.day_in(f"{cell.removesuffix('年度').removesuffix('年')}年度"))
+    except ValueError:
+        row.faults[YEAR] = ValueError(f"「{cell[:30]}」は年度として読めません。例：令和3年度")
+        return None
+
+
+def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDate:
+    try:
+        day = told.day_in(cell, year)
+    except ValueError as refusal:
+        row.faults[heading] = refusal
+        return BLANK
+    if day.is_open:
+        row.faults[heading] = ValueError(f"「{cell}」には終わりがありません。例：令和3年5月～7月")
+    elif told.lacks_era(cell):
+        row.remarks.append(Remark(heading, f"元号のない「{cell}」を、{occurrence.display(day)}と読みました。"))
+    return day
+
+
+def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
+    """「同年7月2日」, 「同月5日」 and 「同日」 refer to the day of the row's earlier column."""
+    with suppress(ValueError):
+        if cell.startswith("同") and (day := told.day_in(earlier, year)).start:
+            start = day.start
+            known = {"同年": f"{start.year}年", "同月": f"{start.year}年{start.month}月", "同日": earlier}
+            return known[cell[:2]] + cell[2:] * (cell[:2] != "同日") if cell[:2] in known else cell
+    return cell
+
+
+def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:
+    """Of a period, the day on which it was first noticed."""
+    if (ends := dates.split_period(cell)) and ends[0] and dates.no_end(ends[1]) == "":
+        cell = ends[0].strip()
+    day = _date(row, NOTICED, cell, year)
+    if period := occurrence.ends_of(day):
+        day = used(Read(period[0], f"～{period[1]}"), NOTICED, row.remarks)
+    return BLANK if occurrence.is_unknown(day) else day
+
+
+def _occurred(row: RowFacts, in_text: PartialDate, cell: str, year: int | None) -> PartialDate:
+    own = _date(row, OCCURRED, cell, year)
+    if own and in_text and not occurrence.overlap(own, in_text):
+        one, other = occurrence.display(own), occurrence.display(in_text)
+        row.faults[OCCURRED] = ValueError(f"発生日は「{one}」、内容では「{other}」です。どちらかにそろえてください。")
+    day = own if own and not occurrence.holds(own, in_text) else in_text
+    if day:
+        return day
+    if not occurrence.is_unknown(own) and not occurrence.is_unknown(in_text) and OCCURRED not in row.faults:
+        row.remarks.append(Remark(OCCURRED, "発生日がないため、「不明」とします。"))
+    day = occurrence.counted_from(replace(BLANK, text=occurrence.UNKNOWN), row.noticed_on)
+    if found_in := occurrence.year_of(day):
+        row.remarks.append(Remark(OCCURRED, f"発覚した{fiscal_year.label(found_in)}の事故として数えます。"))
+    return occurrence.unknown_in(year) if year and not day else day
+
+
+def _counts(row: RowFacts, cells: Mapping[str, str]) -> dict[str, list[Figure]]:
+    """By heading; a nought beside another column's figure says only that its unit was not counted."""
+    filled = {heading: _POINT_NOUGHT.sub("", cells[heading]) for heading in COUNTS if cells.get(heading)}
+    counted = {heading: cell for heading, cell in filled.items() if not _NOUGHT.fullmatch(cell)} or filled
+    found = {}
+    for heading, cell in counted.items():
+        try:
+            found[heading] = used(figures.read(cell, COUNTS[heading]), heading, row.remarks)
+        except ValueError as refusal:
+            choices = [f"{cell}{PERSONS}", f"{cell}件"] if cell.replace(",", "").isdecimal() else []
+            is_bare = choices and not COUNTS[heading]
+            row.faults[heading] = UnknownValueError(str(refusal), choices) if is_bare else refusal
+    return found
+
+
+def _merged(
+    row: RowFacts, in_text: list[Figure], counts: Mapping[str, list[Figure]], cells: Mapping[str, str]
+) -> list[Figure]:
+    """The figures of 内容 and of the columns, each once; a column's 不明 takes nothing from a figure in 内容."""
+    found = list(in_text)
+    for heading, own in counts.items():
+        before = {(one.unit, one.of_what, one.is_gross): one for one in found}
+        for one in own:
+            other = before.get((one.unit, one.of_what, one.is_gross))
+            if other is None and not (one.value is None and in_text):
+                found.append(one)
+            elif other is not None and other != one and one.value is not None:
+                words = f"「{figures.words(one)}」と「{figures.words(other)}」"
+                row.faults[heading] = ValueError(f"同じ行に{words}があります。どちらかにそろえてください。")
+    row.remarks += [
+        Remark(TOLD, f"「{figures.words(one)}」を件数・人数と読みました。")
+        for one in in_text
+        if one.unit not in figures.UNITS
+    ]
+    heading = next((heading for heading in COUNTS if heading in cells), "")
+    if not found and heading and not row.faults:
+        found = [figures.unknown(COUNTS[heading] or "件")]
+        row.remarks.append(Remark(heading, f"数がないため、「{figures.words(found[0])}」とします。"))
+    return found
+
+
+def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
+    if cell := cells.get(ACTOR):
+        match = _NOTED.fullmatch(cell)
+        actor = actors.named(match["actor"]) if match else None
+        if match is None or actor is None:
+            labels = [str(label) for label in ActorKind.labels]
+            words = "、".join(f"「{label}」" for label in labels)
+            message = f"「{cell[:40]}」という発生元はありません。つぎの中から選択してください：{words}"
+            row.faults[ACTOR] = UnknownValueError(message, labels)
+            return found
+        if found.actor not in (ActorKind.WARD, actor):
+            words = f"発生元は「{actor.label}」、内容では「{ActorKind(found.actor).label}」です。"
+            row.faults[ACTOR] = ValueError(f"{words}どちらかにそろえてください。")
+        return replace(found, actor=actor, actor_note=(match["note"] or "").strip() or found.actor_note)
+    if found.actor != ActorKind.WARD or found.actor_note or not is_list(cells):
+        return found
+    subject = _SUBJECT.match(found.summary)
+    actor = actors.named(subject["actor"]) if subject else None
+    if subject is None or actor in (None, ActorKind.WARD):
+        row.names_actor = ACTOR in cells
+        return found
+    row.remarks.append(Remark(TOLD, f"「{subject[0]}」とあるため、発生元を「{ActorKind(actor).label}」と読みました。"))
+    return replace(found, actor=ActorKind(actor))

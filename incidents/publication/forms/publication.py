@@ -1,0 +1,96 @@
+"""事故の公表の入力らん."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from common.municipality import localize_lazy
+from common.validators import long_text, reason_text
+from common.wareki import Precision, format_date
+from incidents.models import Incident, Publication
+from incidents.publication.services.publishing import is_published
+from web.forms import ECHO, CaseForm, area
+
+
+class DecidePublicationForm(CaseForm):
+    """公表方法の決定."""
+
+    publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
+    publication_ground = forms.CharField(
+        label="公表方法の理由",
+        required=False,
+        widget=area(2),
+        validators=[reason_text],
+        help_text=localize_lazy(
+            "基準と異なる方法とする場合（区長の判断で直ちに公表する場合など）や、公表しない場合に入力します。"
+        ),
+    )
+    public_summary = forms.CharField(
+        label="公表する内容",
+        required=False,
+        widget=area(5),
+        validators=[long_text],
+        help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。空欄のときは、事故の「内容」を公表します。",
+    )
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
+    reason = forms.CharField(
+        label="訂正の理由",
+        required=False,
+        widget=area(2),
+        validators=[reason_text],
+        help_text="公表済みの内容を訂正する場合に入力します。",
+    )
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    field_order = ("publication", "publication_ground", "public_summary", "names_checked", "published_on", "reason")
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not is_published(incident):
+            del self.fields["reason"], self.fields["published_on"]
+        elif incident.published_on.precision != Precision.DAY:  # taken over from a table: it may stay a month
+            self.fields["published_on"].required = False
+
+    @classmethod
+    def of(cls, incident: Incident) -> dict[str, Any]:
+        """What the boxes show."""
+        shown = {
+            name: getattr(incident, name) for name in ("publication", "publication_ground", "public_summary", "lock")
+        }
+        day = incident.published_on
+        return shown | {"published_on": day.text if day.precision == Precision.DAY else ""}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {"reason": "", "published_on": None} | self.cleaned_data
+
+
+class PublishForm(CaseForm):
+    """事故の公表."""
+
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @classmethod
+    def of(cls, incident: Incident) -> dict[str, Any]:
+        """What the boxes show."""
+        return {"lock": incident.lock, "published_on": format_date(timezone.localdate())}
+
+
+class PublishBatchForm(CaseForm):
+    """一括公表."""
+
+    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
+    # The cases that the page showed: nobody publishes one that they have not seen.
+    incidents = forms.TypedMultipleChoiceField(coerce=int, widget=forms.MultipleHiddenInput)
+
+    def __init__(self, *args: Any, waiting: list[Incident], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        shown = [str(value) for value in self.data.getlist("incidents")] if self.is_bound else []
+        keys = [row.pk for row in waiting]
+        # What was shown and waits no more is refused by the service, which says why.
+        self.fields["incidents"].choices = [(key, key) for key in {*keys, *map(int, filter(str.isdecimal, shown))}]
+        self.fields["incidents"].initial = keys
+        self.fields["published_on"].initial = format_date(timezone.localdate())

@@ -1,0 +1,239 @@
+"""事故の公表: how a case is published, and the day on which it was; one at once, the others of a period together."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.db import transaction
+
+from common.wareki import PartialDate, format_date
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from incidents.models import Incident, Publication, StatementKind
+from incidents.publication.publishing import (
+    PUBLISHING,
+    Period,
+    names_told,
+    overtaken,
+    policy_on,
+    public_texts,
+    public_words,
+    suggestion,
+    unjudged,
+    waiting,
+)
+from incidents.statements.joint_releases import statements_about
+from incidents.statements.staff_names import require_no_staff_names
+from organization import rules
+
+
+class GroundRequired(DomainError):
+    """理由の未記入: the way differs from what the criteria say, or the case is not published."""
+
+    def __init__(self) -> None:
+        super().__init__("公表基準と異なる方法とする場合や公表しない場合は、理由を入力してください。")
+
+
+class NoDecisionByHead(DomainError):
+    """区長の判断によらない: the criteria in force publish nothing at once but for their heads."""
+
+    def __init__(self) -> None:
+        super().__init__("現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。")
+
+
+class LooksLikeName(DomainError):
+    """名前と思われる語: the words for everybody may name a school or a person."""
+
+    def __init__(self, names: Collection[str]) -> None:
+        super().__init__(
+            f"学校名・個人名と思われる語があります（{'、'.join(names)}）。"
+            "名前でない場合は、確認欄にチェックを入れてください。"
+        )
+
+
+class AlreadyPublished(DomainError):
+    """公表済み: what everybody has read is not taken back by another decision, nor published twice."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "既に公表した事故です。公表方法は変更できません。公表内容と公表日は、理由を入力して訂正できます。"
+        )
+
+
+class PressReleaseIsOut(DomainError):
+    """発表済み: what the press was told of is not kept back any more."""
+
+    def __init__(self, issued_on: date) -> None:
+        super().__init__(
+            f"この事故は、{format_date(issued_on)}にプレスリリースで発表しています。「公表しない」にはできません。"
+        )
+
+
+class NotDecided(DomainError):
+    """公表方法の未決定: published is only what was decided to be."""
+
+    def __init__(self, way: Publication) -> None:
+        super().__init__(f"公表方法が「{way.label}」に決まっていません。")
+
+
+class FutureDay(DomainError):
+    """先の日: what is written down has happened."""
+
+    def __init__(self, on: date) -> None:
+        super().__init__(f"公表日は、本日（{format_date(on)}）までの日にしてください。")
+
+
+class CriteriaSayAtOnce(DomainError):
+    """直ちに公表する事故: what became known since the decision puts it under a head that is published at once."""
+
+    def __init__(self, incidents: Collection[Incident]) -> None:
+        super().__init__(
+            f"公表基準では、直ちに公表する事故があります（{'、'.join(map(str, incidents))}）。"
+            "公表方法を変更するか、一括公表とする理由を入力してください。"
+        )
+
+
+class NotJudged(DomainError):
+    """判断待ちの事故: by its facts a case falls under a head that is published at once, and nobody has judged it."""
+
+    def __init__(self, incidents: Collection[Incident]) -> None:
+        super().__init__(
+            f"報告義務を判定していない事故があります（{'、'.join(map(str, incidents))}）。"
+            "事故の内容では、直ちに公表する号に該当します。先に報告義務を判定してください。"
+        )
+
+
+class OtherCases(DomainError):
+    """まとめて公表する事故の変更: the list is not the one that was shown."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
+        )
+
+
+@transaction.atomic
+def decide_publication(
+    incident: Incident,
+    *,
+    publication: str,
+    publication_ground: str,
+    public_summary: str,
+    names_checked: bool,
+    reason: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    published_on: date | None = None,
+) -> Incident:
+    """公表方法の決定 under the criteria of the day `on`, with the words for everybody (empty: those of the case).
+
+    Of a published case only the words and the day (`published_on`; None: as it is) are corrected, with a reason. Raises
+    GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff, LooksLikeName, AlreadyPublished,
+    FutureDay, ReasonRequired, StaleEdit.
+    """
+    incident = _locked(incident, actor, "decide_publication")
+    incident.check_lock(lock)
+    was_public = (public_words(incident), incident.published_on) if is_published(incident) else None
+    if was_public:
+        if publication != incident.publication:
+            raise AlreadyPublished
+        if not reason.strip():
+            raise ReasonRequired("公表した内容の訂正")
+    else:
+        _check_way(incident, publication, publication_ground, on)
+    incident.publication, incident.publication_ground = publication, publication_ground
+    incident.public_summary = public_summary
+    if publication in PUBLISHING:
+        require_public_words(incident, names_checked=names_checked)
+    if published_on is not None and is_published(incident):
+        _set_day(incident, published_on, on)
+    if was_public and was_public != (public_words(incident), incident.published_on):
+        incident.corrected_on = on
+    incident.full_clean()
+    return incident.save_as(actor, action="decide_publication", reason=reason)
+
+
+@transaction.atomic
+def publish_incident(incident: Incident, *, published_on: date, lock: int, on: date, actor: Actor) -> Incident:
+    """事故の公表 at once, on the day `published_on`. Raises NotDecided, AlreadyPublished, FutureDay, StaleEdit.
+
+    Raises NamesStaff, ValidationError for a day before the case was known.
+    """
+    incident = _locked(incident, actor, "publish_incident")
+    incident.check_lock(lock)
+    if is_published(incident):
+        raise AlreadyPublished
+    if incident.publication != Publication.AT_ONCE:
+        raise NotDecided(Publication.AT_ONCE)
+    return _publish(incident, published_on, on, actor, "publish_incident")
+
+
+@transaction.atomic
+def publish_batch(
+    period: Period, *, incidents: Collection[int], published_on: date, on: date, actor: Actor
+) -> list[Incident]:
+    """一括公表 of all cases that wait at the end of the period: exactly `incidents`, all or none.
+
+    Raises OtherCases, NotJudged, CriteriaSayAtOnce, FutureDay, NamesStaff, ValidationError (a day before a case was
+    known).
+    """
+    rules.require_action(actor, "publish_batch")
+    rows = waiting(rules.permitted(Incident.objects.select_for_update(), actor, "publish_batch"), period)
+    found = list(rows)
+    if {row.pk for row in found} != set(incidents) or not found:
+        raise OtherCases
+    policy = policy_on(on)
+    if waiting_for := [row for row in found if unjudged(row, policy)]:
+        raise NotJudged(waiting_for)
+    if at_once := [row for row in found if overtaken(row, policy)]:
+        raise CriteriaSayAtOnce(at_once)
+    for row in found:
+        row.lock += 1
+    return [_publish(row, published_on, on, actor, "publish_batch") for row in found]
+
+
+def require_public_words(incident: Incident, *, names_checked: bool) -> None:
+    """Raise NamesStaff for a name of staff in what everybody reads of a case, LooksLikeName for what may be another."""
+    texts = public_texts(incident)
+    require_no_staff_names(texts)
+    if not names_checked and (names := names_told(texts)):
+        raise LooksLikeName(names)
+
+
+def is_published(incident: Incident) -> bool:
+    """Whether everybody may have read of it: decided on, with a day."""
+    return incident.publication in PUBLISHING and not incident.published_on.is_blank
+
+
+def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
+    releases = statements_about(incident).issued().filter(kind=StatementKind.PRESS_RELEASE)
+    if way == Publication.WITHHELD and (release := releases.order_by("issued_on").first()):
+        raise PressReleaseIsOut(release.issued_on)
+    policy = policy_on(on)
+    if way == Publication.BATCH and unjudged(incident, policy):
+        raise NotJudged([incident])
+    told = suggestion(incident, policy)
+    is_told = told is not None and told.way == way
+    if not is_told and not ground.strip():
+        raise GroundRequired
+    if way == Publication.AT_ONCE and not is_told and policy is not None and not policy.by_decision:
+        raise NoDecisionByHead
+
+
+def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str) -> Incident:
+    require_no_staff_names(public_texts(incident))
+    _set_day(incident, day, on)
+    incident.full_clean()
+    return incident.save_as(actor, action=action)
+
+
+def _set_day(incident: Incident, day: date, on: date) -> None:
+    if day > on:
+        raise FutureDay(on)
+    incident.published_on = PartialDate.of(day)
+
+
+def _locked(incident: Incident, actor: Actor, action: str) -> Incident:
+    incident = Incident.objects.select_for_update().get(pk=incident.pk)
+    rules.require(actor, action, incident)
+    return incident

@@ -1,0 +1,248 @@
+"""事務処理ミスの年度の表 (表6 of the 運用状況; domain §5.1), for screen and paper: sheet code `incident-table`.
+
+It is one table that flows over the pages under a repeated header. 「同上」 stands where the cause is that of the row
+above, across kinds too, but not in the rows that the office named (`YearlyTable.breaks`) and never in the first row of
+a page (`flowed`).
+"""
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import pairwise
+from typing import Any
+
+from django.utils.safestring import SafeString
+
+from common import fiscal_year
+from common.wareki import PartialDate, era_of, format_date
+from files import issued
+from incidents import occurrence
+from incidents.ditto import DITTO, contract
+from incidents.models import ActorKind, Incident, Publication, YearlyTable
+from incidents.publication import yearly
+from incidents.publication.publishing import public_words
+from printing import output, pdf, sheets
+from printing.sheets import Sheet, register
+
+CODE = "incident-table"
+TEMPLATE = "incidents/_sheet_yearly_table.html"
+WITHHELD = "（内容は公表しない）"
+_UNDERSTOOD = "令和"  # the era that the table leaves out
+_ROW, _DITTO = "row-", "ditto-"  # with its number the name of a row and of its 「同上」, by which their page is found
+_NO_KIND = "no-kind-"  # likewise of an empty 種別 that must not begin a page
+_LAST_ON_PAPER = 2021  # up to 令和3年度 the table prints as it was published
+_MOST_HELD = 4
+_MOST_LAYOUTS = 6
+
+
+def values(table: YearlyTable) -> Mapping[str, Any]:
+    """year (令和3年度), breaks (numbers), rows [{number, kind, month, actor, summary, figures, cause, departments}].
+
+    Of an issued table what it said when it was issued, with its corrections [{on, reason}] since. With repeats_kind,
+    the first row of every page names its kind; a table that was issued without that key stays as it was.
+    """
+    return table.printed if table.printed is not None else as_it_stands(table)
+
+
+def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None) -> dict[str, Any]:
+    """As `values`, from the facts of now (`lines`, where they are read already)."""
+    found = yearly.lines(table.fiscal_year) if lines is None else lines
+    return {
+        "year": fiscal_year.label(table.fiscal_year),
+        "breaks": table.break_numbers,
+        "rows": [row_of(line) for line in found],
+        **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
+    }
+
+
+def row_of(line: yearly.Line) -> dict[str, Any]:
+    """One row of the table as texts, in the words for the public; of a case kept back only that there is one."""
+    incident = line.incident
+    told = {"number": line.number, "kind": incident.kind.name}
+    if incident.publication == Publication.WITHHELD:
+        nothing = {"month": "", "actor": "", "figures": [], "cause": "", "departments": []}
+        return {**told, "summary": WITHHELD, **nothing}
+    return {
+        **told,
+        "month": month_words(incident.occurred_on),
+        "actor": actor_words(incident),
+        "summary": public_words(incident),
+        "figures": [str(one) for one in line.quantities],
+        "cause": incident.cause,
+        "departments": list(line.departments),
+    }
+
+
+def month_words(day: PartialDate) -> str:
+    """「3年5月」 (令和 is understood), 「平成31年4月」; the year or what else is known where no month is.
+
+    A range over several months has both: 「3年5月～3年6月」.
+    """
+    if occurrence.is_unknown(day):
+        return occurrence.UNKNOWN
+    if day.start is None:
+        return ""
+    if ends := occurrence.ends_of(day):
+        first, last = (month_words(replace(end, text="")) for end in ends)
+        # An end without its era would be read as of the era of the start.
+        era = _UNDERSTOOD if era_of(day.start).name != _UNDERSTOOD and last[0] in "元123456789" else ""
+        return first if first == last else f"{first}～{era}{last}"
+    era = era_of(day.start)
+    if day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month) or era_of(day.end) != era:
+        return day.display().removeprefix(_UNDERSTOOD)
+    month = format_date(day.start)
+    return month[: month.index("月") + 1].removeprefix(_UNDERSTOOD)
+
+
+def actor_words(incident: Incident) -> str:
+    """「委託事業者（区内病院）」; nothing for the ward itself."""
+    return "" if incident.actor == ActorKind.WARD and not incident.actor_note else incident.actor_words
+
+
+def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
+    """The template's context: sheet, mark, lead, corrections, caption, labels, tables [{rows, groups}].
+
+    Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words), mark.
+    """
+    wording = layout["wording"]
+    labels, phrases = wording["labels"], wording["phrases"]
+    rows = values.get("rows", ())
+    year = values.get("year", "")
+    return {
+        "sheet": {"code": layout["code"], "title": layout["title"]},
+        "mark": values.get("mark", ""),
+        "lead": phrases["lead" if rows else "none"].format(year=year),
+        "corrections": [_correction_words(one) for one in values.get("corrections", ())],
+        "caption": phrases["caption"],
+        "labels": [(name, labels[name]) for name in ("number", "kind", "content", "cause", "departments")],
+        "tables": _tables(values, phrases) if rows else [],
+    }
+
+
+def _correction_words(correction: Mapping[str, str]) -> str:
+    """「令和5年6月1日訂正（1件は事故ではなかったため）」."""
+    reason = f"（{correction['reason']}）" if correction["reason"] else ""
+    return f"{format_date(date.fromisoformat(correction['on']))}訂正{reason}"
+
+
+def _tables(values: Mapping[str, Any], phrases: Mapping[str, str]) -> list[dict[str, Any]]:
+    """The parts of the table, each of which begins with a cause in words."""
+    rows, breaks = values["rows"], values.get("breaks", ())
+    begins = {*breaks, *values.get("page_starts", ())}
+    counts, told = Counter(row["kind"] for row in rows), set()
+    tables: list[dict[str, Any]] = []
+    begun = [place for place, row in enumerate(rows) if values.get("in_full") or row["number"] in begins]
+    causes = contract([row["cause"] for row in rows], begun)
+    for row, cause in zip(rows, causes, strict=True):
+        if not tables or row["number"] in begins:
+            tables.append({"rows": []})
+        is_first = row["kind"] not in told
+        told.add(row["kind"])
+        may_repeat = values.get("repeats_kind") and not is_first
+        again = row["kind"] if may_repeat and row["number"] in values.get("page_starts", ()) else ""
+        tables[-1]["rows"].append(
+            {
+                **row,
+                "name": f"{_ROW}{row['number']}",
+                "ditto_name": f"{_DITTO}{row['number']}" if cause != row["cause"] else "",
+                "kind": phrases["counted"].format(kind=row["kind"], count=counts[row["kind"]]) if is_first else again,
+                "kind_name": f"{_NO_KIND}{row['number']}" if may_repeat and not again else "",
+                "content": _content(row, phrases),
+                "figures": _figures(row["figures"], phrases),
+                "cause": cause,
+            }
+        )
+    # Who named the breaks has fixed the words, so a few 「同上」 rather move to the next page with their cause.
+    return [table | {"groups": _groups(table["rows"], _MOST_HELD if breaks else 0)} for table in tables]
+
+
+def _groups(rows: Sequence[Mapping[str, Any]], most_held: int) -> list[dict[str, Any]]:
+    """Each cause with its 「同上」; with up to `most_held` of them it stays on one page."""
+    starts = [place for place, row in enumerate(rows) if not place or row["cause"] != DITTO]
+    runs = [rows[start:end] for start, end in pairwise([*starts, len(rows)])]
+    return [{"rows": run, "is_whole": 0 < len(run) - 1 <= most_held} for run in runs]
+
+
+def told_of(row: Mapping[str, Any]) -> str:
+    """「3年5月 委託事業者 …を紛失」: a row by what it says, whatever the layout."""
+    return " ".join(filter(None, (row["month"], row["actor"], row["summary"])))
+
+
+def _content(row: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
+    """「【3年5月】 （委託事業者）…を紛失」, as far as there is something to say."""
+    month = phrases["month"].format(month=row["month"]) if row["month"] else ""
+    actor = phrases["actor"].format(actor=row["actor"]) if row["actor"] else ""
+    return f"{month}{actor}{row['summary']}"
+
+
+def _figures(figures: Sequence[str], phrases: Mapping[str, str]) -> str:
+    """「（1名分）」."""
+    return phrases["figures"].format(figures=phrases["between"].join(figures)) if figures else ""
+
+
+def fragment(table: YearlyTable, told: Mapping[str, Any], today: date) -> SafeString:
+    """`told` (see `values`) as HTML."""
+    sheet = sheets.get(CODE)
+    return sheets.render_fragment(sheet, told, sheets.layout_for(sheet, table, today=today))
+
+
+def draft_mark(table: YearlyTable) -> str:
+    """What a file says of itself while it is not the published table."""
+    return "下書き" if table.issued_on is None and table.fiscal_year > _LAST_ON_PAPER else ""
+
+
+def printed(table: YearlyTable, today: date, allow_missing: bool) -> bytes:
+    """The table as PDF. Raises MissingGlyphs unless `allow_missing`, NoLayout."""
+    told = {**values(table), "mark": draft_mark(table)}
+
+    def paged(paging: Mapping[str, Any]) -> list[str]:
+        return output.checked([fragment(table, {**told, **paging}, today)], allow_missing=allow_missing)
+
+    return pdf.render(flowed(paged), title=str(table))
+
+
+def flowed(paged: Callable[[Mapping[str, Any]], list[str]]) -> list[str]:
+    """The fragments that `paged` gives once no page begins with 「同上」 or an empty 種別.
+
+    `paged` takes more keys for `context`.
+    A cause that is put into words may push rows to the next page, so the pages are laid out again until they hold.
+    """
+    starts: list[int] = []
+    for _ in range(_MOST_LAYOUTS):
+        fragments = paged({"page_starts": starts})
+        if not any(f'id="{name}' in one for one in fragments for name in (_DITTO, _NO_KIND)):
+            return fragments
+        found = _dittos_on_top(pdf.lay_out(fragments, title=CODE).document.pages)
+        if not found:
+            return fragments
+        starts = [*starts, *found]
+    return paged({"in_full": True})
+
+
+def _dittos_on_top(pages: Sequence[Any]) -> list[int]:
+    """The numbers of the rows that begin a page with 「同上」 or an empty 種別."""
+    numbers = []
+    for page in pages:
+        rows = [int(name.removeprefix(_ROW)) for name in page.anchors if name.startswith(_ROW)]
+        if rows and any(f"{name}{min(rows)}" in page.anchors for name in (_DITTO, _NO_KIND)):
+            numbers.append(min(rows))
+    return numbers
+
+
+def register_yearly_table() -> None:
+    """Called once, while the application starts."""
+    register(
+        Sheet(
+            code=CODE,
+            title="事故の年度別一覧",
+            template=TEMPLATE,
+            queryset=YearlyTable.objects.order_by("fiscal_year").all,
+            values=values,
+            context=context,
+            form_date=lambda table: table.issued_on,
+            label=str,
+            bound=printed,
+        )
+    )
+    issued.register(CODE, issued_on=lambda table: table.issued_on, numbers_unkept=True)

@@ -1,0 +1,124 @@
+"""事故の公表: how a case is published, and the cases of a period together."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
+
+from common import exporting
+from common.views import answer_form, go_to
+from incidents.cases.views.answering import (
+    COUNTS_COLUMN,
+    KIND_COLUMN,
+    OCCURRED_COLUMN,
+    SHARES_COLUMN,
+    TITLE_COLUMN,
+    IncidentFormView,
+    with_parts,
+)
+from incidents.models import Incident, PublicationPolicy
+from incidents.publication import publishing
+from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
+from incidents.publication.services import publishing as services
+from organization import rules
+from web.columns import Column
+from web.refusals import refusals_in
+
+_ACTIONS = ["decide_publication", "publish_incident"]
+BATCH_COLUMNS = [
+    TITLE_COLUMN,
+    KIND_COLUMN,
+    OCCURRED_COLUMN,
+    SHARES_COLUMN,
+    Column("公表する内容", publishing.public_words),
+    COUNTS_COLUMN,
+]
+
+
+def publication_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    """The panel 公表 of the case's page."""
+    policy = publishing.policy_on(timezone.localdate())
+    may = rules.allowed(request.user, _ACTIONS, incident)
+    is_published = services.is_published(incident)
+    if is_published or incident.publication != services.Publication.AT_ONCE:
+        may -= {"publish_incident"}
+    return {
+        "publication": {
+            "policy": policy,
+            "overtaken": _overtaken_words(incident, policy),
+            "suggestion": None if incident.publication else publishing.suggestion(incident, policy),
+            "words": publishing.public_words(incident) if incident.publication in publishing.PUBLISHING else "",
+            "is_published": is_published,
+            "may": may,
+        }
+    }
+
+
+def _overtaken_words(incident: Incident, policy: PublicationPolicy | None) -> str:
+    """Why the decision is to be looked at again; nothing where the criteria still say what was decided."""
+    told = publishing.overtaken(incident, policy)
+    if told is None:
+        return ""
+    if told.way is None:
+        return told.why
+    return f"現在の基準では「{told.way.label}」です。{told.why}公表方法を変更するか、理由を入力してください。"
+
+
+class DecidePublicationView(IncidentFormView):
+    form_class = DecidePublicationForm
+    form_takes = {"incident": "object"}
+    service = services.decide_publication
+    heading = "公表方法の決定"
+    submit_label = "決定"
+
+    def get_form(self, form_class: Any = None) -> Any:
+        """With what the criteria say, which is chosen until something is decided."""
+        form = super().get_form(form_class)
+        if told := publishing.suggestion(self.object, publishing.policy_on(self.today)):
+            proposed = f"公表基準では「{told.way.label}」。" if told.way else ""
+            form.fields["publication"].help_text = f"{proposed}{told.why}"
+            if told.way and not self.object.publication:
+                form.initial["publication"] = told.way
+        return form
+
+
+class PublishIncidentView(IncidentFormView):
+    form_class = PublishForm
+    service = services.publish_incident
+    heading = "事故の公表"
+    submit_label = "公表日を登録"
+
+    def get_explanation(self) -> str:
+        """After a decision in one click, nobody has yet read the words as those for the public."""
+        return f"つぎの内容が一般に公開されます：{publishing.public_words(self.object)}"
+
+
+def publish_batch(request: HttpRequest) -> HttpResponse:
+    """一括公表: the cases that wait at the end of a period, with the words that everybody will read."""
+    today = timezone.localdate()
+    policy = publishing.policy_on(today)
+    periods = publishing.periods(today, policy.batch_months) if policy else []
+    period = next((one for one in periods if one.key == request.GET.get("period")), periods[0] if periods else None)
+    visible = rules.permitted(Incident.objects.all(), request.user, "publish_batch")
+    found = publishing.waiting(visible, period) if period else visible.none()
+    if exporting.asked(request):
+        columns, lines = [column.for_export() for column in BATCH_COLUMNS], with_parts(found).iterator(100)
+        return exporting.answer(request, exporting.of("まとめて公表する事故", columns, lines, today), found)
+    rows = list(with_parts(found))
+    form = PublishBatchForm(request.POST or None, waiting=rows)
+    if period and form.is_valid():
+        with refusals_in(form):
+            done = services.publish_batch(period, on=today, actor=request.user, **form.arguments())
+            messages.success(request, f"{len(done)}件を公表しました（{period.label}）。")
+            return go_to(request, "publish_batch")
+    context = {
+        "form": form,
+        "policy": policy,
+        "period": period,
+        "periods": periods,
+        "columns": BATCH_COLUMNS,
+        "rows": rows,
+        "exports": exporting.menu(request),
+    }
+    return answer_form(request, "incidents/publish_batch.html", context, invalid=form.is_bound)

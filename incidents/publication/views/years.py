@@ -1,0 +1,150 @@
+"""事故の年度の表: the table of a year as paper, what it counts, and its publication."""
+
+from datetime import date
+from typing import Any
+from urllib.parse import urlencode
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.http import url_has_allowed_host_and_scheme
+from django.views.decorators.http import require_GET
+
+from common import fiscal_year
+from common.text import row_number
+from common.wareki.eras import FIRST_DAY
+from incidents.models import YearlyTable
+from incidents.publication import sheets as sheet
+from incidents.publication import yearly
+from incidents.publication.forms.years import YearlyTableForm
+from incidents.publication.services import yearly_tables as services
+from organization import rules
+from web.editing import ActionView, ServiceFormView, ServiceView
+from web.sheets import sheet_pdf
+from web.word import word_response
+
+
+@require_GET
+def incident_year(request: HttpRequest) -> HttpResponse:
+    """年度の表: as it was issued, else as the facts are now; every count leads to the cases that it counts."""
+    today = timezone.localdate()
+    years = year_choices(request.GET.get("year", ""), today)
+    year = next(year for year, _, chosen in years if chosen)
+    table = YearlyTable.objects.of_year(year)
+    lines = yearly.lines(year)
+    now = sheet.as_it_stands(table, lines)
+    may = {name for name in ("edit_yearly_table", "publish_yearly_table") if rules.may(request.user, name)}
+    # A table may have been corrected because of what it told: only the office reads the former ones.
+    issues = yearly.issues(year) if may and table.pk else []
+    formers = issues[1:] if table.printed else issues
+    former = next((one for one in formers if str(one.history_id) == request.GET.get("issue")), None)
+    told = former.printed if former else table.printed or now
+    units = list(dict.fromkeys(one.unit_words for line in lines for one in line.quantities))
+    context = {
+        "table": table,
+        "label": fiscal_year.label(year),
+        "years": years,
+        "fragment": sheet.fragment(table, told, today) if told["rows"] else "",
+        "differs": not former and told["rows"] != now["rows"],
+        "formers": formers,
+        "former": former,
+        "units": units,
+        "divisions": [
+            ("種別", [_line(group, units, year, "kind") for group in yearly.by_kind(lines)]),
+            ("発生元", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
+        ],
+        "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
+        "may": may,
+        "obstacles": services.obstacles(year, today, lines) if may and not table.issued_on else [],
+    }
+    return render(request, "incidents/incident_year.html", context)
+
+
+@require_GET
+def print_incident_year(request: HttpRequest, year: int) -> HttpResponse:
+    """年度別一覧の印刷."""
+    table = YearlyTable.objects.of_year(_real(year))
+    return sheet_pdf(request, sheet.CODE, table, f"incidents-{year}", back=_page(year))
+
+
+@require_GET
+def export_incident_year(request: HttpRequest, year: int) -> HttpResponse:
+    """年度別一覧の出力（Word）: every cause in words, since Word makes its own pages."""
+    table = YearlyTable.objects.of_year(_real(year))
+    told = {**sheet.values(table), "in_full": True, "mark": sheet.draft_mark(table)}
+    fragment = sheet.fragment(table, told, timezone.localdate())
+    return word_response(fragment, str(table), title=str(table), day=table.issued_on)
+
+
+class YearlyTableView(ServiceView):
+    """About the table of the URL's year, which need not be saved yet."""
+
+    def get_object(self) -> YearlyTable:
+        return YearlyTable.objects.of_year(_real(self.kwargs["year"]))
+
+    def get_service_row(self) -> int:
+        return self.object.fiscal_year
+
+    def get_back_url(self) -> str:
+        return _page(self.object.fiscal_year)
+
+
+class EditYearlyTableView(YearlyTableView, ServiceFormView):
+    form_class = YearlyTableForm
+    service = services.edit_yearly_table
+    heading = "年度別一覧の編集"
+    template_name = "incidents/edit_yearly_table.html"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"is_published": self.object.issued_on is not None}
+
+
+class PublishYearlyTableView(YearlyTableView, ActionView):
+    service = services.publish_yearly_table
+    success_message = "{result}を公表しました。"
+
+    def get_back_url(self) -> str:
+        """The page of this site that `next` names: the yearly report has this step too."""
+        asked = self.request.POST.get("next", "")
+        is_local = asked.startswith("/") and asked.isprintable() and url_has_allowed_host_and_scheme(asked, None)
+        return asked if is_local else super().get_back_url()
+
+
+def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:
+    """The fiscal years with cases up to the day `on`, newest first; the asked one, else the one before, is marked."""
+    this_year = fiscal_year.of(on)
+    if this_year <= FIRST_DAY.year:  # the year before it has no era to be named by
+        raise Http404
+    years = range(this_year, min(yearly.first_year() or this_year, this_year - 1) - 1, -1)
+    wanted = year if (year := row_number(asked)) in years else this_year - 1
+    return [(year, fiscal_year.label(year), year == wanted) for year in years]
+
+
+def _real(year: int) -> int:
+    if year > fiscal_year.of(timezone.localdate()) or year < (yearly.first_year() or year):
+        raise Http404
+    return year
+
+
+def _page(year: int) -> str:
+    return f"{reverse('incident_year')}?year={year}"
+
+
+def _log(**narrowed: Any) -> str:
+    return f"{reverse('incident_list')}?{urlencode(narrowed)}"
+
+
+def _line(group: yearly.Group, units: list[str], year: int, name: str) -> dict[str, Any]:
+    figures = [group.figures.get(unit, "") for unit in units]
+    return {
+        "label": group.label,
+        "cases": group.cases,
+        "url": _log(year=year, **{name: group.key}),
+        "figures": figures,
+    }
+
+
+def _all_figures(lines: list[yearly.Line], units: list[str]) -> list[str]:
+    found = yearly.totals_told(one for line in lines for one in line.quantities)
+    return [found[unit] for unit in units]

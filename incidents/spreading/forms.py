@@ -1,0 +1,122 @@
+"""横展開の入力らん: whom the office asks what until when, and an answer."""
+
+import uuid
+from datetime import timedelta
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from common.municipality import localize_lazy
+from common.validators import long_text, reason_text
+from common.working_days import rolled
+from incidents.models import Incident, SpreadAnswer, SpreadReply
+from incidents.spreading.addressees import Whom, others_on, partners_on, units_of
+from incidents.spreading.spread_drafts import draft
+from web.forms import ECHO, CaseForm, area
+
+DAYS_TO_ANSWER = 14
+_LONGEST = 200  # characters of a name
+
+
+class OpenSpreadForm(CaseForm):
+    """横展開の照会."""
+
+    title = forms.CharField(label="件名", max_length=200)
+    text = forms.CharField(
+        label="本文",
+        widget=area(12),
+        validators=[long_text],
+        help_text="すべての照会先に表示されます。個人の氏名、学校や施設の名称は入力しないでください。",
+    )
+    due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
+    all_departments = forms.BooleanField(
+        label="すべての課", required=False, help_text="事故を報告した課と、照会する課は除きます。"
+    )
+    units = forms.MultipleChoiceField(
+        label="部単位で選択", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
+    )
+    all_partners = forms.BooleanField(label="外部委託の相手方すべて", required=False)
+    names = forms.CharField(
+        label="その他の照会先",
+        required=False,
+        widget=area(4),
+        validators=[long_text],
+        help_text=localize_lazy(
+            "学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で入力すると関連付けられます。"
+            "課以外の回答は、情報公開課が入力します。"
+        ),
+    )
+    token = forms.UUIDField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        today = timezone.localdate()
+        sections = others_on(incident, today)
+        self.fields["all_departments"].label = f"すべての課（{len(sections):,}課）"
+        self.fields["all_partners"].label = f"効力のある外部委託の相手方すべて（{len(partners_on(today)):,}者）"
+        self.fields["units"].choices = [(str(unit.pk), words) for unit, words in units_of(sections)]
+        self.fields["token"].initial = uuid.uuid4
+        self.fields["due_on"].initial = rolled(today + timedelta(days=DAYS_TO_ANSWER))
+        if not self.is_bound:
+            self.fields["title"].initial, self.fields["text"].initial = draft(incident)
+
+    def clean_names(self) -> list[str]:
+        """The names, each once."""
+        lines = [" ".join(line.split()) for line in self.cleaned_data["names"].splitlines()]
+        if too_long := [line for line in lines if len(line) > _LONGEST]:
+            raise forms.ValidationError(f"名称は{_LONGEST}文字以内で入力してください（「{too_long[0][:20]}…」）。")
+        return list(dict.fromkeys(filter(None, lines)))
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        whom = Whom(
+            all_departments=given["all_departments"],
+            units={int(unit) for unit in given["units"]},
+            all_partners=given["all_partners"],
+            names=given["names"],
+        )
+        return {name: given[name] for name in ("title", "text", "due_on", "token")} | {"whom": whom}
+
+
+class AnswerSpreadForm(CaseForm):
+    """横展開への回答 by a department."""
+
+    reply = forms.ChoiceField(label="同様の事態", choices=SpreadReply, widget=forms.RadioSelect)
+    note = forms.CharField(
+        label="確認内容",
+        required=False,
+        widget=area(5),
+        validators=[reason_text],
+        help_text="「あり」のときは、いつ、どの業務で、何件・何人分かを入力します。氏名は入力しないでください。",
+    )
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    optional_notes = {"note": "「あり」のときは必須"}
+
+    @classmethod
+    def of(cls, answer: SpreadAnswer) -> dict[str, Any]:
+        """What the boxes show."""
+        return {name: getattr(answer, name) for name in ("reply", "note", "answered_on", "lock")}
+
+    def clean(self) -> dict[str, Any]:
+        """「あり」 needs a word."""
+        given = self.cleaned_data
+        if given.get("reply") == SpreadReply.FOUND and given.get("note") == "":
+            self.add_error("note", "「あり」のときは、確認内容を入力してください。")
+        return given
+
+
+class EnterSpreadAnswerForm(AnswerSpreadForm):
+    """回答の入力 by the office; an answer that was entered by mistake can be taken back."""
+
+    reply = forms.ChoiceField(
+        label="同様の事態",
+        choices=[*SpreadReply.choices, ("", "未回答")],
+        required=False,
+        widget=forms.RadioSelect,
+    )
+    answered_on = WholeDateField(label="回答日", required=False, widget=forms.TextInput(attrs=ECHO))
+    field_order = ("reply", "note", "answered_on")
+    optional_notes = AnswerSpreadForm.optional_notes | {"reply": "", "answered_on": "空欄の場合は本日"}

@@ -1,0 +1,103 @@
+"""横展開への回答: a department answers for itself, the office enters the others', and what was found becomes a case."""
+
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from history.errors import DomainError
+from history.writing import Actor
+from incidents.cases.services.reporting import report_incident
+from incidents.models import Incident, Spread, SpreadAnswer, SpreadReply
+from organization import rules
+
+
+class CaseStands(DomainError):
+    """報告済の事故: an answer that led to a case stays 「あり」 while the case stands."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
+        )
+
+
+class NothingFound(DomainError):
+    """「あり」でない回答: only what was found is reported."""
+
+    def __init__(self) -> None:
+        super().__init__("事故を報告できるのは、「あり」と回答した場合に限ります。")
+
+
+class AlreadyReported(DomainError):
+    """報告済: the answer has its case."""
+
+    def __init__(self) -> None:
+        super().__init__("この回答の事故は、既に報告されています。")
+
+
+@transaction.atomic
+def answer_spread(answer: SpreadAnswer, *, reply: str, note: str, lock: int, actor: Actor, on: date) -> SpreadAnswer:
+    """横展開への回答 by the department that was asked, or by the one that took over from it; again to put it right.
+
+    Raises StaleEdit, CaseStands, ValidationError (あり without a word).
+    """
+    answer = _locked(answer, actor, "answer_spread")
+    return _write(answer, reply, note, on if reply else None, lock, actor, "answer_spread")
+
+
+@transaction.atomic
+def enter_spread_answer(
+    answer: SpreadAnswer, *, reply: str, note: str, answered_on: date | None, lock: int, actor: Actor, on: date
+) -> SpreadAnswer:
+    """回答の入力 by the office, of a school, a partner, or anybody; an empty `reply` takes an answer back.
+
+    `answered_on`: when it came (None: today). Raises StaleEdit, CaseStands, ValidationError.
+    """
+    answer = _locked(answer, actor, "enter_spread_answer")
+    day = (answered_on or on) if reply else None
+    if day is not None and not answer.spread.opened_on <= day <= on:
+        raise ValidationError({"answered_on": "回答日は、照会日から本日までの日にしてください。"})
+    return _write(answer, reply, note, day, lock, actor, "enter_spread_answer")
+
+
+@transaction.atomic
+def report_found(answer: SpreadAnswer, *, actor: Actor, **report: Any) -> Incident:
+    """見つかった事故の報告: a new case of the department, tied to the answer; `report` as `report_incident` takes it.
+
+    The same token again gives the first one back. Raises NothingFound, AlreadyReported, AlreadySent, ValidationError.
+    """
+    answer = _locked(answer, actor, "report_found")
+    if answer.reply != SpreadReply.FOUND:
+        raise NothingFound
+    if answer.has_case and answer.found.token != report["token"]:
+        raise AlreadyReported
+    incident = report_incident(actor=actor, **report)
+    if answer.found_id == incident.pk:
+        return incident
+    answer.found = incident
+    answer.full_clean()
+    answer.save_as(actor, action="report_found")
+    return incident
+
+
+def _write(
+    answer: SpreadAnswer, reply: str, note: str, day: date | None, lock: int, actor: Actor, action: str
+) -> SpreadAnswer:
+    answer.check_lock(lock)
+    if reply != SpreadReply.FOUND and answer.has_case:
+        raise CaseStands
+    if reply != SpreadReply.FOUND:
+        answer.found = None  # a cancelled case; the trail knows it
+    answer.reply, answer.note, answer.answered_on = reply, note, day
+    answer.full_clean()
+    return answer.save_as(actor, action=action)
+
+
+def _locked(answer: SpreadAnswer, actor: Actor, action: str) -> SpreadAnswer:
+    """The answer as it stands, its inquiry locked with it, so that no answer crosses the closing."""
+    spread = Spread.objects.select_for_update().get(pk=answer.spread_id)
+    answer = SpreadAnswer.objects.select_for_update(of=("self",)).select_related("found").get(pk=answer.pk)
+    rules.require(actor, action, answer)
+    answer.spread = spread
+    return answer

@@ -1,0 +1,106 @@
+"""横展開の照会: the office asks others whether the same happened with them, reminds, closes, and gives more time."""
+
+from datetime import date
+from uuid import UUID
+
+from django.db import transaction
+
+from common.wareki import format_date
+from history.errors import DomainError
+from history.once import AlreadySent, sent_before
+from history.writing import Actor
+from incidents.cases.services.rows import locked
+from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
+from incidents.spreading.addressees import Whom, addressees
+from incidents.statements.staff_names import require_no_staff_names
+from organization import rules
+from records.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
+from web.tasks import open_rows
+
+
+class NobodyAsked(DomainError):
+    """照会先なし: nothing was chosen or typed, or no department and no partner is there."""
+
+    def __init__(self) -> None:
+        super().__init__("照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。")
+
+
+@transaction.atomic
+def open_spread(
+    incident: Incident, *, title: str, text: str, due_on: date, whom: Whom, token: UUID, actor: Actor, on: date
+) -> Spread:
+    """横展開の照会: a row for each that is asked; the people of departments are told that something waits, not what.
+
+    The same `token` again gives the first one back. Raises DuePassed, NobodyAsked, SharedName, NamesStaff,
+    AlreadySent, ValidationError.
+    """
+    incident = locked(incident, actor, "open_spread")
+    asked = addressees(whom, incident, on)
+    given = {"incident": incident, "title": title, "text": text, "due_on": due_on}
+    if (there := sent_before(Spread, token, given)) is not None:
+        if {row.name for row in there.answers.all()} != {one.name for one in asked}:
+            raise AlreadySent(there)
+        return there
+    require_due(due_on, on)
+    if not asked:
+        raise NobodyAsked
+    require_no_staff_names([("「件名」", title), ("「本文」", text)])
+    spread = Spread(incident=incident, title=title, text=text, opened_on=on, due_on=due_on, token=token)
+    spread.full_clean()
+    spread.save_as(actor, action="open_spread")
+    for place, one in enumerate(asked):
+        row = SpreadAnswer(spread=spread, name=one.name, department=one.department, partner=one.partner, position=place)
+        row.full_clean()
+        row.save_as(actor, action="open_spread")
+        if row.department is not None:
+            tell_department(row, f"横展開の照会があります。回答期限は{format_date(due_on)}です。", on)
+    return spread
+
+
+@transaction.atomic
+def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
+    """督促: to the departments that have not answered, once a day. Raises NobodyToRemind."""
+    spread = locked_spread(spread, actor, "remind_spread")
+    words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
+    (unanswered,) = open_rows("spreads", on)
+    waiting = unanswered.filter(spread=spread, department__isnull=False)
+    return remind(waiting, words, action="remind_spread", actor=actor, on=on)
+
+
+@transaction.atomic
+def close_spread(spread: Spread, *, actor: Actor, on: date) -> Spread:
+    """横展開の締切り: no further answer; who has not answered stays so and is listed."""
+    spread = locked_spread(spread, actor, "close_spread")
+    spread.status, spread.closed_on = SpreadStatus.CLOSED, on
+    spread.full_clean()
+    return spread.save_as(actor, action="close_spread")
+
+
+@transaction.atomic
+def move_spread_due(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
+    """回答期限の変更, told to the departments that have not answered. Raises DuePassed, ReasonRequired."""
+    spread = locked_spread(spread, actor, "move_spread_due")
+    return _set_due(spread, due_on, "move_spread_due", reason, actor, on)
+
+
+@transaction.atomic
+def reopen_spread(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
+    """締切りの取消し: answers can come and be put right again, until a new day. Raises DuePassed, ReasonRequired."""
+    spread = locked_spread(spread, actor, "reopen_spread")
+    spread.status, spread.closed_on = SpreadStatus.OPEN, None
+    return _set_due(spread, due_on, "reopen_spread", reason, actor, on)
+
+
+def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Actor, on: date) -> Spread:
+    move_due(spread, due_on, action=action, reason=reason, actor=actor, on=on)
+    for row in spread.answers.waiting().filter(department__isnull=False).select_related("department__parent"):
+        # The reason may speak of the case; it stands on the pages, not in a mail.
+        tell_department(row, f"横展開の照会の回答期限は、{format_date(due_on)}になりました。", on)
+    return spread
+
+
+def locked_spread(spread: Spread, actor: Actor, action: str) -> Spread:
+    """The inquiry as it stands, kept from others until the transaction ends. Raises NotPermitted."""
+    spread = Spread.objects.select_for_update().get(pk=spread.pk)
+    rules.require(actor, action, spread)
+    return spread

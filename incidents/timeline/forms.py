@@ -1,0 +1,81 @@
+"""経緯の入力らん."""
+
+from typing import Any
+
+from django import forms
+
+from common.validators import long_text, reason_text
+from common.wareki import PartialDate
+from incidents.cases.forms.facts import day_box
+from incidents.cases.stamps import stamp
+from incidents.models import Strand, TimelineEvent
+from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
+from incidents.timeline.services import EVENT_FIELDS
+from web.forms import CaseForm, area
+
+
+class EnterLinesForm(CaseForm):
+    """経緯を追加: 「日付 時刻 内容」, a line each."""
+
+    lines = forms.CharField(
+        label="経緯",
+        widget=area(5),
+        validators=[long_text],
+        help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
+        "日付のない行は上の行と同じ日、年のない日付は上の行と同じ年になります。氏名は使わず、「保育士Ａ」のように入力します。",
+    )
+    strand = forms.ChoiceField(label="区分", choices=Strand, initial=Strand.COURSE, required=False)
+    told: Told
+
+    def __init__(self, *args: Any, after: PartialDate, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.after = after
+
+    def clean_lines(self) -> list[Line]:
+        """The lines as read; what is wrong with each of them."""
+        self.told = read(self.cleaned_data["lines"], self.after)
+        if self.told.faults:
+            raise forms.ValidationError(list(self.told.faults))
+        return list(self.told.lines)
+
+    def clean_strand(self) -> str:
+        """経緯 where nothing was chosen."""
+        return self.cleaned_data["strand"] or Strand.COURSE
+
+
+class EditEventForm(CaseForm):
+    """経緯の編集."""
+
+    day = day_box("年月日", required=True)
+    time = forms.CharField(
+        label="時刻",
+        required=False,
+        max_length=LONGEST_TIME,
+        help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
+    )
+    text = forms.CharField(
+        label="内容",
+        widget=area(4),
+        validators=[reason_text],
+        help_text="氏名は使わず、「保育士Ａ」のように入力します。",
+    )
+    strand = forms.ChoiceField(label="区分", choices=Strand)
+    is_key = forms.BooleanField(label="重要", required=False)
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def clean_time(self) -> str:
+        """A time of a day."""
+        time: str = self.cleaned_data["time"]
+        if not is_time(time):
+            raise forms.ValidationError(f"「{time}」という時刻はありません。")
+        return time
+
+    @classmethod
+    def of(cls, event: TimelineEvent) -> dict[str, Any]:
+        """What the boxes show."""
+        return {name: getattr(event, name) for name in EVENT_FIELDS} | {"lock": stamp(event)}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data.copy()
+        return {"lock": given.pop("lock"), "values": given}

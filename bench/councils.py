@@ -16,13 +16,14 @@ from django.utils import timezone
 from bench.rows import BenchWard
 from bench.timing import Line, in_turn, line, milliseconds, within
 from bench.visitors import Visitor
+from councils.agenda import sheets as agenda
+from councils.agenda.services.agenda import add_block, add_item
+from councils.meetings.services.meetings import create_meeting
+from councils.minutes.services.importing import import_minutes, keep_file
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Body, Meeting, MeetingStatus, Minutes, Utterance
-from councils.packet import papers_of, print_packet
-from councils.services.agenda import add_block, add_item
-from councils.services.importing import import_minutes, keep_file
-from councils.services.meetings import create_meeting
-from councils.services.papers import add_paper, attach
-from councils.sheets import agenda, meeting_paper
+from councils.papers import sheets as meeting_paper
+from councils.papers.packet import papers_of, print_packet
+from councils.papers.services import add_paper, attach
 from history import bulk
 from history.writing import SYSTEM
 from printing import caching, pdf, sheets

@@ -1,0 +1,6 @@
+"""審議会: the council's members and meetings, one package a subject.
+
+In the order of the work: `members`, `meetings`, `agenda`, `papers`, `minutes`, `follow_ups`, `amendments`.
+"""
+
+import common.old_paths  # noqa: F401

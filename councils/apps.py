@@ -10,24 +10,26 @@ class CouncilsConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
-        from councils import search, search_meetings, search_minutes
-        from councils.demo import load_council
-        from councils.distributing import register_work
+        from councils import search
+        from councils.agenda.lawful import is_asked_under_the_act
+        from councils.agenda.mentions import register_mentions
+        from councils.agenda.sheets import register_agenda
+        from councils.amendments.sheets import register_amendment
+        from councils.demo.demo import load_council
         from councils.keeping import register_purposes
-        from councils.lawful import is_asked_under_the_act
-        from councils.member_table import register_members
-        from councils.mentions import register_mentions
-        from councils.packet import register_packet
-        from councils.paper_kinds import Convocations, PublishedMinutes
-        from councils.schedule import planned_meetings
-        from councils.services.bodies import follow_renaming
-        from councils.services.proposal_sync import connect_signals
+        from councils.meetings import search_meetings
+        from councils.meetings.paper_kinds import Convocations, PublishedMinutes
+        from councils.meetings.schedule import planned_meetings
+        from councils.meetings.services.proposal_sync import connect_signals
+        from councils.meetings.sheets import register_convocation
+        from councils.members.member_table import register_members
+        from councils.members.services.bodies import follow_renaming
+        from councils.minutes import search_minutes
+        from councils.minutes.sheets import register_minutes
+        from councils.papers.distributing import register_work
+        from councils.papers.packet import register_packet
+        from councils.papers.sheets import register_meeting_paper
         from councils.shares import register_shares
-        from councils.sheets.agenda import register_agenda
-        from councils.sheets.amendment import register_amendment
-        from councils.sheets.convocation import register_convocation
-        from councils.sheets.meeting_paper import register_meeting_paper
-        from councils.sheets.minutes import register_minutes
         from councils.upgrading import after_migrate
         from dispatches import kinds
         from organization.renaming import ward_renamed

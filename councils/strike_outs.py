@@ -3,8 +3,8 @@
 from django.db.models import Model, Q
 
 from councils import models
-from councils.paper_kinds import Convocations, PublishedMinutes
-from councils.sheets.minutes import CODE
+from councils.meetings.paper_kinds import Convocations, PublishedMinutes
+from councils.minutes.sheets import CODE
 from dispatches.models import Dispatch, Status
 from files.models import KeptPaper
 from history.dependants import Relation

@@ -8,9 +8,8 @@ from django.urls import reverse
 
 from common.countdown import Countdown
 from common.wareki import format_date
-from councils import readiness
-from councils.candidates import candidates
-from councils.discrepancies import discrepancies
+from councils.agenda.candidates import candidates
+from councils.meetings.discrepancies import discrepancies
 from councils.models import (
     Attendance,
     BlockKind,
@@ -23,6 +22,7 @@ from councils.models import (
     Outcome,
 )
 from councils.models.votes import NO_DECISION
+from councils.papers import readiness
 from organization.models import Role
 from records.states import Status
 from records.tasks import Proposals, proposals_in

@@ -3,24 +3,14 @@
 from django.urls import path
 
 from councils import strike_outs
-from councils.views import (
-    agenda,
-    amendments,
-    attendance,
-    bodies,
-    follow_ups,
-    importing,
-    meetings,
-    members,
-    minutes,
-    minutes_corrections,
-    minutes_editor,
-    papers,
-    precedents,
-    running,
-    undos,
-)
-from councils.views.publication import ConfirmPublicationView
+from councils.agenda.views import agenda, precedents
+from councils.amendments import views as amendments
+from councils.follow_ups import views as follow_ups
+from councils.meetings.views import attendance, meetings, running, undos
+from councils.members.views import bodies, members
+from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
+from councils.minutes.views.publication import ConfirmPublicationView
+from councils.papers import views as papers
 from web.menu import in_menu
 from web.strike_outs import StrikeOutView
 

@@ -14,8 +14,9 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common import fiscal_year
-from councils import agenda, readiness
+from councils.agenda import agenda
 from councils.models import Answer, BlockKind, Meeting
+from councils.papers import readiness
 from disclosures.statistics.behind import REQUESTS
 from disclosures.statistics.behind import Figure as Counted
 from disclosures.statistics.reading import requests_by_year

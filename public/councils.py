@@ -10,9 +10,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.paging import page_of
-from councils import editions
+from councils.minutes import editions
+from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
-from councils.sheets import minutes as sheet
 from printing import caching, imprint, output, pdf, sheets
 from public.framing import for_everybody, show, today
 

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from common.wareki import format_date
-from councils.editions import as_published
+from councils.minutes.editions import as_published
+from councils.minutes.search_minutes import KIND as MINUTES
+from councils.minutes.search_minutes import public_texts
 from councils.models import Minutes
-from councils.search_minutes import KIND as MINUTES
-from councils.search_minutes import public_texts
 from public import synonyms
 from public.councils import published_minutes
 from public.entries import Entry

@@ -4,6 +4,9 @@ from collections.abc import Sequence
 from datetime import date, time
 
 from common import fiscal_year
+from councils.agenda.services import agenda
+from councils.meetings.services import attendance, meetings, outcomes
+from councils.members.services import members
 from councils.models import (
     AgendaItem,
     Answer,
@@ -16,7 +19,7 @@ from councils.models import (
     Result,
     Term,
 )
-from councils.services import agenda, attendance, meetings, members, outcomes, papers
+from councils.papers import services as papers
 from history.bulk import create_all_as, save_all_as
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token

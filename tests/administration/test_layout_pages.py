@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from administration.layouts.forms import LayoutForm
-from councils.services.convening import convene_meeting
+from councils.meetings.services.convening import convene_meeting
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import faults, parts, sheets

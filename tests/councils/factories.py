@@ -6,9 +6,9 @@ from typing import Any
 
 import factory
 
+from councils.amendments.services import EDITABLE, create_amendment
+from councils.meetings.services.meetings import create_meeting
 from councils.models import Amendment, Appointment, Body, BodyKind, BodyRule, Meeting, Member, Quorum, Restart, Term
-from councils.services.amendments import EDITABLE, create_amendment
-from councils.services.meetings import create_meeting
 from history.writing import SYSTEM
 
 HELD_ON = date(2013, 1, 17)

@@ -1,8 +1,8 @@
 """Published minutes and their corrections, made by the services."""
 
-from councils.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
-from councils.services.minutes_corrections import correct_minutes
-from councils.services.utterances import add_utterance, edit_utterance
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
+from councils.minutes.services.minutes_corrections import correct_minutes
+from councils.minutes.services.utterances import add_utterance, edit_utterance
 from history.writing import SYSTEM
 from tests.councils.sittings import adjourned
 

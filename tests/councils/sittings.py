@@ -4,9 +4,9 @@ from datetime import date
 
 from django.utils import timezone
 
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
-from councils.services.agenda import add_block, add_item, give_number
-from councils.services.attendance import call_members
 from history.writing import SYSTEM
 from records.models import Proposal
 from records.services.scheduling import schedule_proposal

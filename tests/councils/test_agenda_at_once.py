@@ -2,9 +2,9 @@
 
 import pytest
 
-from councils import agenda, ordering
+from councils.agenda import agenda, ordering
+from councils.agenda.services.agenda import StaleAgenda, add_block, add_item, arrange_agenda, put_on_agenda
 from councils.models import AgendaItem, BlockKind, Consultation, Meeting
-from councils.services.agenda import StaleAgenda, add_block, add_item, arrange_agenda, put_on_agenda
 from history.writing import SYSTEM
 from records.kinds import LINKAGE
 from records.models import Proposal

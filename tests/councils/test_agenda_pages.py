@@ -7,12 +7,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from councils import agenda, ordering
+from councils.agenda import agenda, ordering
+from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda, remove_agenda_item
+from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, Amendment, Answer, BlockKind, MeetingStatus
-from councils.readiness import remarks, too_few_coming
-from councils.services.agenda import add_block, add_item, give_number, put_on_agenda, remove_agenda_item
-from councils.services.attendance import call_members
-from councils.services.papers import add_paper
+from councils.papers.readiness import remarks, too_few_coming
+from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import LINKAGE, OUT_OF_PURPOSE

@@ -10,10 +10,10 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils.html import strip_tags
 
+from councils.agenda.services.agenda import add_block, add_item, edit_agenda_item, give_number
+from councils.agenda.sheets import clock
 from councils.models import BlockKind, Subject
-from councils.services.agenda import add_block, add_item, edit_agenda_item, give_number
-from councils.services.papers import add_paper
-from councils.sheets.agenda import clock
+from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import sheets

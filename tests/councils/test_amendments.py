@@ -6,13 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.comparing import align, shortened
+from councils.agenda.services.agenda import add_block, add_item
+from councils.amendments import services
+from councils.amendments.comparing import align, shortened
+from councils.amendments.sheets import values as values_of
 from councils.models import Amendment, BlockKind, Subject
-from councils.packet import print_paper
-from councils.services import amendments as services
-from councils.services.agenda import add_block, add_item
-from councils.services.papers import add_paper
-from councils.sheets.amendment import values as values_of
+from councils.papers.packet import print_paper
+from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of

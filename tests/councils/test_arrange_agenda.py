@@ -7,12 +7,12 @@ from django.core.exceptions import ValidationError
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from councils import agenda, ordering
-from councils.candidates import candidates
+from councils.agenda import agenda, ordering
+from councils.agenda.candidates import candidates
+from councils.agenda.services import agenda as services
+from councils.agenda.services.agenda import add_block, add_item, arrange_agenda, give_number, put_on_agenda
 from councils.models import BlockKind, MeetingStatus, Restart, Subject
-from councils.services import agenda as services
-from councils.services.agenda import add_block, add_item, arrange_agenda, give_number, put_on_agenda
-from councils.services.papers import add_paper
+from councils.papers.services import add_paper
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role

@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.meetings.quorum import quorum_needed
+from councils.meetings.services import meetings as services
+from councils.meetings.services.attendance import OutsideAppointment, OutsideMeeting, call_members, record_presence
 from councils.models import Answer, BodyRule, MeetingStatus
-from councils.quorum import quorum_needed
-from councils.services import meetings as services
-from councils.services.attendance import OutsideAppointment, OutsideMeeting, call_members, record_presence
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of

@@ -6,10 +6,10 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from councils.lawful import ground_of
+from councils.agenda.lawful import ground_of
+from councils.meetings.roster import AmbiguousTermError, roster_of
+from councils.members.services.members import appoint
 from councils.models import Appointment, Body, BodyRule, Meeting, Quorum, Restart
-from councils.roster import AmbiguousTermError, roster_of
-from councils.services.members import appoint
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory

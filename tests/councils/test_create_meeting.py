@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from councils.errors import NoBodyRule, TermNeeded
+from councils.meetings.errors import NoBodyRule, TermNeeded
+from councils.meetings.services.meetings import create_meeting
 from councils.models import Restart
-from councils.services.meetings import create_meeting
 from history.writing import SYSTEM
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of
 

@@ -7,8 +7,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.comparing import compared
-from councils.importing.minutes import parse
+from councils.agenda.precedents import SAME_KIND, similar_to
+from councils.amendments.comparing import compared
+from councils.minutes.importing.minutes import parse
 from councils.models import (
     Amendment,
     Appointment,
@@ -23,8 +24,7 @@ from councils.models import (
     Result,
     Term,
 )
-from councils.packet import print_packet
-from councils.precedents import SAME_KIND, similar_to
+from councils.papers.packet import print_packet
 from printing import output, sheets
 from records.states import Status
 from tests.councils.packets import outline_of

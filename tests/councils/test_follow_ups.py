@@ -7,8 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from councils.models import FollowUp, FollowUpKind, FollowUpStatus
-from councils.services.follow_ups import (
+from councils.follow_ups.services import (
     DueBeforeMeeting,
     PassageNotSaid,
     ToldTooEarly,
@@ -16,8 +15,9 @@ from councils.services.follow_ups import (
     create_followup,
     report_followup,
 )
-from councils.services.minutes import begin_minutes
-from councils.services.utterances import add_utterance
+from councils.minutes.services.minutes import begin_minutes
+from councils.minutes.services.utterances import add_utterance
+from councils.models import FollowUp, FollowUpKind, FollowUpStatus
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role

@@ -13,14 +13,14 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 from docx import Document
 
-from councils import agenda
-from councils.importing import NotMinutes, UnknownBody, plan_of
-from councils.importing.minutes import parse, read_minutes
-from councils.importing.source import read_source
+from councils.agenda import agenda
+from councils.meetings.quorum import has_quorum, members_present
+from councils.meetings.roster import roster_of
+from councils.minutes.importing import NotMinutes, UnknownBody, plan_of
+from councils.minutes.importing.minutes import parse, read_minutes
+from councils.minutes.importing.source import read_source
+from councils.minutes.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
-from councils.quorum import has_quorum, members_present
-from councils.roster import roster_of
-from councils.services.importing import CannotImport, UnknownMembers, import_minutes, keep_file, refusals_of
 from files.models import StoredFile
 from history.writing import SYSTEM
 from organization.models import Role

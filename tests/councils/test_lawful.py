@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from councils.lawful import OnlyReported
+from councils.agenda.lawful import OnlyReported
+from councils.agenda.services.agenda import NothingToBring, add_block, add_item, give_number, put_on_agenda
+from councils.meetings.services.meetings import EDITABLE, edit_meeting
+from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, Result, Subject
-from councils.services.agenda import NothingToBring, add_block, add_item, give_number, put_on_agenda
-from councils.services.meetings import EDITABLE, edit_meeting
-from councils.services.outcomes import record_outcome
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of

@@ -9,9 +9,9 @@ from django.urls import reverse
 from bench.pages import rows_a_page
 from bench.timing import statements
 from bench.visitors import Visitor
+from councils.follow_ups.services import create_followup
+from councils.meetings.services.meetings import close_meeting
 from councils.models import Meeting
-from councils.services.follow_ups import create_followup
-from councils.services.meetings import close_meeting
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of

@@ -7,11 +7,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.agenda.services.agenda import add_block, add_item
+from councils.meetings.services.attendance import name_ward_side
+from councils.meetings.services.outcomes import settle_items
+from councils.members.services.members import hold_office
 from councils.models import Convocation, Meeting, MeetingStatus, Restart
-from councils.services.agenda import add_block, add_item
-from councils.services.attendance import name_ward_side
-from councils.services.members import hold_office
-from councils.services.outcomes import settle_items
 from files.services import content_of
 from history.writing import SYSTEM
 from organization.models import Role

@@ -6,8 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from councils.members.services import members as services
 from councils.models import Category, OfficeHolding
-from councils.services import members as services
 from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from tablib import Dataset
 
-from councils.member_table import MemberResource
+from councils.members.member_table import MemberResource
+from councils.members.services.members import hold_office
 from councils.models import Appointment, Member, OfficeHolding, Term
-from councils.services.members import hold_office
 from history.writing import SYSTEM
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting

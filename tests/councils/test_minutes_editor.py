@@ -3,10 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from councils.services.agenda import add_block, add_item, give_number
-from councils.services.minutes import begin_minutes
-from councils.services.outcomes import settle_items
-from councils.services.utterances import edit_utterance, remove_utterance
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.meetings.services.outcomes import settle_items
+from councils.minutes.services.minutes import begin_minutes
+from councils.minutes.services.utterances import edit_utterance, remove_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory

@@ -2,8 +2,8 @@
 
 import pytest
 
-from councils.importing.shapes import UnreadableFileError
-from councils.importing.source import read_source
+from councils.minutes.importing.shapes import UnreadableFileError
+from councils.minutes.importing.source import read_source
 from tests.common.tables.books import docx
 
 LINE = "<w:p><w:r><w:t>開会</w:t></w:r></w:p>"

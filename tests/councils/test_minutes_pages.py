@@ -6,12 +6,12 @@ from datetime import time
 import pytest
 from django.urls import reverse
 
+from councils.meetings.services.attendance import name_ward_side, take_chair
+from councils.meetings.services.meetings import close_meeting
+from councils.meetings.services.outcomes import settle_items
+from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
+from councils.minutes.services.utterances import MemberNamed, add_utterance, remove_utterance
 from councils.models import Minutes, MinutesStatus, Utterance
-from councils.services.attendance import name_ward_side, take_chair
-from councils.services.meetings import close_meeting
-from councils.services.minutes import begin_minutes, send_minutes, settle_minutes
-from councils.services.outcomes import settle_items
-from councils.services.utterances import MemberNamed, add_utterance, remove_utterance
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role

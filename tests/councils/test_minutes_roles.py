@@ -5,9 +5,9 @@ from datetime import date
 
 import pytest
 
-from councils.importing.minutes import parse
-from councils.importing.roles import Answers, Role
-from councils.importing.shapes import NOBODY, Weight
+from councils.minutes.importing.minutes import parse
+from councils.minutes.importing.roles import Answers, Role
+from councils.minutes.importing.shapes import NOBODY, Weight
 from tests.councils.test_minutes_variants import SAID, SPOKEN, minutes, turns
 
 LETTERS = dict(zip("tdpabfocirsuyPhx", Role, strict=True))  # before each line of a style stands that of its role

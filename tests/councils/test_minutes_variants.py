@@ -11,10 +11,10 @@ from docx import Document
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
-from councils.importing.findings import findings_of
-from councils.importing.minutes import parse, read_minutes
-from councils.importing.shapes import UnreadableFileError, fold
-from councils.importing.source import read_source
+from councils.minutes.importing.findings import findings_of
+from councils.minutes.importing.minutes import parse, read_minutes
+from councils.minutes.importing.shapes import UnreadableFileError, fold
+from councils.minutes.importing.source import read_source
 from tests.councils.test_import_minutes import NAME, SOURCE
 
 TITLE = f"第７期第９回{NAME}会議要録"

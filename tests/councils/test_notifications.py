@@ -5,9 +5,9 @@ import uuid
 import pytest
 from django.urls import reverse
 
+from councils.follow_ups.services import create_followup, edit_followup
+from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
 from councils.models import FollowUp
-from councils.services.follow_ups import create_followup, edit_followup
-from councils.services.minutes import begin_minutes, return_minutes, send_minutes
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role

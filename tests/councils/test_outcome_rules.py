@@ -5,13 +5,12 @@ from datetime import date, time, timedelta
 import pytest
 from django.urls import reverse
 
-from councils.models import BlockKind, Outcome, Result
-from councils.quorum import members_present
-from councils.services import meetings as meeting_services
-from councils.services import outcomes
-from councils.services.agenda import HasItsNumber, give_number, put_on_agenda
-from councils.services.attendance import record_presence
-from councils.services.outcomes import (
+from councils.agenda.services.agenda import HasItsNumber, give_number, put_on_agenda
+from councils.meetings.quorum import members_present
+from councils.meetings.services import meetings as meeting_services
+from councils.meetings.services import outcomes
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.outcomes import (
     FileNotWaiting,
     NoQuorum,
     NoVoteOnReports,
@@ -20,6 +19,7 @@ from councils.services.outcomes import (
     settle_items,
     undo_outcome,
 )
+from councils.models import BlockKind, Outcome, Result
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.sittings import consulted, sitting, told

@@ -6,9 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from councils.models import Extent, Method, Outcome, Result, Vote
-from councils.services.attendance import record_presence
-from councils.services.outcomes import (
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.outcomes import (
     AlreadyHasOutcome,
     NoQuorum,
     NothingChosen,
@@ -22,6 +21,7 @@ from councils.services.outcomes import (
     take_vote,
     undo_outcome,
 )
+from councils.models import Extent, Method, Outcome, Result, Vote
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.packet import papers_of, print_packet
-from councils.packet_records import remaining_records
-from councils.services.papers import NotDistributable, add_paper, number_file_papers, require_distributable
+from councils.papers.packet import papers_of, print_packet
+from councils.papers.packet_records import remaining_records
+from councils.papers.services import NotDistributable, add_paper, number_file_papers, require_distributable
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import OUTSOURCING

@@ -18,8 +18,8 @@ from weasyprint.document import Document
 from audits.keeping import PAPER
 from audits.models import AuditPaper
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
-from councils.packet import print_packet
-from councils.services.papers import add_paper, attach
+from councils.papers.packet import print_packet
+from councils.papers.services import add_paper, attach
 from files.models import StoredFile
 from files.services import content_of, store
 from history.writing import SYSTEM

@@ -6,11 +6,11 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from councils.precedents import SAME_KIND, SAME_PARTNER, similar_to
-from councils.services.minutes import begin_minutes, send_minutes, settle_minutes
-from councils.services.outcomes import settle_items
-from councils.services.utterances import add_utterance
-from councils.views.precedents import GROUNDS
+from councils.agenda.precedents import SAME_KIND, SAME_PARTNER, similar_to
+from councils.agenda.views.precedents import GROUNDS
+from councils.meetings.services.outcomes import settle_items
+from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
+from councils.minutes.services.utterances import add_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING

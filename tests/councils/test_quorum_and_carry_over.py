@@ -7,17 +7,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.candidates import candidates
-from councils.discrepancies import discrepancies
+from councils.agenda.candidates import candidates
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.carry_overs import add_carried_items, carried_over
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.services import meetings
+from councils.meetings.services.attendance import NobodyAttends, call_members, record_presence
+from councils.meetings.services.convening import preview_convocation
+from councils.meetings.services.meeting_undos import reopen_meeting
+from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
-from councils.services import meetings
-from councils.services.agenda import add_block, add_item, give_number
-from councils.services.attendance import NobodyAttends, call_members, record_presence
-from councils.services.carry_overs import add_carried_items, carried_over
-from councils.services.convening import preview_convocation
-from councils.services.meeting_undos import reopen_meeting
-from councils.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
-from councils.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
 from history.writing import SYSTEM
 from organization.models import Role
 from records.kinds import OUT_OF_PURPOSE

@@ -3,10 +3,10 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from councils import agenda
+from councils.agenda import agenda
+from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.models import BlockKind
-from councils.services.agenda import add_block, add_item, give_number
-from councils.services.papers import add_paper
+from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from tests.councils.factories import TermFactory, meeting_of
 

@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.meetings.services.attendance import call_members
+from councils.minutes.services.minutes import begin_minutes
 from councils.models import Outcome, Result
-from councils.services.attendance import call_members
-from councils.services.minutes import begin_minutes
 from history.writing import SYSTEM
 from organization.models import Role
 from records.models import Proposal

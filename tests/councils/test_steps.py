@@ -7,10 +7,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.meetings.services.outcomes import settle_items
 from councils.models import Convocation, Distribution, Meeting
-from councils.packet_contents import OUTDATED, is_outdated
-from councils.services.outcomes import settle_items
-from councils.services.papers import add_paper, distribute, number_file_papers
+from councils.papers.packet_contents import OUTDATED, is_outdated
+from councils.papers.services import add_paper, distribute, number_file_papers
 from history.writing import SYSTEM
 from organization.models import Role
 from records.states import Status

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from councils.stretches import format_stretches, parse
+from councils.meetings.stretches import format_stretches, parse
 
 CLOCKS = st.times().map(lambda at: at.replace(second=0, microsecond=0))
 

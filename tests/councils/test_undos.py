@@ -7,17 +7,23 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.candidates import candidates
-from councils.discrepancies import discrepancies
+from councils.agenda.candidates import candidates
+from councils.agenda.services.agenda import give_number, put_on_agenda, remove_agenda_item
+from councils.follow_ups.services import create_followup, drop_followup, reopen_followup
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.services import meetings
+from councils.meetings.services.attendance import call_members, record_all_present, record_presence
+from councils.meetings.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
+from councils.meetings.services.outcomes import MovedOn, settle_items, undo_outcome
+from councils.minutes.services.minutes import (
+    begin_minutes,
+    publish_minutes,
+    return_minutes,
+    send_minutes,
+    settle_minutes,
+)
 from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
-from councils.services import meetings
-from councils.services.agenda import give_number, put_on_agenda, remove_agenda_item
-from councils.services.attendance import call_members, record_all_present, record_presence
-from councils.services.follow_ups import create_followup, drop_followup, reopen_followup
-from councils.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
-from councils.services.minutes import begin_minutes, publish_minutes, return_minutes, send_minutes, settle_minutes
-from councils.services.outcomes import MovedOn, settle_items, undo_outcome
-from councils.services.papers import add_paper
+from councils.papers.services import add_paper
 from councils.tasks import MeetingsToCorrect
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM

@@ -6,8 +6,8 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from councils.services.convening import convene_meeting
-from councils.services.minutes import publish_minutes
+from councils.meetings.services.convening import convene_meeting
+from councils.minutes.services.minutes import publish_minutes
 from dispatches.errors import NotApproved, NotApprover
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending

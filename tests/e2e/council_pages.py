@@ -6,16 +6,16 @@ from datetime import date
 from django.utils import timezone
 
 from common.wareki import PartialDate
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.follow_ups.services import answer_followup, create_followup, drop_followup
+from councils.meetings.services.attendance import call_members
+from councils.meetings.services.meetings import cancel_meeting
+from councils.members.services.members import hold_office
+from councils.minutes.services.minutes import begin_minutes, send_minutes
+from councils.minutes.services.minutes_corrections import republish_minutes
+from councils.minutes.services.utterances import add_utterance
 from councils.models import Amendment, Appointment, FollowUp, Minutes
-from councils.services.agenda import add_block, add_item, give_number
-from councils.services.attendance import call_members
-from councils.services.follow_ups import answer_followup, create_followup, drop_followup
-from councils.services.meetings import cancel_meeting
-from councils.services.members import hold_office
-from councils.services.minutes import begin_minutes, send_minutes
-from councils.services.minutes_corrections import republish_minutes
-from councils.services.papers import add_paper
-from councils.services.utterances import add_utterance
+from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, cancel_incident

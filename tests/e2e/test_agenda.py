@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from playwright.sync_api import expect
 
-from councils import agenda
+from councils.agenda import agenda
 from history.writing import SYSTEM
 from records.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting

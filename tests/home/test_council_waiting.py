@@ -7,10 +7,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.meetings.services.meetings import close_meeting
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
+from councils.minutes.services.utterances import add_utterance
 from councils.models import MeetingStatus
-from councils.services.meetings import close_meeting
-from councils.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
-from councils.services.utterances import add_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of

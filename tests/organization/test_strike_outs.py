@@ -11,15 +11,15 @@ from django.urls import reverse
 from administration.layouts.services import adopt_layout, edit_layout, undo_adoption
 from audits.models import IndexedChange
 from councils import strike_outs as kinds
+from councils.agenda.services import agenda
+from councils.follow_ups.services import create_followup, drop_followup
+from councils.meetings.quorum import quorum_needed
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.outcomes import record_outcome
+from councils.members.services.members import hold_office
+from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
+from councils.minutes.services.minutes_corrections import unpublish_minutes
 from councils.models import AgendaItem, Appointment, Consultation, Meeting, Member, Minutes
-from councils.quorum import quorum_needed
-from councils.services import agenda
-from councils.services.attendance import record_presence
-from councils.services.follow_ups import create_followup, drop_followup
-from councils.services.members import hold_office
-from councils.services.minutes import publish_minutes, send_minutes, settle_minutes
-from councils.services.minutes_corrections import unpublish_minutes
-from councils.services.outcomes import record_outcome
 from files.models import KeptPaper
 from history import deleted, verifying
 from history.dependants import dependants, with_parts

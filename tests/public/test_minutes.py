@@ -3,9 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from councils.models import Minutes
-from councils.services.agenda import edit_agenda_item
-from councils.services.minutes import (
+from councils.agenda.services.agenda import edit_agenda_item
+from councils.minutes.services.minutes import (
     ClosedMeeting,
     begin_minutes,
     publish_minutes,
@@ -13,7 +12,8 @@ from councils.services.minutes import (
     send_minutes,
     settle_minutes,
 )
-from councils.services.utterances import add_utterance
+from councils.minutes.services.utterances import add_utterance
+from councils.models import Minutes
 from history.writing import SYSTEM
 from organization.models import Role
 from search import writing

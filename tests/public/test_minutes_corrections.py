@@ -9,16 +9,22 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
-from councils import editions
-from councils.models import Minutes, MinutesCorrection
-from councils.services.minutes import edit_minutes, publish_minutes, return_minutes, send_minutes, settle_minutes
-from councils.services.minutes_corrections import (
+from councils.minutes import editions
+from councils.minutes.services.minutes import (
+    edit_minutes,
+    publish_minutes,
+    return_minutes,
+    send_minutes,
+    settle_minutes,
+)
+from councils.minutes.services.minutes_corrections import (
     abandon_minutes_correction,
     correct_minutes,
     republish_minutes,
     unpublish_minutes,
 )
-from councils.services.utterances import add_utterance, move_utterance, remove_utterance
+from councils.minutes.services.utterances import add_utterance, move_utterance, remove_utterance
+from councils.models import Minutes, MinutesCorrection
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from notices.models import Notice

@@ -14,11 +14,11 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 
 from common.wareki import PartialDate
+from councils.minutes.services.minutes import edit_minutes
+from councils.minutes.services.minutes_corrections import correct_minutes
+from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
-from councils.services.minutes import edit_minutes
-from councils.services.minutes_corrections import correct_minutes
-from councils.services.utterances import add_utterance
 from file_register.kinds import PublicRegister
 from file_register.models import FileCount, FilePolicy, PersonalFileVersion
 from history.writing import SYSTEM

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from assessments.models import WorkDepartment
 from common.fields import typed_date
-from councils.services.meetings import cancel_meeting
+from councils.meetings.services.meetings import cancel_meeting
 from file_register.models import FileActivity
 from history.writing import SYSTEM
 from organization.models import Role

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.utils import timezone
 
+from councils.meetings.services.convening import convene_meeting
 from councils.models import Term
-from councils.services.convening import convene_meeting
 from disclosures.models import LetterKind, Outcome, OutcomeKind
 from disclosures.services.appeals import consult_appeal, file_appeal
 from disclosures.services.documents import Found

@@ -15,7 +15,7 @@ from audits.models import TrailCheck
 from bench.pages import rows_a_page
 from bench.visitors import Visitor
 from common import fiscal_year
-from councils.services.minutes import publish_minutes
+from councils.minutes.services.minutes import publish_minutes
 from history.writing import SYSTEM
 from organization import access_changes
 from organization.models import AccessChangeKind, Role

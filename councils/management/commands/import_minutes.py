@@ -12,12 +12,12 @@ from django.db import transaction
 
 from common.commands import ProjectCommand
 from common.released import as_released
-from councils.importing import Plan, plan_of
-from councils.importing.review import values_of
-from councils.importing.roles import Answers, Role, Value
-from councils.importing.shapes import NOBODY, Doubt, Weight
 from councils.keeping import MINUTES
-from councils.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
+from councils.minutes.importing import Plan, plan_of
+from councils.minutes.importing.review import values_of
+from councils.minutes.importing.roles import Answers, Role, Value
+from councils.minutes.importing.shapes import NOBODY, Doubt, Weight
+from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
 from exchange.questions import Question
 from files.services import require_acceptable
 from history.errors import DomainError

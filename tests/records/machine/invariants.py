@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 from itertools import pairwise
 
-from councils.discrepancies import discrepancies
+from councils.meetings.discrepancies import discrepancies
 from councils.models import Result
 from councils.models.votes import APPROVALS, NO_DECISION
 from records.kinds import kind_of

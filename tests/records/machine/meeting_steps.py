@@ -5,20 +5,12 @@ from functools import partial
 
 from django.db import transaction
 
-from councils.candidates import ROUTES
+from councils.agenda.candidates import ROUTES
+from councils.agenda.services import agenda, carry_overs
+from councils.meetings.services import attendance, convening, meeting_undos, meetings, outcomes, replies
+from councils.minutes.services import minutes
 from councils.models import BlockKind, Method, Result
 from councils.models.votes import FITTING, NO_DECISION
-from councils.services import (
-    agenda,
-    attendance,
-    carry_overs,
-    convening,
-    meeting_undos,
-    meetings,
-    minutes,
-    outcomes,
-    replies,
-)
 from records.states import Status
 from tests.records.machine.rows import route_of
 from tests.records.machine.steps import REASON, by, plain, result, step

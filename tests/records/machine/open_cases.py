@@ -3,8 +3,9 @@
 from datetime import timedelta
 from functools import partial
 
+from councils.agenda.services import agenda
+from councils.meetings.services import meetings, outcomes
 from councils.models import Result
-from councils.services import agenda, meetings, outcomes
 from file_register import services as files
 from records.services import settling, steps, undoing
 from records.states import UNDECIDED, Route, Status

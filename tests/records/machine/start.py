@@ -2,9 +2,10 @@
 
 from datetime import timedelta
 
-from councils.candidates import ROUTES
+from councils.agenda.candidates import ROUTES
+from councils.agenda.services import agenda
+from councils.meetings.services import attendance, meetings
 from councils.models import BlockKind
-from councils.services import agenda, attendance, meetings
 from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.services import record_ends, settling, steps
 from records.services.routes import offered_routes

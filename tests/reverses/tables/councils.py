@@ -2,19 +2,11 @@
 
 from datetime import time, timedelta
 
+from councils.agenda.services import agenda, carry_overs
+from councils.follow_ups import services as follow_ups
+from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
+from councils.minutes.services import minutes, minutes_corrections, utterances
 from councils.models import BlockKind, FollowUpKind, Method, Result
-from councils.services import (
-    agenda,
-    attendance,
-    carry_overs,
-    follow_ups,
-    meeting_undos,
-    meetings,
-    minutes,
-    minutes_corrections,
-    outcomes,
-    utterances,
-)
 from tests.councils.factories import AppointmentFactory, TermFactory
 from tests.councils.minutes import reworded
 from tests.records.factories import token

@@ -5,8 +5,11 @@ from datetime import timedelta
 from administration.layouts import services as layouts
 from audits.services import findings
 from councils import strike_outs
-from councils.services import agenda, amendments, bodies, follow_ups, members
-from councils.services.importing import import_minutes
+from councils.agenda.services import agenda
+from councils.amendments import services as amendments
+from councils.follow_ups import services as follow_ups
+from councils.members.services import bodies, members
+from councils.minutes.services.importing import import_minutes
 from organization.strike_outs import strike_out
 from printing.models import SheetLayout
 from records.models import Party

@@ -1,0 +1,137 @@
+"""審議会の先例のページ: what the council was asked, decided and said; and what is like a file."""
+
+from typing import Any
+
+from django.db.models import Q, TextField
+from django.db.models.functions import Cast
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_GET
+
+from common.paging import ListPage
+from councils.agenda.precedents import similar_to
+from councils.models import AgendaItem, MeetingStatus, Result, Subject
+from councils.search import BEFORE_THE_COUNCIL, KIND
+from organization import rules
+from records.kinds import KINDS
+from records.models import Ground, Proposal
+from records.models.grounds import CURRENT_GROUNDS
+from records.models.parts import WithPartner
+from search import marking
+from search.queries import documents_of, matches
+from search.words import understand
+from web.columns import DATE, Column, Kind, extra_column
+from web.filters import Choices, SearchFilter, SelectFilter, YearParameter
+from web.lists import ListView
+from web.routes import link_to
+
+# The boxes of the ordinance's form and those of the Act, each with its article where it has one.
+GROUNDS = [*Ground.choices, *((code, ground.label) for code, ground in CURRENT_GROUNDS.items())]
+_WITH_PARTNER = [kind.model for kind in KINDS.values() if issubclass(kind.model, WithPartner)]
+_MEETING_URL = link_to("view_meeting", "meeting_id")
+
+
+def outcome_words(item: AgendaItem) -> str:
+    """What came of it, with the words; empty before."""
+    outcome = getattr(item, "outcome", None)
+    return "" if outcome is None or outcome.is_undone else f"{outcome.get_result_display()}（{outcome.phrase}）"
+
+
+def _passages(item: AgendaItem) -> str:
+    return "".join(render_to_string("ui/_passage.html", {"passage": passage}) for passage in item.passages)
+
+
+def _open(model: Any) -> Any:
+    """The records that the filters may tell of."""
+    return model.objects.filter(status__in=BEFORE_THE_COUNCIL)
+
+
+class PrecedentListView(ListView):
+    title = "審議会の先例"
+    caption = "審議会の議題。新しい会議の順。"
+    ordering = ["-meeting__held_on", "-meeting", "block__position", "position", "pk"]
+    only = [
+        "title", "meeting__series", "meeting__number", "meeting__held_on", "meeting__body__short_name",
+        "consultation__number", "outcome__result", "outcome__phrase", "outcome__is_undone",
+    ]  # fmt: skip
+    columns = [
+        Column("議題", "title", link=lambda item: f"{_MEETING_URL(item)}#item-{item.pk}", below=_passages),
+        Column("会議", "meeting"),
+        Column("開催日", "meeting.held_on", DATE),
+        Column("諮問", "consultation"),
+        Column("結果", outcome_words),
+        extra_column("年度", "meeting__held_on", Kind.YEAR),
+    ]
+    filters = [
+        SearchFilter(label="件名・結果・資料・会議要録で検索"),
+        SelectFilter("kind", "種類"),
+        SelectFilter("ground", "根拠", GROUNDS),
+        SelectFilter("partner", "相手方", pattern=".+"),
+        SelectFilter("result", "結果", Result.choices),
+        YearParameter(field="meeting__held_on"),
+    ]
+
+    def get_queryset(self) -> Any:
+        rows = AgendaItem.objects.filter(
+            is_removed=False, meeting__status__in=[MeetingStatus.OPEN, MeetingStatus.CLOSED]
+        )
+        return rows.select_related("meeting__body", "consultation", "outcome")
+
+    def paginate(self, rows: Any) -> ListPage:
+        """Each item with the `passages` in which the words were found."""
+        page, query = super().paginate(rows), understand(self.values.get("q", ""))
+        documents = documents_of(KIND, [item.pk for item in page.rows]) if query else {}
+        for item in page.rows:
+            item.passages = marking.passages(documents[item.pk], query, self.today, "") if item.pk in documents else []
+        return page
+
+    def filter_q(self, rows: Any, words: str) -> Any:
+        if not understand(words):
+            return rows
+        return rows.filter(matches(KIND, words, identity="pk", registered=Q(is_removed=False)))
+
+    def kind_choices(self) -> Choices:
+        subjects = [(value, label) for value, label in Subject.choices if value != Subject.PROPOSAL]
+        return [*((code, kind.short) for code, kind in KINDS.items()), *subjects]
+
+    def filter_kind(self, rows: Any, code: str) -> Any:
+        if code in KINDS:
+            return rows.filter(proposal__in=_open(KINDS[code].model).values("proposal"))
+        return rows.filter(subject=code)
+
+    def filter_ground(self, rows: Any, code: str) -> Any:
+        """Items whose file has a record that ticks the 根拠; on every engine its code stands quoted in the column."""
+        told = Cast("grounds", TextField())
+        found = Q()
+        for kind in KINDS.values():
+            if kind.has_grounds:
+                records = _open(kind.model).annotate(told=told).filter(told__contains=f'"{code}"')
+                found |= Q(proposal__in=records.values("proposal"))
+        return rows.filter(found)
+
+    def partner_choices(self) -> Choices:
+        """相手方 of the files that came before the council, by name; one statement."""
+        brought = AgendaItem.objects.filter(is_removed=False, proposal__isnull=False).values("proposal")
+        names = [
+            _open(model).filter(proposal__in=brought).exclude(partner_name="").order_by().values_list("partner_name")
+            for model in _WITH_PARTNER
+        ]
+        return sorted({(name, name) for (name,) in names[0].union(*names[1:])})
+
+    def filter_partner(self, rows: Any, name: str) -> Any:
+        """Items whose file has a record with the 相手方, by the name as printed."""
+        found = Q()
+        for model in _WITH_PARTNER:
+            found |= Q(proposal__in=_open(model).filter(partner_name=name).values("proposal"))
+        return rows.filter(found)
+
+    def filter_result(self, rows: Any, result: str) -> Any:
+        return rows.filter(outcome__result=result, outcome__is_undone=False)
+
+
+@require_GET
+def similar_consultations(request: HttpRequest, pk: int) -> HttpResponse:
+    """類似の諮問 of a file."""
+    proposal = rules.find(Proposal.objects.select_related("department"), request.user, "view_proposal", pk=pk)
+    return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal)})

@@ -1,0 +1,83 @@
+"""What no longer fits in a meeting's record, computed from the present facts."""
+
+from functools import cache
+from typing import Any
+
+from councils.meetings.quorum import counts_since, members_present, quorum_shown
+from councils.models import AgendaItem, Meeting, MeetingStatus, Minutes, MinutesStatus, Outcome
+from councils.models.votes import NO_DECISION
+
+
+def discrepancies(meeting: Meeting) -> list[str]:
+    """Each in words, with its way out."""
+    if meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
+        return []
+    found = []
+    if meeting.status == MeetingStatus.CLOSED and (
+        items := list(meeting.items.filter(is_removed=False, outcome__is_undone=True))
+    ):
+        found.append(f"{_named(items)}の結果が取り消されたままです。進行のページで、正しい結果を記録してください。")
+    if items := without_quorum(meeting):
+        found.append(quorum_words(items))
+    return found + of_minutes(meeting)
+
+
+def of_minutes(meeting: Meeting) -> list[str]:
+    """That its 要録 needs correction, if it does."""
+    items = changed_since_minutes(meeting)
+    return [f"会議要録の確定後に、{_named(items)}の結果が変更されました。会議要録の訂正が必要です。"] if items else []
+
+
+def quorum_words(items: list[AgendaItem]) -> str:
+    """Of what `without_quorum` has found."""
+    return (
+        f"現在の出欠では、{_named(items)}の結果の時点の定足数を確認できません。"
+        "出欠を修正するか、結果を取り消して記録し直してください。"
+    )
+
+
+def without_quorum(meeting: Meeting) -> list[AgendaItem]:
+    """The items settled when, by the attendance as it stands now, too few members were or may have been present."""
+    rows = Outcome.objects.filter(item__meeting=meeting, is_undone=False).select_related("item", "vote")
+    outcomes = list(rows.exclude(result__in=NO_DECISION))
+    needed = quorum_shown(meeting)[0] if outcomes else None
+    if needed is None or min(counts_since(meeting, None)) >= needed:
+        return []
+    present = cache(lambda at: members_present(meeting, at) if at else 0)
+    return [
+        one.item
+        for one in outcomes
+        if present(one.taken_at or (one.vote and one.vote.taken_at) or one.item.begun_at) < needed
+    ]
+
+
+def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
+    """The items whose outcome is not what it was when the 要録 was last settled."""
+    settled_at = online = None
+    trail = Minutes.history.filter(meeting=meeting.pk).order_by("history_id")
+    for action, status, at in trail.values_list("action", "status", "history_date"):
+        if action == "settle_minutes":
+            settled_at = at
+        elif action == "abandon_minutes_correction":  # they are again what was published
+            settled_at = online
+        if status == MinutesStatus.PUBLISHED:
+            online = settled_at
+    if settled_at is None:
+        return []
+    then, now = {}, {}
+    for row in Outcome.history.filter(item__meeting=meeting).select_related("vote").order_by("history_id"):
+        now[row.item_id] = _substance(row)
+        if row.history_date <= settled_at:
+            then[row.item_id] = now[row.item_id]
+    changed = [key for key in now if now[key] != then.get(key)]
+    return list(AgendaItem.objects.filter(pk__in=changed))
+
+
+def _substance(row: Any) -> tuple[Any, ...] | None:
+    """What a 要録 says of an outcome."""
+    vote = row.vote and (row.vote.method, row.vote.extent, row.vote.in_favour, row.vote.against)
+    return None if row.is_undone else (row.result, row.conditions, row.dissent, vote)
+
+
+def _named(items: list[AgendaItem]) -> str:
+    return "".join(f"「{item}」" for item in items)

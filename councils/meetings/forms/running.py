@@ -1,0 +1,168 @@
+"""会議の進行の入力らん."""
+
+from datetime import time
+from typing import Any
+
+from django import forms
+
+from common.formfields import ClockField
+from common.forms import WardForm
+from common.validators import reason_text
+from councils.agenda.agenda import Part
+from councils.meetings.quorum import clock_of
+from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
+from councils.models.votes import FITTING
+
+MOST_VOTES = 999
+_CONTINUED = "継続審議（持越し）"
+_COUNT = {"class": "num-in", "inputmode": "numeric"}
+
+
+class ItemsForm(WardForm):
+    """議題の選択: the items of the agenda that have no outcome yet."""
+
+    items = forms.TypedMultipleChoiceField(
+        label="議題",
+        coerce=int,
+        widget=forms.CheckboxSelectMultiple,
+        error_messages={"required": "議題を選択してください。"},
+    )
+
+    def __init__(self, *args: Any, parts: list[Part], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.lines = {line.item.pk: line for part in parts for line in part.lines}
+        self.fields["items"].choices = [
+            (pk, f"{line.consultation_mark or line.number}{line.item.title}") for pk, line in self.lines.items()
+        ]
+
+    def chosen(self) -> list[Any]:
+        """The items in the order of the agenda."""
+        return [line.item for pk, line in self.lines.items() if pk in self.cleaned_data["items"]]
+
+    def past_time(self, name: str) -> time | None:
+        """While the meeting runs a time still to come is a slip, which would keep it from being closed."""
+        at, line = self.cleaned_data[name], next(iter(self.lines.values()), None)
+        if at and line and (now := clock_of(line.item.meeting)) and at > now:
+            raise forms.ValidationError(
+                f"現在の時刻（{now:%H:%M}）より後です。時刻を修正するか、空欄にして現在の時刻で記録してください。"
+            )
+        return at
+
+
+class BeginForm(ItemsForm):
+    """審議に入る議題."""
+
+    at = ClockField(label="審議開始の時刻", required=False)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        # It stands beside the form of the outcome, whose boxes its labels would tick.
+        super().__init__(*args, auto_id="begin_%s", **kwargs)
+
+    def clean_at(self) -> time | None:
+        return self.past_time("at")
+
+
+class SettleForm(ItemsForm):
+    """採決と結果."""
+
+    method = forms.ChoiceField(
+        label="採決の方法", choices=[(Method.NONE, "採決なし"), (Method.HANDS, "挙手")], initial=Method.NONE
+    )
+    extent = forms.ChoiceField(label="賛成の程度", choices=[("", "未選択"), *Extent.choices], required=False)
+    in_favour = forms.IntegerField(
+        label="賛成", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
+    )
+    against = forms.IntegerField(
+        label="反対", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
+    )
+    taken_at = ClockField(label="採決の時刻", required=False)
+    result = forms.ChoiceField(label="結果", choices=[("", "選択してください"), *Result.choices])
+    phrase = forms.CharField(
+        label="結果の文言（会議要録に記載）",
+        max_length=300,
+        required=False,
+        widget=forms.TextInput(attrs={"list": "phrases"}),
+    )
+    conditions = forms.CharField(
+        label="付された条件",
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
+        validators=[reason_text],
+    )
+    dissent = forms.CharField(
+        label="反対の意見",
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
+        validators=[reason_text],
+    )
+    optional_notes = {
+        "conditions": "条件付承認のときは必須",
+        "phrase": "空欄のときは結果の名称",
+        "taken_at": "開催中は、空欄のときは現在の時刻",
+    }
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if meeting.is_written:
+            self.fields["method"].choices = [(Method.NONE, Method.WRITTEN.label)]
+            del self.fields["taken_at"]
+        self.phrases = list(OutcomePhrase.objects.filter(body=meeting.body).values_list("words", flat=True))
+        kinds = {line.item.block.kind for line in self.lines.values()}
+        fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
+        self.fields["result"].choices = [
+            ("", "選択してください"),
+            *((one.value, _CONTINUED if one == Result.CONTINUED else one.label) for one in fitting),
+        ]
+        self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
+        self._list_results_by_kind(fitting)
+        for field in self.fields.values():
+            if not isinstance(field.widget, forms.Textarea | forms.CheckboxSelectMultiple):
+                field.widget.attrs["class"] = f"in-d {field.widget.attrs.get('class', '')}".strip()
+
+    def clean_taken_at(self) -> time | None:
+        return self.past_time("taken_at")
+
+    def _has_typed_vote(self) -> bool:
+        """A refused form keeps every field that was filled in."""
+        return any(self.data.get(name) for name in ("extent", "in_favour", "against", "dissent"))
+
+    def _list_results_by_kind(self, fitting: list[Result]) -> None:
+        """Where 諮問 and 報告 are both open, the list says which result is for which."""
+        if Result.REPORTED in fitting and Result.APPROVED in fitting:
+            both = [Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN]
+            self.fields["result"].choices = [
+                ("", "選択してください"),
+                ("諮問", [(one.value, one.label) for one in fitting if one not in both]),
+                ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
+                (Result.CONTINUED.value, _CONTINUED),
+                (Result.WITHDRAWN.value, Result.WITHDRAWN.label),
+            ]
+
+    @property
+    def row_fields(self) -> list[forms.BoundField]:
+        """What stands in the one row."""
+        names = ("result", "method", "extent", "in_favour", "against") if self.has_votes else ("result", "phrase")
+        return [self[name] for name in names]
+
+    @property
+    def folded_fields(self) -> list[forms.BoundField]:
+        """What most results lack."""
+        names = ("phrase", "conditions", "dissent", "taken_at") if self.has_votes else ("conditions", "taken_at")
+        return [self[name] for name in names if name in self.fields]
+
+    @property
+    def ticked(self) -> set[str]:
+        """The keys of the chosen items."""
+        return set(map(str, self["items"].value() or ()))
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments, but for the items."""
+        return {name: value for name, value in self.cleaned_data.items() if name != "items"}
+
+
+class UndoForm(WardForm):
+    """結果の訂正."""
+
+    reason = forms.CharField(
+        label="理由", widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}), validators=[reason_text]
+    )

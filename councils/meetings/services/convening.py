@@ -1,0 +1,119 @@
+"""招集: the notice goes out, and what was sent stays as it was."""
+
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+from django.utils.safestring import SafeString
+
+from common import fiscal_year
+from councils.keeping import CONVOCATION
+from councils.meetings.sheets import CODE, notice_values
+from councils.models import Body, Convocation, Meeting, MeetingStatus
+from dispatches.models import IN_FORCE, Dispatch
+from dispatches.services import issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
+from files import services as files
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from organization.municipality import signature
+from printing import output, sheets
+from printing.errors import NoLayout
+from printing.models import SheetLayout
+from printing.prose.filling import is_unfilled
+
+PAPER_KIND = "convocation"
+
+
+class TooLateToReply(DomainError):
+    """回答期限の誤り."""
+
+    def __init__(self) -> None:
+        super().__init__("回答期限は、本日から開催日までの日にしてください。")
+
+
+@transaction.atomic
+def convene_meeting(
+    meeting: Meeting,
+    *,
+    actor: Actor,
+    text: str = "",
+    reply_by: date | None = None,
+    allow_missing: bool = False,
+    document_number: str = "",
+    issuer: str = "",
+    has_seal: bool = False,
+    particulars: Particulars = NO_PARTICULARS,
+) -> Meeting:
+    """会議の招集: the 開催通知 of today is kept as the PDF that goes out; a second one replaces the first.
+
+    Without a `document_number` it gets the body's next one, without an `issuer` the municipality's head sends it.
+    Raises TooLateToReply, NotApproved, MissingGlyphs, ValidationError for a blank left to fill.
+    """
+    meeting = Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
+    rules.require(actor, "convene_meeting", meeting)
+    Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
+    today = timezone.localdate()
+    fields = {"text": text, "document_number": document_number, "issuer": issuer, "has_seal": has_seal}
+    notice = _notice(meeting, today, reply_by=reply_by, **fields)
+    given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
+    with issues.issue(PAPER_KIND, meeting, issued_on=today, on=today, actor=actor, **given):
+        meeting.status, meeting.convened_on = MeetingStatus.CONVENED, today
+        meeting.full_clean()
+        meeting.save_as(actor, action="convene_meeting")
+        notice.save_as(actor, action="convene_meeting")
+        meeting.replacement = replacement(meeting)
+        pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)
+        notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
+        notice.save_as(actor, action="convene_meeting")
+        meeting.issued_on = today  # for the register (councils.paper_kinds)
+    return meeting
+
+
+def preview_convocation(meeting: Meeting, **fields: Any) -> SafeString:
+    """The notice as `convene_meeting` would send it today; refuses as that does, and writes nothing."""
+    today = timezone.localdate()
+    return render_notice(notice_values(_notice(meeting, today, **fields), meeting, today, replacement(meeting)), today)
+
+
+def render_notice(values: Any, today: date) -> SafeString:
+    """In today's layout. Raises NoLayout."""
+    sheet, layout = sheets.get(CODE), SheetLayout.objects.as_of(today).filter(code=CODE).first()
+    if layout is None:
+        raise NoLayout(sheet.title, today)
+    return sheets.render_fragment(sheet, values, layout)
+
+
+def replacement(meeting: Meeting) -> str:
+    """The sentence with which a new notice names the one in force; empty for the first."""
+    earlier = Dispatch.objects.of(PAPER_KIND, meeting.pk).filter(status__in=IN_FORCE).first()
+    return f"この通知は、{earlier.citation}の通知に代わるものです。" if earlier else ""
+
+
+def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:
+    notice = Convocation.objects.filter(meeting=meeting).first() or Convocation(meeting=meeting)
+    for name, value in fields.items():
+        setattr(notice, name, value)
+    notice.told_replies_due_on = meeting.replies_due_on
+    if meeting.is_written:
+        notice.reply_by = None
+    if notice.reply_by is not None and not min(today, meeting.held_on) <= notice.reply_by <= meeting.held_on:
+        raise TooLateToReply
+    if blanks := [name for name in ("document_number", "issuer", "text") if is_unfilled(getattr(notice, name))]:
+        raise ValidationError(dict.fromkeys(blanks, "未入力の箇所があります。入力してから発出してください。"))
+    notice.document_number = notice.document_number or _next_number(meeting.body, today)
+    notice.issuer, notice.file = notice.issuer or signature(None, today), None
+    notice.told_day, notice.told_time, notice.told_place = meeting.held_on, meeting.starts_at, meeting.place
+    notice.full_clean()
+    return notice
+
+
+def _next_number(body: Body, day: date) -> str:
+    """「令和8年度審議会通知第3号」. The trail has the numbers of replaced notices too, so none is given twice."""
+    series = f"{fiscal_year.label(fiscal_year.of(day))}{body.short_name}通知第"
+    used = Convocation.history.filter(document_number__startswith=series).values_list("document_number", flat=True)
+    figures = (number.removeprefix(series).removesuffix("号") for number in used)
+    return f"{series}{max((int(one) for one in figures if one.isdecimal()), default=0) + 1}号"

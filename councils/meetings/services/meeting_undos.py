@@ -1,0 +1,134 @@
+"""The ways back of a meeting: its opening, its end and its cancellation are undone, with the reason."""
+
+from typing import Any
+
+from django.db import transaction
+
+from councils.agenda.candidates import ROUTES, standing, waiting
+from councils.meetings import notifications
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.meetings import lock_meeting, save_meeting
+from councils.meetings.services.outcomes import take_back
+from councils.meetings.services.proposal_sync import align, route_of, written_by
+from councils.minutes.drafting import headings_of
+from councils.minutes.services.minutes import update_headings
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper, MeetingStatus, Minutes, Outcome, Result
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from records.states import Route
+
+
+class CannotGoBack(DomainError):
+    """A later step has to be undone first; the message says which."""
+
+
+@transaction.atomic
+def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
+    """開会の取消し: nobody was present and nothing was begun; the members' answers stay. Raises CannotGoBack."""
+    action = "undo_opening"
+    meeting = lock_meeting(meeting)
+    rules.require(actor, action, meeting)
+    if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
+        raise CannotGoBack("結果が記録された議題があります。先に、進行のページで結果を取り消してください。")
+    if Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists():
+        raise CannotGoBack("会議要録が確定しています。先に会議要録を差し戻してください。")
+    for row in meeting.attendances.filter(came__isnull=False):
+        record_presence(row, came=None, actor=actor)
+    for item in meeting.items.filter(begun_at__isnull=False):
+        item.begun_at = None
+        item.save_as(actor, action=action, reason=reason)
+    last = meeting.history.filter(action="open_meeting").order_by("-history_id").first()
+    planned = last and meeting.history.filter(history_id__lt=last.history_id).latest("history_id")
+    if planned and planned.starts_at is None and meeting.starts_at == last.starts_at:  # the opening gave it its time
+        meeting.starts_at = meeting.ends_at = None
+    meeting.status = _planned_status(meeting)
+    return save_meeting(meeting, actor, action, reason)
+
+
+@transaction.atomic
+def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
+    """閉会・流会の取消し: the items that its end carried over are open again. Raises CannotGoBack, MovedOn."""
+    action = "reopen_meeting"
+    meeting = lock_meeting(meeting)
+    rules.require(actor, action, meeting)
+    if Minutes.objects.filter(meeting=meeting, published_on__isnull=False).exists():
+        raise CannotGoBack(
+            "会議要録を公開しています。結果と出欠は閉会のまま訂正できます。閉会を取り消すには、先に公開を停止してください。"
+        )
+    for outcome in Outcome.objects.filter(item__meeting=meeting, is_undone=False):
+        if written_by(outcome) in ("close_meeting", "abandon_meeting"):
+            _require_not_listed_again(outcome.item)
+            take_back(outcome, actor=actor, action=action, reason=reason)
+    headings = headings_of(meeting)
+    before = meeting.history.exclude(status=MeetingStatus.CLOSED).order_by("-history_id").first()
+    was_held = (
+        Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists()
+        or Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists()
+    )
+    meeting.status = before.status if meeting.lacked_quorum and before and not was_held else MeetingStatus.OPEN
+    meeting.ends_at, meeting.lacked_quorum = None, False
+    save_meeting(meeting, actor, action, reason)
+    update_headings(meeting, headings, actor=actor, action=action, reason=reason)
+    return meeting
+
+
+@transaction.atomic
+def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: int | None = None) -> list[AgendaItem]:
+    """中止の取消し, with the agenda and its papers; `number`: where another meeting has taken its own.
+
+    Returns the items that stay removed, because their proposal has gone another way since. Raises ValidationError.
+    """
+    action = "undo_cancellation"
+    meeting = lock_meeting(meeting)
+    rules.require(actor, action, meeting)
+    cancelled = meeting.history.latest("history_id")
+    meeting.status, meeting.cancel_reason, meeting.number = _planned_status(meeting), "", number or meeting.number
+    save_meeting(meeting, actor, action, reason)
+    left_out = []
+    for item in meeting.items.filter(is_removed=True).select_related("block", "proposal"):
+        if not _went_with(item, cancelled):
+            continue
+        if not _can_return(item, cancelled):
+            left_out.append(item)
+            continue
+        papers = [paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled)]
+        rows: list[AgendaItem | MeetingPaper] = [item, *papers]
+        for row in rows:
+            row.is_removed = False
+            row.full_clean()
+            row.save_as(actor, action=action, reason=reason)
+        if item.proposal is not None:
+            align(item.proposal, actor=actor, action=action, reason=reason)
+    notifications.tell_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)
+    return left_out
+
+
+def _planned_status(meeting: Meeting) -> MeetingStatus:
+    return MeetingStatus.CONVENED if meeting.convened_on else MeetingStatus.PREPARING
+
+
+def _require_not_listed_again(item: AgendaItem) -> None:
+    kind = BlockKind.CONSULTATION if route_of(item) == Route.CONSULTATION else BlockKind.REPORT
+    if item.proposal_id and (later := standing(kind).filter(proposal=item.proposal_id).first()):
+        raise CannotGoBack(f"持ち越した「{item}」は、{later.meeting}の次第にあります。先にその議題を削除してください。")
+
+
+def _went_with(row: Any, cancelled: Any) -> bool:
+    """Whether the cancellation removed it, and not somebody before."""
+    last = row.history.latest("history_id")
+    return (last.request_id, last.history_change_reason) == (cancelled.request_id, cancelled.history_change_reason)
+
+
+def _can_return(item: AgendaItem, cancelled: Any) -> bool:
+    if item.carried_from is not None:
+        source = item.carried_from
+        is_taken = source.carried_to.filter(is_removed=False).exists()
+        return not is_taken and Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED).exists()
+    kind = item.block.kind if item.block.kind in ROUTES else BlockKind.REPORT
+    if item.proposal is None:
+        return True
+    # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
+    is_as_then = not item.proposal.history.filter(history_date__gt=cancelled.history_date).exists()
+    fits = is_as_then or waiting(kind).filter(pk=item.proposal.pk).exists()
+    return fits and not standing(kind).filter(proposal=item.proposal_id).exists()

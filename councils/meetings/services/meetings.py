@@ -1,0 +1,393 @@
+"""会議の日程: a meeting is planned, convened, opened, closed or cancelled."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from copy import copy
+from datetime import date, time
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from common.wareki import format_date
+from councils.agenda.lawful import OnlyReported, unlawful_items
+from councils.agenda.numbering import next_meeting_number, rule_of, series_of
+from councils.agenda.services.agenda import remove_agenda_item
+from councils.agenda.sheets import clock
+from councils.meetings import discrepancies, notifications
+from councils.meetings.quorum import clock_of, counts_since, members_present, quorum_needed
+from councils.meetings.roster import AmbiguousTermError
+from councils.meetings.services import outcomes
+from councils.meetings.services.attendance import call_members, require_all_within
+from councils.minutes.drafting import headings_of
+from councils.minutes.services.minutes import update_headings
+from councils.models import Answer, Body, Meeting, MeetingStatus, Outcome, Term
+from councils.models.meetings import WRITTEN
+from history.errors import DomainError
+from history.once import sent_before
+from history.writing import Actor
+from organization import rules
+
+EDITABLE = (
+    "number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "is_public", "closed_ground", "observers",
+)  # fmt: skip
+
+
+class OutcomesRecorded(DomainError):
+    """結果のある会議の日: what was decided carries the day on paper."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        super().__init__(
+            f"{meeting}には記録された結果があるため、開催日を変更できません。先に結果の訂正で取り消してください。"
+        )
+
+
+class NotYetOpen(DomainError):
+    """会議の日の前."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。")
+
+
+class HasBegun(DomainError):
+    """開かれた会議の日: who was there cannot have been there on a day that is still to come."""
+
+    def __init__(self, meeting: Meeting, day: date) -> None:
+        super().__init__(
+            f"{meeting}は既に開会したか、出席が記録されているため、将来の日（{format_date(day)}）に変更できません。"
+        )
+
+
+class NumbersOfAnotherYear(DomainError):
+    """諮問番号の数え方: the numbers of its 諮問 count in the 年度 or 期 of the day on which they were given."""
+
+    def __init__(self, number: int) -> None:
+        super().__init__(
+            f"諮問第{number}号は、現在の開催日の年度（期）の番号です。別の年度（期）に変更するには、先に議題を削除してください。"
+        )
+
+
+class ClosedTooEarly(DomainError):
+    """閉会のあとの審議: what was dealt with was dealt with before the close."""
+
+    def __init__(self, what: str, meeting: Meeting) -> None:
+        super().__init__(
+            f"{what}が、閉会の時刻（{meeting.ends_at:%H:%M}）より後です。"
+            "閉会の時刻を修正するか、誤っている記録を訂正してください。"
+        )
+
+
+class ItemsOpen(DomainError):
+    """結果のない議題: a meeting does not end with an item hanging; what was put off is 継続審議."""
+
+    def __init__(self, titles: Sequence[str]) -> None:
+        words = "、".join(f"「{title}」" for title in titles)
+        super().__init__(
+            f"結果のない議題が残っています（{words}）。進行のページで結果を記録するか、次回へ持ち越して閉会してください。"
+        )
+
+
+class QuorumInDoubt(DomainError):
+    """The attendance was changed after a result, and no longer bears it."""
+
+
+class HadQuorum(DomainError):
+    """流会 is for a meeting without its quorum."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
+        )
+
+
+class FormIsFixed(DomainError):
+    """In writing or in person, once members have taken part in one way."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "結果、出席または書面の回答が記録されているため、開催方法を変更できません。先に取り消してください。"
+        )
+
+
+@transaction.atomic
+def create_meeting(
+    *,
+    body: Body,
+    held_on: date,
+    term: Term | None = None,
+    number: int | None = None,
+    starts_at: time | None = None,
+    place: str = "",
+    papers_due_on: date | None = None,
+    is_public: bool = True,
+    closed_ground: str = "",
+    token: UUID,
+    actor: Actor,
+    source_note: str = "",
+    replies_due_on: date | None = None,
+) -> Meeting:
+    """会議の登録: counted within what the body's rule says (`number`: else the next one).
+
+    The same `token` again gives the first meeting back. With `replies_due_on` it is held in writing.
+    Raises NoBodyRule, TermNeeded, AlreadySent, ValidationError (a number twice, a day outside the 期, 非公開 without
+    ground).
+    """
+    rules.require_action(actor, "create_meeting")
+    if replies_due_on is not None:
+        starts_at, place = None, WRITTEN
+    given = {"held_on": held_on, "starts_at": starts_at, "place": place, "is_public": is_public}
+    if (existing := sent_before(Meeting, token, given)) is not None:
+        return existing
+    series = series_of(rule_of(body, held_on).session_restart, held_on, term)
+    meeting = Meeting(
+        body=body,
+        term=term,
+        series=series,
+        number=number or next_meeting_number(body, series),
+        held_on=held_on,
+        starts_at=starts_at,
+        place=place,
+        papers_due_on=papers_due_on,
+        replies_due_on=replies_due_on,
+        is_public=is_public,
+        closed_ground=closed_ground,
+        token=token,
+        source_note=source_note,
+    )
+    try:
+        meeting.full_clean()
+        with transaction.atomic():
+            return meeting.save_as(actor, action="create_meeting")
+    except IntegrityError as refusal:
+        # Two clicks, or two secretaries, at the same moment: the first has written.
+        if (existing := Meeting.objects.filter(token=token).first()) is not None:
+            return existing
+        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal
+
+
+@transaction.atomic
+def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Meeting:
+    """会議の編集: `values` of EDITABLE, and perhaps `replies_due_on`. A new day may count in another series (年度).
+
+    When a meeting that is still ahead moves, the members are asked again and the departments are told.
+
+    Raises StaleEdit, OutcomesRecorded (the day of a meeting that has decided), HasBegun (a day ahead for one that was
+    opened), OnlyReported (a day from which its 諮問 are none any more), OutsideAppointment, OutsideMeeting (who came
+    does not fit the day or the times), NoBodyRule, TermNeeded, ValidationError.
+    """
+    meeting = lock_meeting(meeting)
+    rules.require(actor, "edit_meeting", meeting)
+    meeting.check_lock(lock)
+    if values["held_on"] != meeting.held_on:
+        _require_movable(meeting, values["held_on"])
+    before, headings = copy(meeting), headings_of(meeting)
+    for name in EDITABLE:
+        setattr(meeting, name, values[name])
+    _set_form(meeting, values.get("replies_due_on", meeting.replies_due_on))
+    if items := unlawful_items(meeting):
+        raise OnlyReported(items[0].title)
+    _require_same_count(meeting)
+    restart = rule_of(meeting.body, meeting.held_on).session_restart
+    meeting.series = series_of(restart, meeting.held_on, meeting.term)
+    require_all_within(meeting)
+    save_meeting(meeting, actor, "edit_meeting")
+    update_headings(meeting, headings, actor=actor, action="edit_meeting")
+    if meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
+        _announce_move(meeting, before, actor)
+    return meeting
+
+
+def _set_form(meeting: Meeting, replies_due_on: date | None) -> None:
+    """In writing, which has neither times nor a place, or in person."""
+    if meeting.is_written != (replies_due_on is not None):
+        took_part = meeting.attendances.filter(Q(came=True) | Q(replied_on__isnull=False))
+        if took_part.exists() or Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
+            raise FormIsFixed
+        meeting.place = meeting.place.removeprefix(WRITTEN)
+    meeting.replies_due_on = replies_due_on
+    if meeting.is_written:
+        meeting.starts_at, meeting.ends_at, meeting.place = None, None, WRITTEN
+
+
+def _announce_move(meeting: Meeting, before: Meeting, actor: Actor) -> None:
+    """An answer for the old day is none for the new one."""
+    has_new_time = before.starts_at not in (None, meeting.starts_at)
+    if not has_new_time and (before.held_on, before.is_written) == (meeting.held_on, meeting.is_written):
+        return
+    rows = list(meeting.attendances.all())
+    for row in rows:
+        if row.came is not True and (row.answer, row.answer_note, row.came) != (Answer.NONE, "", None):
+            row.answer, row.answer_note, row.came = Answer.NONE, "", None
+            row.save_as(actor, action="edit_meeting")
+    if rows:
+        with suppress(AmbiguousTermError):  # 名簿を読み込む names it
+            call_members(meeting, actor=actor)
+    notifications.tell_departments(meeting, f"は、{_when(before)}から{_when(meeting)}に変更されました。", actor)
+
+
+def _when(meeting: Meeting) -> str:
+    return format_date(meeting.held_on, "weekday") + (
+        f"の{WRITTEN}" if meeting.is_written else clock(meeting.starts_at)
+    )
+
+
+def can_open_on(meeting: Meeting, day: date) -> bool:
+    """Not before its day."""
+    return day >= meeting.held_on
+
+
+@transaction.atomic
+def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
+    """開会: the roster of the day is called where nobody did yet. Raises NotYetOpen.
+
+    A meeting without a time that is opened on its day begins now.
+    """
+    meeting = lock_meeting(meeting)
+    rules.require(actor, "open_meeting", meeting)
+    if not can_open_on(meeting, timezone.localdate()):
+        raise NotYetOpen(meeting)
+    if not meeting.attendances.exists():
+        with suppress(AmbiguousTermError):  # no reason not to open; 名簿を読み込む names it
+            call_members(meeting, actor=actor)
+    now = timezone.localtime().replace(second=0, microsecond=0)
+    if meeting.starts_at is None and now.date() == meeting.held_on and not meeting.is_written:
+        meeting.starts_at = now.time()
+    meeting.status = MeetingStatus.OPEN
+    return save_meeting(meeting, actor, "open_meeting")
+
+
+@transaction.atomic
+def close_meeting(
+    meeting: Meeting,
+    *,
+    actor: Actor,
+    starts_at: time | None = None,
+    ends_at: time | None = None,
+    observers: int | None = None,
+    carry_over: bool = False,
+) -> Meeting:
+    """閉会: from when to when it was (not of a written one), and how many listened.
+
+    `carry_over`: the items without an outcome go to the next meeting; else they raise ItemsOpen. Raises OutsideMeeting
+    (somebody came after the close), QuorumInDoubt, ValidationError (times missing or in the wrong order).
+    """
+    meeting = lock_meeting(meeting)
+    rules.require(actor, "close_meeting", meeting)
+    if carry_over:
+        outcomes.carry_over(meeting, phrase=outcomes.CARRIED, actor=actor, action="close_meeting")
+    open_items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
+    if titles := list(open_items.values_list("title", flat=True)):
+        raise ItemsOpen(titles)
+    headings = headings_of(meeting)
+    meeting.observers, meeting.status = observers, MeetingStatus.CLOSED
+    if not meeting.is_written:
+        if starts_at is None or ends_at is None:
+            raise ValidationError("開会と閉会の時刻を入力してください。")
+        meeting.starts_at, meeting.ends_at = starts_at, ends_at
+        require_all_within(meeting)
+        _forget_late_clock_times(meeting, actor)
+        _require_before_close(meeting)
+    save_meeting(meeting, actor, "close_meeting")
+    if items := discrepancies.without_quorum(meeting):
+        raise QuorumInDoubt(discrepancies.quorum_words(items))
+    update_headings(meeting, headings, actor=actor)
+    return meeting
+
+
+@transaction.atomic
+def abandon_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
+    """流会: it ends for want of its quorum. What was settled before stands, and the rest is carried over.
+
+    Raises NotYetOpen, HadQuorum, QuorumInDoubt.
+    """
+    action = "abandon_meeting"
+    meeting = lock_meeting(meeting)
+    rules.require(actor, action, meeting)
+    if not can_open_on(meeting, timezone.localdate()):
+        raise NotYetOpen(meeting)
+    if not lacks_quorum(meeting):
+        raise HadQuorum
+    if items := discrepancies.without_quorum(meeting):
+        raise QuorumInDoubt(discrepancies.quorum_words(items))
+    outcomes.carry_over(meeting, phrase=f"流会のため{outcomes.CARRIED}", actor=actor, action=action)
+    headings = headings_of(meeting)
+    meeting.status, meeting.lacked_quorum = MeetingStatus.CLOSED, True
+    save_meeting(meeting, actor, action)
+    update_headings(meeting, headings, actor=actor, action=action)
+    return meeting
+
+
+def lacks_quorum(meeting: Meeting) -> bool:
+    """Now, while it runs; else at some time of it. Raises NoBodyRule."""
+    at = clock_of(meeting)
+    return (members_present(meeting, at) if at else min(counts_since(meeting, None))) < (quorum_needed(meeting) or 0)
+
+
+def _forget_late_clock_times(meeting: Meeting, actor: Actor) -> None:
+    """A result that was entered after the meeting's true end got the time of its entry, which says nothing."""
+    late = Outcome.objects.filter(item__meeting=meeting, is_undone=False, by_clock=True, taken_at__gt=meeting.ends_at)
+    for outcome in late.select_related("vote"):
+        outcome.by_clock = False
+        for row in filter(None, (outcome, outcome.vote)):
+            row.taken_at = None
+            row.save_as(actor, action="record_outcome")
+
+
+@transaction.atomic
+def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
+    """中止: its files wait for another agenda, its number is free again. Raises ReasonRequired."""
+    meeting = lock_meeting(meeting)
+    rules.require(actor, "cancel_meeting", meeting)
+    notifications.tell_departments(meeting, f"は中止となりました。理由：{reason}", actor)
+    for item in meeting.items.filter(is_removed=False):
+        remove_agenda_item(item, actor=actor, reason=reason)
+    meeting.refresh_from_db()
+    meeting.status, meeting.cancel_reason = MeetingStatus.CANCELLED, reason
+    meeting.full_clean()
+    return meeting.save_as(actor, action="cancel_meeting", reason=reason)
+
+
+def lock_meeting(meeting: Meeting) -> Meeting:
+    """The meeting as it stands, held until the end of the transaction."""
+    return Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
+
+
+def _require_same_count(meeting: Meeting) -> None:
+    """A 諮問 that goes on from an earlier meeting keeps its number wherever it goes."""
+    restart = rule_of(meeting.body, meeting.held_on).consultation_restart
+    series = series_of(restart, meeting.held_on, meeting.term)
+    for item in meeting.items.filter(is_removed=False, consultation__isnull=False).select_related("consultation"):
+        number = item.consultation
+        goes_on = number.items.exclude(meeting=meeting).exists()
+        if number.series != series and not goes_on:
+            raise NumbersOfAnotherYear(number.number)
+
+
+def _require_before_close(meeting: Meeting) -> None:
+    late = meeting.items.filter(is_removed=False, begun_at__gt=meeting.ends_at).first()
+    if late is not None:
+        raise ClosedTooEarly(f"「{late}」の審議開始の時刻（{late.begun_at:%H:%M}）", meeting)
+    vote = meeting.votes.filter(outcomes__is_undone=False, taken_at__gt=meeting.ends_at).first()
+    if vote is not None:
+        raise ClosedTooEarly(f"採決の時刻（{vote.taken_at:%H:%M}）", meeting)
+
+
+def _require_movable(meeting: Meeting, day: date) -> None:
+    if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
+        raise OutcomesRecorded(meeting)
+    has_begun = meeting.status == MeetingStatus.OPEN or meeting.attendances.filter(came=True).exists()
+    if has_begun and day > timezone.localdate():
+        raise HasBegun(meeting, day)
+
+
+def save_meeting(meeting: Meeting, actor: Actor, action: str, reason: str = "") -> Meeting:
+    """Checked and saved; a number that somebody took at the same moment is a refusal in words."""
+    meeting.full_clean()
+    try:
+        with transaction.atomic():
+            return meeting.save_as(actor, action=action, reason=reason)
+    except IntegrityError as refusal:
+        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal

@@ -1,0 +1,109 @@
+"""A proposal and the meetings that have it say the same, from whichever side a step is taken or undone."""
+
+from collections.abc import Collection
+from typing import Any
+
+from django.db.models import Max, QuerySet
+
+from councils.agenda.services.agenda import remove_agenda_item
+from councils.meetings import notifications
+from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
+from councils.models.votes import NO_DECISION
+from history.writing import Actor
+from records import undo_signals
+from records.models import Proposal
+from records.services.locks import lock_proposal
+from records.services.scheduling import follow_agenda
+from records.states import Route
+
+_BLANK: dict[str, Any] = {
+    "vote": None, "taken_at": None, "by_clock": False, "conditions": "", "dissent": "", "moved_file": False,
+    "is_undone": False, "undone_reason": "",
+}  # fmt: skip
+
+
+def connect_signals() -> None:
+    """Called once, while the application starts."""
+    undo_signals.result_undone.connect(_result_undone)
+    undo_signals.acceptance_undone.connect(_acceptance_undone)
+    undo_signals.withdrawal_undone.connect(_withdrawal_undone)
+
+
+def route_of(item: AgendaItem) -> Route:
+    """Which records of its proposal an item is about."""
+    return Route.CONSULTATION if item.block.kind == BlockKind.CONSULTATION else Route.REPORT
+
+
+def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
+    """It is 付議 while an item of it has no outcome, and put off as of its last 継続審議."""
+    put_off = _outcomes(proposal).filter(result=Result.CONTINUED, item__block__kind=BlockKind.CONSULTATION)
+    follow_agenda(
+        lock_proposal(proposal),
+        is_listed=_open_items(proposal).exists(),
+        deferred_on=put_off.aggregate(last=Max("decided_on"))["last"],
+        actor=actor,
+        action=action,
+        reason=reason,
+    )
+
+
+def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = "", **values: Any) -> Outcome:
+    """The item's one row, with nothing left of an outcome that was undone."""
+    outcome = Outcome.objects.filter(item=item).first() or Outcome(item=item)
+    for name, value in (_BLANK | {"decided_on": item.meeting.held_on} | values).items():
+        setattr(outcome, name, value)
+    outcome.full_clean()
+    return outcome.save_as(actor, action=action, reason=reason)
+
+
+def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
+    """The item is open again; the vote goes with the last outcome that rests on it."""
+    outcome.is_undone, outcome.undone_reason = True, reason
+    outcome.full_clean()
+    outcome.save_as(actor, action=action, reason=reason)
+    vote = outcome.vote
+    if vote is not None and not vote.outcomes.filter(is_undone=False).exists():
+        vote.is_removed = True
+        vote.save_as(actor, action=action, reason=reason)
+
+
+def written_by(outcome: Outcome) -> str:
+    """The action that wrote it last."""
+    return str(outcome.history.latest("history_id").action)
+
+
+def _result_undone(
+    proposal: Proposal, routes: Collection[Route], actor: Actor, action: str, reason: str, **kwargs: Any
+) -> None:
+    for outcome in _outcomes(proposal).exclude(result__in=NO_DECISION):
+        if route_of(outcome.item) in routes:
+            revoke(outcome, actor=actor, action=action, reason=reason)
+            notifications.tell_secretariat(outcome.item, "の結果が、案件のページで取り消されました。", actor)
+    align(proposal, actor=actor, action=action, reason=reason)
+
+
+def _acceptance_undone(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: Any) -> None:
+    for item in _open_items(proposal).select_related("meeting__body"):
+        if item.meeting.status == MeetingStatus.CLOSED:  # its agenda is history
+            phrase = "受理の取消しによる取下げ"
+            write_outcome(item, result=Result.WITHDRAWN, phrase=phrase, actor=actor, action=action, reason=reason)
+        else:
+            remove_agenda_item(item, actor=actor, reason=reason)
+        notifications.tell_secretariat(item, "は、案件の受理が取り消されたため、審議の対象外となりました。", actor)
+
+
+def _withdrawal_undone(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: Any) -> None:
+    for outcome in _outcomes(proposal).filter(result=Result.WITHDRAWN) if proposal.is_waiting else ():
+        if written_by(outcome) != "undo_acceptance":
+            revoke(outcome, actor=actor, action=action, reason=reason)
+            notifications.tell_secretariat(outcome.item, "の取下げが、案件のページで取り消されました。", actor)
+    align(proposal, actor=actor, action=action, reason=reason)
+
+
+def _outcomes(proposal: Proposal) -> QuerySet[Outcome]:
+    rows = Outcome.objects.filter(item__proposal=proposal, item__is_removed=False, is_undone=False)
+    return rows.select_related("item__block", "item__meeting__body", "vote")
+
+
+def _open_items(proposal: Proposal) -> QuerySet[AgendaItem]:
+    return AgendaItem.objects.filter(proposal=proposal, is_removed=False).exclude(outcome__is_undone=False)

@@ -1,0 +1,41 @@
+"""書面開催の回答: on which day each member replied, and what."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from django.db import transaction
+from django.utils import timezone
+
+from councils.meetings.services.meetings import lock_meeting
+from councils.models import Meeting
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+
+
+class ReplyRefused(DomainError):
+    """The message names the member and the fault."""
+
+
+@transaction.atomic
+def record_replies(
+    meeting: Meeting, *, replies: Mapping[int, tuple[date | None, str]], lock: int, actor: Actor
+) -> Meeting:
+    """`replies`: day and text by the key of the attendance; no day for no reply. Raises StaleEdit, ReplyRefused."""
+    action = "record_replies"
+    meeting = lock_meeting(meeting)
+    rules.require(actor, action, meeting)
+    if not meeting.is_written:
+        raise ReplyRefused("書面開催の会議ではありません。「会議を編集」で書面開催に変更してください。")
+    meeting.check_lock(lock)
+    for row in meeting.attendances.filter(pk__in=replies).select_related("appointment__member"):
+        day, text = replies[row.pk]
+        if day is None and text:
+            raise ReplyRefused(f"{row}の回答日を入力してください。")
+        if day is not None and day > timezone.localdate():
+            raise ReplyRefused(f"{row}の回答日が、本日より後の日になっています。")
+        if (day, text) != (row.replied_on, row.reply):
+            row.replied_on, row.reply = day, text
+            row.full_clean()
+            row.save_as(actor, action=action)
+    return meeting.save_as(actor, action=action)

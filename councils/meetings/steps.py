@@ -1,0 +1,259 @@
+"""The steps of a meeting (会議の手順), from the rules that its services enforce."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cached_property
+
+from django.urls import reverse
+
+from common.wareki import format_date
+from councils.agenda.agenda import Part
+from councils.agenda.services.carry_overs import carried_over
+from councils.meetings.quorum import members_present
+from councils.meetings.services import convening
+from councils.meetings.services.meetings import can_open_on
+from councils.minutes import editions
+from councils.minutes.drafting import is_drafted
+from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
+from councils.minutes.services.minutes import needs_reason, publication_refusal
+from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.models.votes import NO_DECISION
+from councils.papers import distributing
+from councils.papers.packet_contents import OUTDATED, is_outdated
+from councils.papers.readiness import Remark, distribution_obstacles, unnumbered
+from dispatches.models import Dispatch, Mode, Status, approval_mode
+from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
+from notices.models import JobState
+from organization import rules
+from organization.models import User
+from web.steps import Button, Link, Step
+
+ACTIONS = [
+    "put_on_agenda", "number_consultation", "convene_meeting", "add_meeting_paper", "number_file_papers",
+    "distribute_papers", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
+    "record_replies", "add_carried_items",
+]  # fmt: skip
+_MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
+_PACKET = "資料一式の作成"
+_BY_SECRETARIAT = "事務局が行います。"
+
+
+class MeetingSteps:
+    """`parts`: the agenda as read. `may`: those of ACTIONS that the user may do on the meeting."""
+
+    def __init__(self, meeting: Meeting, parts: Sequence[Part], user: User, may: set[str], today: date) -> None:
+        self.meeting, self.parts, self.user, self.today = meeting, parts, user, today
+        self.lines = [line for part in parts for line in part.lines]
+        self.is_closed = meeting.status == MeetingStatus.CLOSED
+        self.has_opened = self.is_closed or meeting.status == MeetingStatus.OPEN
+        self.minutes = Minutes.objects.filter(meeting=meeting).first() if self.has_opened else None
+        self.may = may | (rules.allowed(user, _MINUTES_ACTIONS, self.minutes) if self.minutes else set())
+
+    def all(self) -> list[Step]:
+        """In the order of the work; none for a cancelled meeting."""
+        if self.meeting.status == MeetingStatus.CANCELLED:
+            return []
+        return [
+            self._agenda(), self._convocation(), self._packet(), self._opening(), self._results(),
+            self._writing(), self._settling(), self._publication(),
+        ]  # fmt: skip
+
+    @cached_property
+    def notice(self) -> Convocation | None:
+        """The 開催通知 that was sent."""
+        notice = Convocation.objects.filter(meeting=self.meeting).first()
+        if notice is not None:
+            notice.meeting = self.meeting
+        return notice
+
+    def _url(self, route: str) -> str:
+        return reverse(route, args=[self.meeting.pk])
+
+    def _button(self, action: str, label: str, url: str = "", *, post: bool = False, **fields: str) -> Button | None:
+        return Button(label, url or self._url(action), post, fields) if action in self.may else None
+
+    def _agenda(self) -> Step:
+        title, links = "次第の作成", [Link("次第", self._url("view_agenda"))]
+        if "add_carried_items" in self.may and (carried := carried_over(self.meeting).count()):
+            button = self._button("add_carried_items", "持越しの議題を追加", post=True)
+            note = f"前回の会議から持ち越された議題が{carried}件あります。"
+            return Step(title, optional=bool(self.lines), note=note, links=links, button=button)
+        if not self.lines:
+            note = "受理済みの案件や報告事項を議題にします。"
+            return Step(title, unneeded=self.is_closed, note=note, button=self._button("put_on_agenda", "議題を選択"))
+        if without := unnumbered(self.parts):
+            url = reverse("number_consultation", args=[without[0].item.pk])
+            button = self._button("number_consultation", "諮問番号を付番", url)
+            return Step(title, note=f"諮問番号のない諮問が{len(without)}件あります。", links=links, button=button)
+        note = "、".join(f"{part.block.heading}{len(part.lines)}件" for part in self.parts if part.lines)
+        return Step(title, done=True, note=note, links=links)
+
+    def _convocation(self) -> Step:
+        title, meeting, notice = "開催通知の発出", self.meeting, self.notice
+        dispatch = None if self.has_opened else Dispatch.objects.of(convening.PAPER_KIND, meeting.pk).first()
+        if dispatch and dispatch.stage in UNDER_WAY:
+            return self._under_way(title, dispatch, "開催通知", "convene_meeting")
+        if dispatch and dispatch.status == Status.CANCELLED:
+            button = self._button("convene_meeting", "開催通知を再発出")
+            return Step(title, note="発出した通知は、取り消されています。", button=button)
+        if meeting.convened_on:
+            links = [Link("PDF", reverse("download_file", args=[notice.file_id]))] if notice and notice.file_id else []
+            if notice and notice.is_outdated and not self.has_opened:
+                button = self._button("convene_meeting", "開催通知を再発出")
+                return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
+            links.append(Link("出欠の回答", self._url("meeting_attendance")))
+            return Step(title, done=True, note=f"{format_date(meeting.convened_on)}発出", links=links)
+        if self.has_opened or meeting.held_on < self.today:
+            return Step(title, unneeded=True, note="このシステムからは発出していません。")
+        note = "日時、場所および議題を委員に通知します。"
+        step = Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
+        is_complete = meeting.place and (meeting.starts_at or meeting.is_written)  # else its page says what is missing
+        if is_complete and awaits_request(convening.PAPER_KIND, meeting):
+            return request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼")
+        return step
+
+    def _under_way(self, title: str, dispatch: Dispatch, paper: str, action: str, verb: str = "発出") -> Step:
+        url = dispatch.paper_kind.issue_url(dispatch)
+        shown = {"paper": paper, "url": url, "issue_url": url if action in self.may else ""}
+        return paper_step(Step(title), dispatch.stage, dispatch.pk, verb=verb, **shown)
+
+    def _packet(self) -> Step:
+        made = self.meeting.distributions.filter(paper=None).first()
+        if made is None:
+            return self._packet_to_make("資料一式を作成", "次第、資料および記録票を1つのPDFにまとめて保管します。")
+        pdf = reverse("download_file", args=[made.file_id])
+        if is_outdated(made):
+            step = self._packet_to_make("資料一式を再作成", "")
+            return replace(step, note=OUTDATED + step.note, links=[Link("変更前のPDF", pdf), *step.links])
+        note = f"{format_date(made.distributed_on)}作成、{made.pages}ページ"
+        return Step(_PACKET, done=True, note=note, links=[Link("PDF", pdf), Link("資料", self._url("meeting_papers"))])
+
+    def _packet_to_make(self, label: str, explanation: str) -> Step:
+        title, links = _PACKET, [Link("資料", self._url("meeting_papers"))]
+        if self.is_closed:
+            return Step(title, unneeded=True, note="このシステムでは作成していません。", links=links)
+        if not self.lines:
+            return Step(title, note="次第の作成後に作成できます。")
+        job = distributing.latest_job(self.meeting)
+        if job is not None and job.owner_id == self.user.pk:
+            links.append(Link("一括処理の状況", reverse("view_job", args=[job.pk])))
+        if job is not None and job.is_unfinished:
+            return Step(title, note="作成中です。完了すると、ここにPDFを表示します。", links=links)
+        if obstacles := distribution_obstacles(self.meeting, self.parts):
+            note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
+            return Step(title, optional=self.has_opened, note=note, links=links, button=self._remedy(obstacles[0]))
+        has_failed = job is not None and job.state == JobState.FAILED
+        note = "前回の作成は失敗しました。" if has_failed else explanation
+        button = self._button("distribute_papers", label, post=True, then="meeting")
+        due = None if self.has_opened else self.meeting.held_on
+        return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due, is_event=True)
+
+    def _remedy(self, obstacle: Remark) -> Button | None:
+        if obstacle.action == "number_file_papers":
+            return self._button("number_file_papers", "資料番号を付番", post=True, then="meeting")
+        label = "資料を追加" if obstacle.action == "add_meeting_paper" else "資料を確認"
+        return self._button("add_meeting_paper", label, obstacle.url)
+
+    def _opening(self) -> Step:
+        title, meeting = "開会・出欠の記録", self.meeting
+        if meeting.is_written:
+            return self._replies()
+        links = [Link("出欠", self._url("meeting_attendance"))]
+        is_recorded = meeting.attendances.filter(came__isnull=False).exists()
+        if self.has_opened and (is_recorded or self.is_closed):
+            return Step(title, done=True, note=f"開会時の出席{members_present(meeting, None)}人", links=links)
+        if self.has_opened:
+            button = self._button("record_presence", "出欠を記録", self._url("run_meeting"))
+            return Step(title, note="開会済みです。出欠が記録されていません。", links=links, button=button)
+        if not can_open_on(meeting, self.today):
+            return Step(
+                title,
+                note=f"{format_date(meeting.held_on, 'weekday')}から開会できます。",
+                due=meeting.held_on,
+                is_event=True,
+            )
+        if is_recorded:
+            return Step(title, links=links, button=self._button("open_meeting", "開会", post=True))
+        button = self._button("open_meeting", "全員出席で開会", post=True, everyone="1")
+        note = "欠席と回答した委員は欠席とします。その他の欠席や遅参は開会後に記録できます。"
+        return Step(title, note=note if button else _BY_SECRETARIAT, links=links, button=button)
+
+    def _replies(self) -> Step:
+        title, meeting, page = "書面の回答の記録・開会", self.meeting, self._url("meeting_attendance")
+        count, links = members_present(meeting, None), [Link("書面の回答", page)]
+        note = f"期限内の回答{count}人"
+        if self.has_opened and (count or self.is_closed):
+            return Step(title, done=True, note=note, links=links)
+        if count and can_open_on(meeting, self.today):
+            return Step(title, note=note, links=links, button=self._button("open_meeting", "開会", post=True))
+        button = self._button("record_replies", "回答を記録", page)
+        return Step(title, note=note, links=() if button else links, button=button, due=meeting.replies_due_on)
+
+    def _results(self) -> Step:
+        title, board = "審議結果の記録・閉会", self._url("run_meeting")
+        left = sum(line.outcome is None for line in self.lines)
+        if self.is_closed and not left:
+            if self.meeting.lacked_quorum:
+                return Step(title, done=True, note="定足数に満たないため流会")
+            ends = self.meeting.ends_at
+            return Step(title, done=True, note=f"{ends.hour}時{ends.minute:02}分閉会" if ends else "")
+        if not self.has_opened:
+            return Step(title, note="開会後に記録できます。")
+        if left:
+            note = f"結果が未記録の議題が{left}件あります。"
+            return Step(title, note=note, button=self._button("record_outcome", "結果を記録", board))
+        return Step(title, note="すべての議題の結果を記録しました。", button=self._button("close_meeting", "閉会"))
+
+    def _writing(self) -> Step:
+        title, minutes = "会議要録の作成", self.minutes
+        if minutes is None:
+            note = "日時、出席者および審議結果は自動で入ります。" if self.has_opened else "開会後に作成できます。"
+            is_void = self.meeting.lacked_quorum and all(
+                line.outcome and line.outcome.result in NO_DECISION for line in self.lines
+            )
+            button = self._button("begin_minutes", "会議要録を作成", post=True)
+            return Step(title, optional=is_void, note=note, button=button)
+        if minutes.status != MinutesStatus.DRAFT:
+            return Step(title, done=True, links=[Link("会議要録", self._url("meeting_minutes"))])
+        button = self._button("edit_minutes", "会議要録を編集", minutes.get_absolute_url())
+        if button is None:
+            return Step(title, note=_BY_SECRETARIAT)
+        texts = minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
+        note = "発言が未入力です。" if all(map(is_drafted, texts)) else "入力後に、確認依頼を行います。"
+        return Step(title, note=note, button=button)
+
+    def _settling(self) -> Step:
+        title, minutes = "会議要録の確定", self.minutes
+        if minutes is None or minutes.status == MinutesStatus.DRAFT:
+            return Step(title, note="確認依頼の後に確定できます。")
+        if minutes.settled_on:
+            return Step(title, done=True, note=f"{format_date(minutes.settled_on)}確定")
+        button = self._button("settle_minutes", "確認して確定", minutes.get_absolute_url())
+        if button is not None and needs_reason(minutes):
+            return Step(title, note="未確認の箇所があります。そのまま確定するには理由が必要です。", button=button)
+        return Step(title, note="" if button else _BY_SECRETARIAT, button=button)
+
+    def _publication(self) -> Step:
+        title, minutes = "会議要録の公開", self.minutes
+        link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
+        if minutes is not None and minutes.published_on and not minutes.is_being_corrected:
+            return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開", links=[link])
+        refusal = publication_refusal(self.meeting)
+        if not self.meeting.is_public:
+            return Step(title, unneeded=True, note=str(refusal))
+        if minutes is not None and refusal is None and editions.pending_correction(minutes):
+            button = self._button("publish_minutes", "確認して公開", minutes.get_absolute_url())
+            if minutes.is_being_corrected:
+                return Step(title, note="訂正中です。訂正前の内容を公開しています。", links=[link], button=button)
+            return Step(title, note="公開を停止しています。確定後に公開できます。", button=button)
+        if minutes is None or minutes.status != MinutesStatus.SETTLED:
+            return Step(title, note="閉会し、会議要録を確定した後に公開できます。")
+        if refusal is not None:
+            return Step(title, note=str(refusal))
+        button = self._button("publish_minutes", "公開", reverse("publish_minutes", args=[minutes.pk]), post=True)
+        if approval_mode() != Mode.NONE:
+            if (dispatch := Dispatch.objects.of(MINUTES_KIND, minutes.pk).first()) and dispatch.stage in UNDER_WAY:
+                return self._under_way(title, dispatch, "会議要録", "publish_minutes", "公開")
+            button = self._button("publish_minutes", "確認して公開", reverse("confirm_publication", args=[minutes.pk]))
+        return Step(title, note="公開すると、誰でも閲覧できます。" if button else _BY_SECRETARIAT, button=button)

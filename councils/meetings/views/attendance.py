@@ -1,0 +1,201 @@
+"""出欠のページ: the roster, who answered what, who was there when, who led, and who came for the ward."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+
+from common.municipality import localize_lazy
+from councils.agenda import agenda
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.forms.meetings import AttendanceForm, ChairForm, WardSideForm
+from councils.meetings.forms.replies import RepliesForm
+from councils.meetings.quorum import moments, quorum_shown
+from councils.meetings.sections import meeting_frame
+from councils.meetings.services import attendance as services
+from councils.meetings.services.meetings import can_open_on
+from councils.meetings.services.replies import record_replies
+from councils.meetings.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    MeetingPartMixin,
+    find_meeting,
+)
+from councils.minutes.drafting import heads_of
+from councils.models import Attendance, Chairing, Meeting
+from organization import rules
+from web.editing import ActionView
+
+SECTION = "meeting_attendance"
+_ACTIONS = ["call_members", "record_presence", "record_all_present", "take_chair", "name_ward_side"]
+
+
+def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
+    """出欠."""
+    meeting = find_meeting(request, SECTION, pk)
+    if meeting.is_written:
+        return render(request, "councils/replies.html", _replies(request, meeting, RepliesForm(meeting=meeting)))
+    form = AttendanceForm(attendances=_attendances(meeting))
+    return render(request, "councils/attendance.html", _board(request, meeting, form))
+
+
+class CallMembersView(MeetingActionView):
+    section = SECTION
+    service = services.call_members
+
+    def succeed(self, result: Any) -> HttpResponse:
+        if result:
+            messages.success(self.request, f"名簿から{len(result)}人を読み込みました。")
+        elif self.object.attendances.exists():
+            messages.success(self.request, "開催日の委員は、すべて読込み済みです。")
+        else:
+            messages.warning(self.request, "この日に委嘱されている委員がいません。「委員」で、委嘱を登録してください。")
+        return super().succeed(result)
+
+
+class RecordAllPresentView(MeetingActionView):
+    """全員出席, from the roster or from the board of the day."""
+
+    service = services.record_all_present
+
+    def get_back_url(self) -> str:
+        return reverse("run_meeting" if self.request.POST.get("then") == "board" else SECTION, args=[self.object.pk])
+
+    def get_success_message(self, result: Any) -> str:
+        return all_present_message(result)
+
+
+def all_present_message(rows: list[Attendance]) -> str:
+    """What 全員出席 recorded, with the exceptions by name."""
+    absent, late = ("、".join(str(row) for row in rows if row.came is came) for came in (False, None))
+    return "".join(
+        [
+            f"{sum(bool(row.came) for row in rows)}人を出席としました。",
+            f"欠席と回答した{absent}は、欠席としました。" if absent else "",
+            f"遅れて出席と回答した{late}は、到着後に記録してください。" if late else "",
+        ]
+    )
+
+
+class RecordPresenceView(MeetingFormView):
+    """出欠の記入, for the whole roster at once."""
+
+    section = SECTION
+    template_name = "councils/attendance.html"
+    form_class = AttendanceForm
+    service = services.record_presences
+    success_message = "出欠を保存しました（変更した委員 {result}人）。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"attendances": _attendances(self.object)}
+
+    def perform(self, form: Any) -> Any:
+        try:
+            return super().perform(form)
+        except services.StaleAttendance as stale:
+            form.compare_with(stale.rows)
+            raise
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return _board(self.request, self.object, form)
+
+
+class RecordRepliesView(MeetingFormView):
+    """書面の回答, for the whole roster at once."""
+
+    section = SECTION
+    template_name = "councils/replies.html"
+    form_class = RepliesForm
+    form_takes = {"meeting": "object"}
+    service = record_replies
+    success_message = "書面の回答を保存しました。"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return _replies(self.request, self.object, form)
+
+
+def _replies(request: HttpRequest, meeting: Meeting, form: RepliesForm) -> dict[str, Any]:
+    return {
+        **meeting_frame(meeting, request.user, SECTION),
+        "form": form,
+        "may": rules.allowed(request.user, ["call_members", "record_replies", "run_meeting"], meeting),
+        "quorum_words": quorum_shown(meeting)[1],
+        "counted": meeting.attendances.replied().count(),
+        "discrepancies": discrepancies(meeting),
+    }
+
+
+class TakeChairView(MeetingFormView):
+    form_class = ChairForm
+    form_takes = {"meeting": "object"}
+    service = services.take_chair
+    heading = "議長の登録"
+    submit_label = "登録"
+    explanation = "議長は、出欠とは別に登録します。"
+    section = SECTION
+
+
+class RemoveChairingView(MeetingPartMixin, ActionView):
+    section = SECTION
+    queryset = Chairing.objects.filter(is_removed=False)
+    service = services.remove_chairing
+
+
+class NameWardSideView(MeetingFormView):
+    form_class = WardSideForm
+    service = services.name_ward_side
+    heading = localize_lazy("区側の出席者")
+    section = SECTION
+
+    def get_initial(self) -> dict[str, Any]:
+        """Before anybody is named, those of the agenda are offered."""
+        named = list(self.object.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
+        return {"titles": "\n".join(named or _offered(self.object))}
+
+
+def _offered(meeting: Meeting) -> list[str]:
+    return list(dict.fromkeys([*_regulars(meeting), *_presenters(meeting).values()]))
+
+
+def _presenters(meeting: Meeting) -> dict[str, str]:
+    return heads_of(
+        [name for part in agenda.read(meeting) for line in part.lines for name in line.item.presenter_names]
+    )
+
+
+def _regulars(meeting: Meeting) -> list[str]:
+    """Who came to the body's last meeting other than to present an item; the secretariat's head comes for both."""
+    earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
+    last = earlier.exclude(pk=meeting.pk).first()
+    if last is None:
+        return []
+    guests = {head for name, head in _presenters(last).items() if name not in meeting.body.office}
+    return [row.title for row in last.ward_attendees.filter(is_removed=False) if row.title not in guests]
+
+
+def _attendances(meeting: Meeting) -> list[Attendance]:
+    rows = meeting.attendances.select_related("appointment__member").prefetch_related("presences")
+    return list(rows)
+
+
+def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict[str, Any]:
+    needed, quorum_words = quorum_shown(meeting)
+    seated = set(meeting.attendances.seated().values_list("pk", flat=True))
+    return {
+        **meeting_frame(meeting, request.user, SECTION),
+        "form": form,
+        "may": rules.allowed(request.user, _ACTIONS, meeting),
+        "can_call_all": can_open_on(meeting, timezone.localdate())
+        and all(row.came is None for row in form.attendances),
+        "quorum_words": quorum_words,
+        "discrepancies": discrepancies(meeting),
+        "unseated": {row.pk for row in form.attendances} - seated,
+        "moments": [(at, present, needed is None or present >= needed) for at, present in moments(meeting)],
+        "chairings": meeting.chairings.filter(is_removed=False).select_related(
+            "attendance__appointment__member", "from_item"
+        ),
+        "ward_side": meeting.ward_attendees.filter(is_removed=False),
+    }

@@ -1,0 +1,271 @@
+"""会議のページ: the list of meetings, one meeting at a glance, and its way from the plan to the close."""
+
+import hashlib
+from contextlib import suppress
+from datetime import date
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from councils.agenda import agenda
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.forms.meetings import (
+    CancelMeetingForm,
+    CloseMeetingForm,
+    ConveneForm,
+    CreateMeetingForm,
+    EditMeetingForm,
+)
+from councils.meetings.quorum import quorum_shown
+from councils.meetings.sections import meeting_frame
+from councils.meetings.services import meetings as services
+from councils.meetings.services.attendance import record_all_present
+from councils.meetings.services.convening import PAPER_KIND, TooLateToReply, convene_meeting, preview_convocation
+from councils.meetings.sheets import CODE
+from councils.meetings.steps import ACTIONS, MeetingSteps
+from councils.meetings.views.attendance import all_present_message
+from councils.meetings.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    find_meeting,
+)
+from councils.minutes.services.minutes import begin_minutes
+from councils.models import (
+    AgendaItem,
+    Answer,
+    Body,
+    Convocation,
+    FollowUp,
+    FollowUpStatus,
+    Meeting,
+    MeetingStatus,
+    Term,
+)
+from councils.papers.readiness import UNDER_WAY, remarks
+from dispatches.steps import SUBMIT
+from dispatches.views.mixins import IssueMixin
+from history.errors import DomainError
+from organization import rules
+from organization.municipality import renewed_signature, signature
+from printing.letterhead import unset_contact
+from web.columns import DATE, Column, Kind, extra_column, state_column
+from web.editing import ServiceFormView
+from web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
+from web.lists import ListView
+from web.refusals import refusals_as_message, refusals_in
+from web.routes import link_to
+from web.sheets import sheet_pdf
+
+_ACTIONS = [
+    *ACTIONS, "edit_meeting", "cancel_meeting", "create_followup", "abandon_meeting", "undo_opening", "reopen_meeting",
+    "undo_cancellation", "strike_out_meeting",
+]  # fmt: skip
+
+
+class MeetingListView(ListView):
+    template_name = "councils/meeting_list.html"
+    title = "審議会の会議"
+    caption = "会議の一覧。新しい順。"
+    queryset = Meeting.objects.select_related("body", "minutes")
+    ordering = ["-held_on", "-pk"]
+    only = [
+        "series", "number", "held_on", "place", "status", "lacked_quorum", "body__name", "body__short_name",
+        "minutes__status", "minutes__published_on",
+    ]  # fmt: skip
+    columns = [
+        Column("会議", str, link=link_to("view_meeting")),
+        Column("審議体", "body.name"),
+        Column("開催日", "held_on", DATE),
+        Column("場所", "place"),
+        state_column(),
+        Column(
+            "会議要録",
+            lambda row: row.minutes.status_words if hasattr(row, "minutes") else "なし",
+            export_label="要録",
+        ),
+        extra_column("年度", "held_on", Kind.YEAR),
+        extra_column("期", "term__number", Kind.NUMBER),
+    ]
+    filters = [
+        SearchFilter(label="場所・議題で検索"),
+        LinkFilter("body", queryset=Body.objects.all(), key="key", describe=lambda body: f"審議体：{body.short_name}"),
+        YearParameter(field="held_on"),
+        ParameterFilter("status", "状態", MeetingStatus.choices),
+        LinkFilter("term", queryset=Term.objects.all()),
+    ]
+    create = ("create_meeting", "会議を登録")
+
+    def filter_q(self, rows: Any, word: str) -> Any:
+        item = AgendaItem.objects.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)
+        return rows.filter(Q(place__contains=word) | Exists(item.order_by()))
+
+
+class CreateMeetingView(ServiceFormView):
+    form_class = CreateMeetingForm
+    service = services.create_meeting
+    heading = "会議の登録"
+    template_name = "councils/create_meeting.html"
+    list_page = ("審議会の会議", "meeting_list")
+    success_message = "{result}を登録しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("put_on_agenda", args=[result.pk]) if self.request.POST.get("then") == "agenda" else result
+
+
+@require_GET
+def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議: what it is, when and where, who comes, and what is still missing."""
+    meeting = find_meeting(request, "view_meeting", pk)
+    parts = agenda.read(meeting)
+    answers = list(meeting.attendances.seated().values_list("answer", flat=True))
+    may = rules.allowed(request.user, _ACTIONS, meeting)
+    steps = MeetingSteps(meeting, parts, request.user, may, timezone.localdate())
+    context: dict[str, Any] = {
+        **meeting_frame(meeting, request.user, "view_meeting"),
+        "may": may,
+        "steps": steps.all(),
+        "parts": parts,
+        "remarks": remarks(meeting, parts) if meeting.status in UNDER_WAY else [],
+        "members": len(answers),
+        "coming": sum(answer in (Answer.COMING, Answer.LATE) for answer in answers),
+        "unanswered": answers.count(Answer.NONE),
+        "quorum_words": quorum_shown(meeting)[1],
+        "discrepancies": discrepancies(meeting),
+        "can_open": services.can_open_on(meeting, timezone.localdate()),
+        "follow_ups": _waiting(meeting),
+        "is_imported": bool(steps.minutes and steps.minutes.imported_from_id),
+    }
+    return render(request, "councils/meeting.html", context)
+
+
+def _waiting(meeting: Meeting) -> QuerySet:
+    """要対応事項 of the body's earlier meetings, and of this one, that the council has not been told of."""
+    rows = FollowUp.objects.filter(meeting__body=meeting.body_id, meeting__held_on__lte=meeting.held_on)
+    rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
+    return rows.select_related("meeting__body", "department__parent__parent")
+
+
+class EditMeetingView(MeetingFormView):
+    form_class = EditMeetingForm
+    service = services.edit_meeting
+    heading = "会議の編集"
+    explanation = (
+        "開会前に開催日、開会の時刻または開催方法を変更すると、出欠の回答を未回答に戻し、議題の所管課に通知します。"
+    )
+
+
+class ConveneMeetingView(IssueMixin, MeetingFormView):
+    paper_kind, printed_fields = PAPER_KIND, ("document_number", "issuer", "has_seal", "reply_by", "text")
+    form_class = ConveneForm
+    form_takes = {"is_written": "object.is_written"}
+    service = convene_meeting
+    heading = "開催通知の発出"
+    submit_label = "この内容で発出"
+    template_name = "councils/convene_meeting.html"
+    success_message = "開催通知を発出しました。PDFを委員に送付してください。"
+    error_fields = {TooLateToReply: "reply_by"}
+
+    def get_initial(self) -> dict[str, Any]:
+        notice = Convocation.objects.filter(meeting=self.object).first()
+        kept = {name: getattr(notice, name) for name in ("text", "reply_by", "has_seal")} if notice else {}
+        earlier = notice.issuer if notice else ""
+        return kept | {"issuer": renewed_signature(earlier, self.today) if earlier else signature(None, self.today)}
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        """What goes out was seen first: a notice that differs from its preview is shown again."""
+        seen = self.request.POST.get("previewed")
+        if seen is None and "preview" not in self.request.POST:
+            return super().form_valid(form)
+        with refusals_in(form):
+            preview = self._preview(form.cleaned_data)
+            if "preview" not in self.request.POST:
+                if seen == preview["previewed"]:
+                    return super().form_valid(form)
+                step = "決裁を依頼" if SUBMIT in self.request.POST else "発出"
+                messages.warning(
+                    self.request, f"未発出です。変更後の印刷プレビューを確認してから、{step}してください。"
+                )
+            return render(self.request, self.template_name, self.get_context_data(form=form, **preview))
+        return self.form_invalid(form)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        context = super().page_context(form) | {"unset": unset_contact()}
+        if not form.is_bound:
+            with suppress(DomainError, ValidationError):  # named once the form is sent
+                context |= self._preview({"document_number": "", **form.initial})
+        return context
+
+    def _preview(self, given: dict[str, Any]) -> dict[str, str]:
+        fields = {name: given[name] for name in self.printed_fields if name in given}
+        if isinstance(fields.get("reply_by"), str):  # as it was submitted for approval
+            fields["reply_by"] = date.fromisoformat(fields["reply_by"])
+        fragment = preview_convocation(self.object, **fields)
+        return {"fragment": fragment, "previewed": hashlib.sha256(fragment.encode()).hexdigest()}
+
+
+@require_GET
+def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
+    """開催通知の印刷: the one that was sent, else a draft without a number."""
+    meeting = find_meeting(request, "print_convocation", pk)
+    return sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
+
+
+class OpenMeetingView(MeetingActionView):
+    service = services.open_meeting
+    success_message = "開会しました。"
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """The meeting is open even where its roster cannot be called."""
+        if self.request.POST.get("everyone"):
+            with refusals_as_message(self.request):
+                self.success_message += all_present_message(record_all_present(result, actor=self.user))
+        return super().succeed(result)
+
+    def get_success_message(self, result: Any) -> str:
+        return self.success_message
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("run_meeting", args=[self.object.pk])
+
+
+class CloseMeetingView(MeetingFormView):
+    form_class = CloseMeetingForm
+    service = services.close_meeting
+    heading = "閉会"
+    submit_label = "閉会"
+    success_message = "閉会しました。"
+    form_takes = {"is_written": "object.is_written"}
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {"carry_over": "carry_over" in self.request.GET}
+
+    def get_next_url(self, result: Any) -> Any:
+        return begin_minutes(result, actor=self.user) if self.request.GET.get("then") == "minutes" else result
+
+
+class AbandonMeetingView(MeetingFormView):
+    service = services.abandon_meeting
+    heading = "流会"
+    submit_label = "流会として終了"
+    is_destructive = True
+    explanation = (
+        "定足数に満たないため、会議を終了します。結果のない議題は次回へ持ち越し、案件の所管課に通知します。"
+        "記録済みの結果と、この回の番号は残ります。"
+    )
+    success_message = "流会として終了しました。"
+
+
+class CancelMeetingView(MeetingFormView):
+    form_class = CancelMeetingForm
+    service = services.cancel_meeting
+    heading = "会議の中止"
+    submit_label = "会議を中止"
+    explanation = "付議した案件は付議待ちに戻り、所管課に通知します。この回の番号は、つぎの会議で使えます。"
+    success_message = "会議を中止しました。委員には、事務局から連絡してください。"

@@ -1,0 +1,223 @@
+"""会議の進行: one page during the meeting: who is there, what is dealt with, how it was voted, what came of it."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
+from django.views.decorators.http import require_POST
+
+from common.views import answer_form, go_to
+from councils.agenda import agenda
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.forms.meetings import CloseMeetingForm, ExceptionForm
+from councils.meetings.forms.running import BeginForm, SettleForm, UndoForm
+from councils.meetings.quorum import counts_since, members_present, out_of_the_room, quorum_shown
+from councils.meetings.sections import meeting_frame
+from councils.meetings.services import outcomes
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.meetings import can_open_on
+from councils.meetings.views.steps import MeetingFormView, find_meeting
+from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
+from councils.models.votes import APPROVALS
+from organization import rules
+from web.refusals import refusals_in
+
+_ACTIONS = [
+    "open_meeting", "record_all_present", "record_exception", "number_consultation", "begin_items", "record_outcome",
+    "undo_outcome", "close_meeting", "abandon_meeting",
+]  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Row:
+    """議題の行: an item with what came of it, or that it is being dealt with."""
+
+    line: agenda.Line
+    outcome: Outcome | None
+
+    @property
+    def is_current(self) -> bool:
+        """審議中."""
+        return self.line.item.begun_at is not None and self.outcome is None
+
+    @property
+    def look(self) -> str:
+        """The kind of the result's chip."""
+        return "ok" if self.outcome and self.outcome.result in (*APPROVALS, Result.REPORTED) else ""
+
+    @property
+    def icon(self) -> str:
+        """The icon of the result's chip."""
+        return "okc" if self.look else ""
+
+
+def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議の進行: the items chosen get their vote and outcome together."""
+    meeting = find_meeting(request, "run_meeting", pk)
+    form = _settle_form(request, meeting)
+    if form.is_bound and form.is_valid():
+        rules.require(request.user, "record_outcome", meeting)
+        with refusals_in(form):
+            try:
+                outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
+            except outcomes.TimeNeeded as refusal:
+                raise ValidationError({"taken_at": str(refusal)}) from refusal
+            messages.success(request, "結果を記録しました。")
+            return go_to(request, "run_meeting", pk=meeting.pk)
+    return _page(request, meeting, settle=form)
+
+
+def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
+    """審議に入る."""
+    meeting = find_meeting(request, "begin_items", pk)
+    form = BeginForm(request.POST or None, parts=_open_parts(meeting))
+    if form.is_bound and form.is_valid():
+        if (at := form.cleaned_data["at"] or _moment(meeting)) is None:
+            form.add_error("at", "審議開始の時刻を入力してください。")
+        else:
+            with refusals_in(form):
+                outcomes.begin_items(meeting, form.chosen(), at=at, actor=request.user)
+                return go_to(request, "run_meeting", pk=meeting.pk)
+    return _page(request, meeting, begin=form)
+
+
+@require_POST
+def record_exception(request: HttpRequest, pk: int) -> HttpResponse:
+    """One member's absence, late arrival or early leave, from the board of the day."""
+    meeting = find_meeting(request, "record_exception", pk)
+    form = ExceptionForm(request.POST, meeting=meeting)
+    if form.is_valid():
+        with refusals_in(form):
+            row = record_presence(actor=request.user, **form.arguments())
+            messages.success(request, f"{row}の出欠を記録しました。")
+            return go_to(request, "run_meeting", pk=meeting.pk)
+    return _page(request, meeting, exception=form)
+
+
+class UndoOutcomeView(MeetingFormView):
+    section = "run_meeting"
+    template_name = "councils/undo_outcome.html"
+    queryset = Outcome.objects.select_related("item__meeting__body", "item__consultation")
+    form_class = UndoForm
+    service = outcomes.undo_outcome
+    heading = "結果の訂正"
+    submit_label = "取消し"
+    is_destructive = True
+    success_message = "結果を取り消しました。正しい結果を記録してください。"
+
+    @property
+    def meeting(self) -> Meeting:
+        return self.object.item.meeting
+
+    def get_explanation(self) -> str:
+        outcome, of_proposal = self.object, ""
+        if outcome.item.proposal_id and outcome.result == Result.WITHDRAWN:
+            of_proposal = "案件の取下げは、案件のページの「取下げの取消し」で取り消します。"
+        elif outcome.item.proposal_id and outcome.result == Result.CONTINUED:
+            of_proposal = "案件が後の会議の次第にある場合は、その議題と資料を削除します。所管課に通知します。"
+        elif outcome.item.proposal_id:
+            of_proposal = "案件の結果と、記録票に記載した日付、諮問番号および条件も取り消し、所管課に通知します。"
+        return (
+            f"「{outcome.item}」の結果「{outcome.phrase}」を取り消します。{of_proposal}"
+            "取消しとその理由は、変更履歴に残ります。取消し後に、正しい結果を記録してください。"
+        )
+
+    def get_breadcrumbs(self) -> list[str]:
+        return [str(self.meeting), self.get_back_url()]
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        if Minutes.objects.filter(meeting=self.meeting).exists():
+            messages.warning(
+                self.request, "この会議には会議要録があります。会議要録の採決と結果の記載も修正してください。"
+            )
+        return response
+
+
+def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
+    """`sent`: the form of this request, in the place of a fresh one."""
+    roster = list(meeting.attendances.seated().select_related("appointment__member"))
+    parts = agenda.read(meeting)
+    rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
+    moment = _clock() if _is_on(meeting) else None
+    present, came = members_present(meeting, moment), [row for row in roster if row.came]
+    away = out_of_the_room(meeting, moment) if present < len(came) and not meeting.is_written else set()
+    needed, quorum_words = quorum_shown(meeting)
+    may = rules.allowed(request.user, _ACTIONS, meeting)
+    settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
+    is_unrecorded = all(row.came is None for row in roster) and not meeting.is_written
+    has_open_items = any(line.outcome is None for part in parts for line in part.lines)
+    fewest = present if _is_on(meeting) else min(counts_since(meeting, None))
+    # Where no quorum is laid down, results can be recorded without any roster.
+    needs_attendance = "close_meeting" in may and is_unrecorded and bool(roster or needed) and not settle.is_bound
+    context: dict[str, Any] = {
+        **meeting_frame(meeting, request.user, "run_meeting"),
+        "parts": rows,
+        "settle": settle,
+        "needs_attendance": needs_attendance,
+        "can_settle": settle.is_bound or ("record_outcome" in may and bool(settle.lines) and not needs_attendance),
+        "begin": sent.get("begin") or BeginForm(parts=[]),
+        "exception": sent.get("exception") or ExceptionForm(meeting=meeting),
+        "close": CloseMeetingForm(
+            initial=CloseMeetingForm.of(meeting),
+            auto_id="close_%s",
+            is_written=meeting.is_written,
+            has_open_items=False,
+        ),
+        "has_open_items": has_open_items,
+        "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
+        "discrepancies": discrepancies(meeting),
+        "may": may,
+        "can_open": can_open_on(meeting, timezone.localdate()),
+        "is_unrecorded": is_unrecorded,
+        "members": len(roster),
+        "present": present,
+        "needed": needed,
+        "quorum_words": quorum_words,
+        "enough": needed is None or present >= needed,
+        "absent": [row.appointment.member for row in roster if row.came is False],
+        "away": [row.appointment.member for row in came if row.pk in away],
+        "unrecorded": [row.appointment.member for row in roster if row.came is None and not meeting.is_written],
+        "chairings": meeting.chairings.filter(is_removed=False).select_related(
+            "attendance__appointment__member", "from_item"
+        ),
+        "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
+    }
+    return answer_form(
+        request, "councils/run_meeting.html", context, invalid=any(form.is_bound for form in sent.values())
+    )
+
+
+def _settle_form(request: HttpRequest, meeting: Meeting, *, bound: bool = True) -> SettleForm:
+    """The form of the open items; a sent one knows all, so that one settled meanwhile is named and nothing is lost."""
+    data = (request.POST or None) if bound else None
+    parts = agenda.read(meeting) if data is not None else _open_parts(meeting)
+    waiting = [line.item for part in parts for line in part.lines if line.outcome is None]
+    current = [item for item in waiting if item.begun_at] or waiting[:1]
+    is_report = bool(current) and all(item.block.kind == BlockKind.REPORT for item in current)
+    initial = {"items": [item.pk for item in current], "result": Result.REPORTED if is_report else ""}
+    return SettleForm(data, parts=parts, meeting=meeting, initial=initial)
+
+
+def _open_parts(meeting: Meeting) -> list[agenda.Part]:
+    """The agenda without the items that have their outcome."""
+    return [
+        agenda.Part(part.block, part.numeral, [line for line in part.lines if line.outcome is None])
+        for part in agenda.read(meeting)
+    ]
+
+
+def _is_on(meeting: Meeting) -> bool:
+    return meeting.status == MeetingStatus.OPEN and meeting.held_on == timezone.localdate()
+
+
+def _moment(meeting: Meeting) -> Any:
+    """Now, while the meeting is on; of one that is entered later its opening."""
+    return _clock() if _is_on(meeting) else meeting.starts_at
+
+
+def _clock() -> Any:
+    return timezone.localtime().time().replace(second=0, microsecond=0)

@@ -1,0 +1,150 @@
+"""委員の入力らん."""
+
+from typing import Any
+
+from django import forms
+
+from common.forms import WardForm
+from common.rows import Column, RowsFormField
+from councils.meetings.forms.meetings import MOST, day_field, usual_body
+from councils.models import Appointment, Body, Office, OfficeHolding, Term
+from councils.models.categories import categories
+
+
+def offered_categories(current: str = "") -> dict[str, str]:
+    """Code → name of the categories in use; a seat keeps its `current` one after that was retired."""
+    return {code: row.name for code, row in categories().items() if row.is_offered or code == current}
+
+
+class SeatForm(WardForm):
+    """委嘱: what one may know of the member and the seat."""
+
+    given_name = forms.CharField(label="名", required=False, max_length=40, help_text="不明の場合は空欄にします。")
+    distinction = forms.CharField(
+        label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄の場合は、名の最初の文字とします。"
+    )
+    category = forms.ChoiceField(label="区分", required=False)
+    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offered = offered_categories(self.initial.get("category", ""))
+        self.fields["category"].choices = [("", "（不明）"), *offered.items()]
+
+
+class EditAppointmentForm(SeatForm):
+    """委嘱の編集."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    member_lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @classmethod
+    def of(cls, appointment: Appointment) -> dict[str, Any]:
+        """What the boxes show."""
+        member = appointment.member
+        return {
+            "given_name": member.given_name,
+            "distinction": member.distinction,
+            "category": appointment.category,
+            "starts_on": appointment.starts_on,
+            "ends_on": appointment.ends_on,
+            "lock": appointment.lock,
+            "member_lock": member.lock,
+        }
+
+
+class OfTermForm(WardForm):
+    """The term of a seat, or the body alone where it has no terms."""
+
+    body = forms.ModelChoiceField(
+        label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
+    )
+    term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
+    optional_notes = {"body": "期を選択しないときは必須"}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["body"].initial = usual_body()
+        self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
+        self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
+
+    def clean(self) -> dict[str, Any]:
+        """A seat without a term and without a last day would stay on the roster of every later term."""
+        given = super().clean()
+        body, term = given.get("body"), given.get("term")
+        if "body" in self.errors or "term" in self.errors:
+            return given
+        if body is None and term is None:
+            self.add_error("body", "審議体か期を選択してください。")
+        elif body and term and term.body_id != body.pk:
+            self.add_error("term", f"{body.short_name}の期ではありません。")
+        elif term is None and not given.get("ends_on") and body.terms.exists():
+            self.add_error("term", "期を選択してください。期によらない委嘱のときは、解嘱の日を入力してください。")
+        return given
+
+
+class AppointForm(OfTermForm, SeatForm):
+    """委嘱."""
+
+    surname = forms.CharField(label="姓", max_length=40, help_text="名簿と同じ字体で入力します（「﨑」など）。")
+    field_order = ("body", "term", "surname")
+
+
+class AppointAllForm(OfTermForm):
+    """名簿の委嘱: a member a row."""
+
+    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["seats"] = RowsFormField(
+            label="委員",
+            required=True,
+            columns=[
+                Column("surname", "姓", needed=True),
+                Column("given_name", "名"),
+                Column("distinction", "同姓の区別", is_short=True),
+                Column("category", "区分", choices=offered_categories()),
+            ],
+            blank_rows=5,
+            help_text="名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。",
+        )
+
+
+class TermForm(WardForm):
+    """期の登録."""
+
+    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選択してください")
+    number = forms.IntegerField(
+        label="期",
+        min_value=1,
+        max_value=MOST,
+        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
+    )
+    starts_on = day_field("開始日", required=False, help_text="不明の場合は空欄にします。")
+    ends_on = day_field("終了日", required=False)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["body"].queryset = Body.objects.all()
+
+
+class OfficeForm(WardForm):
+    """役職の就任."""
+
+    office = forms.ChoiceField(label="役職", choices=Office)
+    starts_on = day_field("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
+    ends_on = day_field("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
+
+
+class EditOfficeForm(OfficeForm):
+    """役職の編集."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @classmethod
+    def of(cls, holding: OfficeHolding) -> dict[str, Any]:
+        """What the boxes show."""
+        return {name: getattr(holding, name) for name in cls.base_fields}

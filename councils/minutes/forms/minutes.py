@@ -1,0 +1,119 @@
+"""会議要録の入力らん."""
+
+import uuid
+from typing import Any
+
+from django import forms
+
+from common.forms import WardForm, WardModelForm
+from common.municipality import localize_lazy
+from common.validators import long_text, reason_text
+from councils.keeping import LIMIT
+from councils.minutes.services.minutes import HEADINGS
+from councils.models import AgendaItem, Minutes, Utterance
+from files.kinds import MEGABYTE
+from web.forms import area
+
+SPEAKERS = ["委員", "会長", "副会長"]
+
+
+class HeadingsForm(WardModelForm):
+    """会議要録の見出し."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    class Meta:
+        model = Minutes
+        fields = [*HEADINGS]
+        widgets = {"members": area(4), "ward_side": area(3)}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial |= self.of(self.instance)
+
+    @classmethod
+    def of(cls, minutes: Minutes) -> dict[str, Any]:
+        """What the boxes show."""
+        return {name: getattr(minutes, name) for name in (*HEADINGS, "lock")}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data.copy()
+        return {"lock": given.pop("lock"), "values": given}
+
+
+class UtteranceForm(WardForm):
+    """発言: by whom, what, about which item."""
+
+    speaker = forms.CharField(
+        label="発言者",
+        max_length=60,
+        widget=forms.TextInput(attrs={"list": "speakers", "autocomplete": "off"}),
+        help_text=localize_lazy("委員は「委員」、区側は職名を入力します。"),
+    )
+    text = forms.CharField(label="発言", widget=area(12), validators=[long_text])
+    item = forms.ModelChoiceField(
+        label="議題", queryset=AgendaItem.objects.none(), required=False, empty_label="議題なし"
+    )
+    remark = forms.CharField(
+        label="注記（印刷しない）", required=False, max_length=300, help_text="言い間違いなど、本文を修正せずに残す事項"
+    )
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["item"].queryset = minutes.meeting.items.filter(is_removed=False)
+        titles = minutes.meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
+        self.speakers = [*SPEAKERS, *titles]
+
+    @classmethod
+    def of(cls, utterance: Utterance) -> dict[str, Any]:
+        """What the boxes show of an utterance that is there."""
+        return {name: getattr(utterance, name) for name in ("speaker", "text", "item", "remark", "lock")}
+
+
+class AddUtteranceForm(UtteranceForm):
+    """発言の追加."""
+
+    lock = None  # type: ignore[assignment]
+    token = forms.UUIDField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["token"].initial = uuid.uuid4
+
+
+class SettleMinutesForm(WardForm):
+    """確定: a reason where open marks stay."""
+
+    reason = forms.CharField(
+        label="このまま確定する理由",
+        required=False,
+        widget=area(3),
+        validators=[reason_text],
+        help_text="「（場所名？）」のような未確認の箇所や、非公開の議題の後に議題が未選択の発言がある場合は必須です。",
+    )
+
+
+class ReturnMinutesForm(WardForm):
+    """差戻しの理由."""
+
+    reason = forms.CharField(label="差戻しの理由", widget=area(3), validators=[reason_text])
+
+
+class MinutesFileForm(WardForm):
+    """取り込む会議要録."""
+
+    file = forms.FileField(
+        label="会議要録のファイル",
+        widget=forms.FileInput(attrs={"accept": ".docx,.txt"}),
+        help_text=f"Word文書（.docx）またはテキスト（.txt）。1回の会議ごとに、{LIMIT // MEGABYTE}MBまで。",
+        error_messages={"empty": "ファイルが空です。"},
+    )
+
+
+class ConfirmImportForm(WardForm):
+    """取込みの確定."""
+
+    add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)

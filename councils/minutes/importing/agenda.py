@@ -1,0 +1,276 @@
+"""The agenda (議事および配布資料): its blocks, their items, and who presents each with which papers."""
+
+import re
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from councils.minutes.importing.roles import Line, Role
+from councils.minutes.importing.shapes import NUMBERING, Block, Doubt, Item, Lines, Weight, fold, is_cut, is_prose
+from councils.models import BlockKind
+
+HEADING = "見出しとして読みました。発言には含めません。"
+_MARKER = re.compile(
+    rf"(?:[【〔＜（(■○●◆]?(?:議題|議事|議案|案件|日程|(?:報告|審議|協議|諮問)事項|報告)\s*(?:第?\s*\d{{1,2}}\s*号?|[（(]\d{{1,2}}[）)])"
+    r"[】〕＞）)]?\s*[.．：:]?|\d{1,2}(?:[.．、)）](?!\d)|\s|$)|[ア-ン][.．\s]"
+    rf"|[（(][ア-ン][）)]|(?!第?\d){NUMBERING})\s*"
+)
+_BLOCK = re.compile(
+    r"(?:(?P<report>報告)|(?P<consultation>諮問|審議|付議)|協議|議事|議題|その他)(?:事項|案件)?(?:[（(]\d+件[）)])?"
+)
+_CONSULTATION = re.compile(
+    r"[【〔［\[（(]?\s*諮問\s*(?:第\s*(\d{1,6})\s*号|(\d{1,6})\s*号)\s*[】〕］\]）)]?\s*[：:]?\s*"
+)
+_NUMBER = r"\d{1,3}(?:\s*[-－‐−ー]\s*\d{1,2})?"
+_PAPERS = re.compile(
+    rf"[（(【〔［\[]?\s*資料\s*(?:No\.?)?\s*(?P<list>{_NUMBER}(?:\s*[、，,・～〜~]\s*(?:資料)?\s*{_NUMBER})*)\s*[）)】〕］\]]?$"
+)
+_LEADER = "―ー─－-…‥・.．_ \u3000\t"
+_UNIT = r"(?:[課室部局所係館会園校]|センター|担当)"
+_PRESENTER = re.compile(rf"[（(【]([^（）()【】]+{_UNIT})[）)】]$|(?:^|\t)([^\sぁ-ん]+{_UNIT})$")
+_ANY_PRESENTER = re.compile(r"（([^（）]+)）\s*[―ー─－-]{2,}\s*$")
+_HANDOUT = re.compile(rf"[【（(]?資料\s*({_NUMBER})[】）)]?\s*[：:]?\s*(.*)")
+_ABOUT = re.compile(r"(?:について|の件|に関すること)。?(?:[（(【][^（(【]*[）)】])*$")
+_SIMILAR = 0.7  # how much of two titles under one number is the same where one shortens the other
+
+
+class Marker(NamedTuple):
+    """The number before a line, and how it is written: (1), 1. or 議題1."""
+
+    style: str
+    number: int
+
+    def follows(self, other: "Marker") -> bool:
+        """Whether it is the next of the same list."""
+        return self == (other.style, other.number + 1)
+
+
+def marker_of(line: str) -> Marker | None:
+    """None for a line without a number."""
+    words = marker[0] if (marker := _MARKER.match(line)) else ""
+    if (number := re.search(r"\d+", fold(words))) is None:
+        return None
+    return Marker("①" if "①" <= words[0] <= "⑳" else re.sub(r"[\d.:、]", "", fold(words)), int(number[0]))
+
+
+def names_itself(line: str) -> bool:
+    """「議題1 …」, 「諮問第8号 …」."""
+    marker, rest = marker_of(line), without_marker(line)
+    consultation = _CONSULTATION.match(rest)
+    if consultation and not re.match("[のをはがと]|に(?!ついて)", rest[consultation.end() :]):
+        return True
+    return bool(marker and re.search(r"\w", marker.style.replace("①", "")))
+
+
+def is_heading_of_item(line: str) -> bool:
+    """Whether the line is worded as an item's title. A bullet's point is not."""
+    if len(line) > 400 or is_prose(line) or line.startswith(("・", "※")):
+        return False
+    return names_itself(line) or bool(_ABOUT.search(read_item(0, without_marker(line)).title))
+
+
+def is_bulleted_title(line: str) -> bool:
+    """「・…について」, which is an item only where the items have no numbers."""
+    return line.startswith("・") and is_heading_of_item(line[1:].lstrip())
+
+
+def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
+    """Whether the line goes on with an agenda whose last line is `last`."""
+    if is_prose(line):
+        return False
+    if is_heading_of_item(line) or block_of(line) or _HANDOUT.match(line) or (last and continues(last, line)):
+        return True
+    if marker := marker_of(line):
+        return not is_next_heading or bool((above := marker_of(last)) and marker.follows(above))
+    is_plain_list = not marker_of(last) and not is_heading_of_item(last) and not is_tail(last)
+    is_first = not last or bool(block_of(last))
+    return bool(_own_block(line) or _ABOUT.search(line)) or ("\t" not in line and (is_first or is_plain_list))
+
+
+def item_named(line: str, items: list[Item], *, exactly: bool = False) -> Item | None:
+    """The item whose title the line repeats; under the item's number also shortened, or not at all."""
+    if not items or len(line) > 400 or is_prose(line):
+        return None
+    read, marker = read_item(0, without_marker(line)), marker_of(line)
+    title = _key(read.title.removeprefix(f"諮問第{read.consultation}号"))
+    items = [item for item in items if not (read.consultation and item.consultation not in (None, read.consultation))]
+    numbered = [item for item in items if read.consultation and item.consultation]
+    numbered = numbered or [item for item in items if marker and not exactly and item.place == marker.number]
+    if same := [item for item in (*numbered, *items) if title and _key(item.title) == title]:
+        return same[0]
+    if not title:
+        return numbered[0] if len(numbered) == 1 and names_itself(line) else None
+    near = [item for item in numbered if _is_similar(title, _key(item.title))]
+    return near[0] if len(near) == 1 and not exactly else None
+
+
+def _is_similar(title: str, listed: str) -> bool:
+    return (len(title) > 2 and title in listed) or SequenceMatcher(None, title, listed).ratio() >= _SIMILAR
+
+
+def _key(title: str) -> str:
+    return _ABOUT.sub("", fold(title)).strip("「」【】")
+
+
+def without_marker(line: str) -> str:
+    """The line without the number or bullet before it."""
+    marker = _MARKER.match(line)
+    return line[marker.end() :] if marker else line
+
+
+def block_of(line: str) -> Block | None:
+    """「Ⅰ 報告」, 「１ 諮問事項」, 「【審議事項】」."""
+    words = "".join(without_marker(line).split()).strip("【】〔〕［］＜＞<>《》：:")
+    found = _BLOCK.fullmatch(words)
+    if found is None:
+        return None
+    return Block(BlockKind(found.lastgroup) if found.lastgroup else BlockKind.OTHER, words)
+
+
+def read_item(number: int, text: str) -> Item:
+    """An item from its whole text after the marker: 【諮問第８号】 title （課） ―――― 資料１."""
+    item = Item(number, 0)
+    if papers := _PAPERS.search(text):
+        item.papers, text = _numbers(papers["list"]), text[: papers.start()]
+        if presenter := _ANY_PRESENTER.search(text):
+            item.presenter, text = presenter[1], text[: presenter.start()]
+        text = re.sub(f"(?<![ァ-ン])[{re.escape(_LEADER)}]+$", "", text)
+    if not item.presenter and (presenter := _PRESENTER.search(text)) and presenter.start():
+        item.presenter, text = presenter[1] or presenter[2], text[: presenter.start()]
+    if found := _CONSULTATION.match(text) or re.search(f"(?=[【（(]){_CONSULTATION.pattern}$", text.rstrip()):
+        item.consultation = int(found[1] or found[2])
+        text = text[: found.start()] + text[found.end() :]
+    item.title = text.replace("\t", " ").strip() or (f"諮問第{item.consultation}号" if item.consultation else "")
+    return item
+
+
+def read_agenda(lines: list[Line], doubts: list[Doubt]) -> tuple[list[Block], dict[int, Item | None]]:
+    """The blocks that have items, and the item that each line names; None for the heading of a block.
+
+    An item stands where it is named first, in a list or above what was said of it.
+    """
+    blocks: list[Block] = []
+    titles: dict[int, Item | None] = {}
+    headed = []
+    listed = [(line.number, line.value) for line in lines if line.role == Role.HANDOUT]
+    by_number = {line.number: line for line in lines}
+    for run in _runs(lines):
+        earlier = [item for block in blocks for item in block.items]
+        for number, text in _entries(run):
+            item = read_item(number, without_marker(text))
+            if block := block_of(text) or _own_block(text):
+                blocks.append(block)
+                headed.append((number, text, block))
+                titles[number] = None
+            elif _HANDOUT.match(without_marker(text)):
+                listed.append((number, text))
+            elif named := item_named(text, earlier):
+                titles[number], by_number[number].stored = named, f"{named.line}行目の議題"
+                _add_repeated(named, item, text, doubts)
+            elif item.title:
+                _place(item, text, blocks, doubts)
+                titles[number], by_number[number].stored = item, f"{blocks[-1].heading}：{item.title}"
+            else:
+                doubts.append(Doubt(number, text, "議題の件名がありません。取り込みません。", Weight.OPEN))
+    blocks = [block for block in blocks if block.items]
+    for number, text, block in headed:
+        if block.heading not in ("議事", "議題", *(one.heading for one in blocks)):
+            doubts.append(Doubt(number, text, "議題のない区分です。取り込みません。"))
+    _add_handouts(listed, [item for block in blocks for item in block.items], doubts)
+    return blocks, titles
+
+
+def _runs(lines: list[Line]) -> list[Lines]:
+    """The lines of items that stand together."""
+    runs: list[Lines] = [[]]
+    for line in lines:
+        if line.role == Role.ITEM:
+            runs[-1].append((line.number, line.value))
+        elif runs[-1] and line.role != Role.LEFT_OUT:
+            runs.append([])
+    return [run for run in runs if run]
+
+
+def _add_repeated(item: Item, again: Item, text: str, doubts: list[Doubt]) -> None:
+    item.presenter, item.papers = item.presenter or again.presenter, item.papers or again.papers
+    if _key(again.title) not in ("", _key(item.title), f"諮問第{item.consultation}号"):
+        question = f"件名が異なりますが、議題「{item.title}」の見出しとして読みました。"
+        doubts.append(Doubt(again.line, text, question, Weight.OPEN))
+
+
+def _own_block(text: str) -> Block | None:
+    """A Roman numeral before a few words opens a block, whatever they are."""
+    found = re.fullmatch(r"[Ⅰ-Ⅻ][.．]?\s*(\S.{0,11})", text)
+    return Block(BlockKind.OTHER, found[1]) if found and "について" not in text else None
+
+
+def _entries(lines: Lines) -> Lines:
+    """The lines of one item joined: its number, 諮問番号, title and presenter may each have their own."""
+    entries: Lines = []
+    last = ""
+    for number, line in lines:
+        so_far = without_marker(entries[-1][1]) if entries else ""
+        if entries and continues(last, line):
+            entries[-1] = (entries[-1][0], entries[-1][1] + ("\t" if is_tail(line) or not so_far else "") + line)
+        else:
+            entries.append((number, line))
+        last = line
+    return entries
+
+
+def continues(last: str, line: str) -> bool:
+    """Whether the line belongs to the item on the line above."""
+    so_far = without_marker(last)
+    if block_of(last) or _own_block(last) or _PAPERS.search(so_far) or block_of(line):
+        return False
+    if is_tail(line):
+        return True
+    if _MARKER.match(line) or _HANDOUT.match(line):
+        return False
+    if not so_far or _CONSULTATION.fullmatch(so_far):
+        return True
+    is_whole = is_cut(line) or _ABOUT.search(read_item(0, last + line).title) or re.search("[ぁ-ん、・]$", last)
+    return is_cut(last) and not last.endswith("について") and not _CONSULTATION.match(line) and bool(is_whole)
+
+
+def is_tail(line: str) -> bool:
+    """Only a presenter, papers or both."""
+    rest = _PAPERS.sub("", line).rstrip("―─－-…‥・. \u3000\t")
+    return not rest or bool(_PRESENTER.fullmatch(rest) or _ANY_PRESENTER.fullmatch(_PAPERS.sub("", line)))
+
+
+def _place(item: Item, text: str, blocks: list[Block], doubts: list[Doubt]) -> None:
+    """In the current block, unless the item says itself that it is a 諮問 or a 報告."""
+    is_report = text.lstrip("【〔＜（(■○●◆").startswith("報告") or re.search(r"^報告第|[（(]報告[）)]$", item.title)
+    kind = BlockKind.CONSULTATION if item.consultation else BlockKind.REPORT if is_report else None
+    if kind and (not blocks or blocks[-1].kind != kind):
+        if blocks and blocks[-1].kind == BlockKind.REPORT and item.consultation:
+            doubts.append(Doubt(item.line, text, "諮問番号があるため、諮問として読みました。"))
+        blocks.append(Block(kind, kind.label, is_implied=True))
+    elif not blocks or (not kind and blocks[-1].is_implied):
+        blocks.append(Block(BlockKind.OTHER, "議事"))
+    item.place = marker.number if (marker := marker_of(text)) else len(blocks[-1].items) + 1
+    blocks[-1].items.append(item)
+
+
+def _numbers(words: str) -> list[tuple[int, int]]:
+    """「1、2-1～2-3」 as (number, branch)."""
+    papers: list[tuple[int, int]] = []
+    for until, figures, twig in re.findall(r"([〜~])?(?:資料)?(\d+)(?:[-‐−ー](\d+))?", fold(words)):
+        number, branch = int(figures), int(twig or 0)
+        if until and papers[-1][0] == number:
+            papers += [(number, between) for between in range(papers[-1][1] + 1, branch)]
+        elif until:
+            papers += [(between, 0) for between in range(papers[-1][0] + 1, number)]
+        papers.append((number, branch))
+    return papers
+
+
+def _add_handouts(lines: Lines, items: list[Item], doubts: list[Doubt]) -> None:
+    """A listed paper goes to the one item with its title."""
+    for number, line in sorted(lines):
+        found = _HANDOUT.fullmatch(without_marker(line))
+        named = [item for item in items if found and fold(found[2]) == fold(item.title)]
+        if found and len(named) == 1:
+            named[0].papers += [paper for paper in _numbers(found[1]) if paper not in named[0].papers]
+        else:
+            doubts.append(Doubt(number, line, "どの議題の資料か分かりません。取り込みません。"))

@@ -1,0 +1,235 @@
+"""Who attended (出席者): the members present and absent, and the officials by their titles."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+
+from councils.members.naming import joined_name
+from councils.minutes.importing.roles import PEOPLE, Line, Role
+from councils.minutes.importing.shapes import NUMBERING, Doubt, Name, Weight, fold, is_cut
+from councils.minutes.importing.speakers import MEMBER_ROLES, OFFICIAL
+
+_GROUPS = {
+    "absent": r"欠\s*席(?:\s*者|\s*委\s*員)?",
+    "officials": (
+        r"(?:[区市町村都道府県]|行政|執行機関)\s*側(?:出席者)?|事\s*務\s*局(?:職員|出席者)?|説\s*明\s*[員者]|(?:出席|関係)?職\s*員"
+        r"|実施機関|[所主]管課|担当課|理事者|幹事|オブザーバー|参考人|その他|[区市町村]"
+    ),
+    "attendees": r"(?:出\s*席\s*)?委\s*員|出\s*席(?:\s*者)?",
+}
+_ANY = "|".join(f"(?P<{key}>{words})" for key, words in _GROUPS.items())
+_CLOSE = r"[】〕］\]＞>》）)]"
+_FIRST = re.compile(rf"{NUMBERING}?\s*[【〔［\[＜<《（(]?\s*(?:{_ANY})(?:\s*{_CLOSE}\s*[：:]?|\s*[：:]|\s|$|(?=[（(]))")
+# Within a line a label needs its colon or its brackets; 委員 there is the end of a name.
+_WITHIN = re.compile(
+    rf"(?<=[\s、])(?=[（(](?:{_GROUPS['officials']})[）)])|"
+    rf"(?<=[\s、。員）)])(?=[【〔［＜（(]?(?:{_GROUPS['absent']}|{_GROUPS['officials']})\s*[：:】〕］＞])|(?<=\S)(?=[（(]欠席\w*[：:])"
+)
+_SEPARATOR = re.compile(r"(?:[、，,；;／/\t]|(?<![ァ-ー])・|・(?![ァ-ー]))(?![^（()）【】]*[）)】])")
+_NOTE = re.compile(r"[（(【〔]([^（）()【】〔〕]*)[）)】〕]")
+_COUNT = re.compile(r"(?:\d+\s*[名人]中\s*)?(\d+)\s*[名人]")
+_COUNT_AND_NAMES = re.compile(r"^(?:委員)?\s*(\d+\s*[名人])\s*[（(](.{2,})[）)]$")
+_NO_NAME = re.compile(
+    r"(?:以上|計|全|ほか|他)?\s*\d+\s*[名人](?:中\s*\d+\s*[名人])?|※?敬称略|五十音順|順不同|^(?:なし|無し?)$|^\d+$"
+)
+_COLUMN = re.compile(r"氏名|役職名?|職名|区分|所属|備考|出欠")
+_AFFILIATION = re.compile("大学|[協士議合治内]会|教授|弁護士|公募|学識|代表|[区市町村]民|議員|会社|法人")
+_ROLES = re.compile(rf"({MEMBER_ROLES})(?!会)")
+_ABSENCES = ("欠席", "欠", "×")
+_FLAGS = ("出席", "出", "○", "〇", *_ABSENCES)
+
+
+@dataclass
+class Attendees:
+    """`printed`: all that is said of the members, as it stands in the file."""
+
+    members: list[Name] = field(default_factory=list)
+    absent: list[Name] = field(default_factory=list)
+    officials: list[str] = field(default_factory=list)
+    printed: str = ""
+
+
+def has_label(text: str) -> bool:
+    """Whether the line begins with the name of a group: 欠席, 事務局, 市側."""
+    return bool(_FIRST.match(text))
+
+
+def is_list(text: str) -> bool:
+    """Whether the line lists members even without a heading."""
+    label = _FIRST.match(text)
+    return bool(label and label["attendees"]) or len(_ROLES.findall(text)) > 1
+
+
+def is_row(cells: list[str]) -> bool:
+    """Whether the cells are a row of a list of members: its office stands first, or 出席 last."""
+    return bool(_ROLES.fullmatch(fold(cells[0]))) or fold(cells[-1]) in (*_FLAGS, "出欠")
+
+
+def fits(text: str, group: Role, last: str) -> bool:
+    """Whether the line goes on with a list of people whose last line is `last`."""
+    if "について" in text:
+        return False
+    if "\t" in text:  # a row of a list of people, or the next row of the form
+        first = text.partition("\t")[0]
+        is_listed = is_row(text.split("\t")) or has_label(text) or _is_official(first) or _COLUMN.fullmatch(fold(first))
+        return bool(is_listed or _AFFILIATION.search(text) or _ROLES.fullmatch(fold(text.rpartition("\t")[2])))
+    if _AFFILIATION.search(text) and last and len(text) <= 30:
+        return True
+    if (
+        has_label(text)
+        or _ROLES.search(text)
+        or _is_official(text)
+        or not _NO_NAME.sub("", _NOTE.sub("", text)).strip()
+    ):
+        return True
+    if re.search("[：:]", text) or re.match(r"\d", text):
+        return False
+    if not last or last.endswith(("、", "，")) or is_cut(last) or fold(text) in _FLAGS or _COLUMN.fullmatch(fold(text)):
+        return True
+    # A name by itself: a list has them one below the other, or writes each with a blank in it.
+    is_alike = bool(_SEPARATOR.search(text)) == bool(_SEPARATOR.search(last)) and not _ROLES.search(last)
+    is_title = group == Role.OFFICIALS and OFFICIAL.fullmatch(text)
+    return bool(is_title or "、" in text or re.fullmatch(r"\w{1,4}(?:\s+\w{1,4})+\W*.*", text)) or (
+        is_alike and group != Role.OFFICIALS and len(text) <= 8
+    )
+
+
+def groups_of(text: str, group: Role, *, is_chosen: bool) -> tuple[Role, Role]:
+    """The group that a line under `group` begins with, and the one that it ends with."""
+    found = [one for one, _ in _stretches(text, group, is_chosen=is_chosen)]
+    is_aside = len(found) > 1 and re.search(r"[（(]欠席\w*[：:][^（(]*[）)]$", text)  # it ends with its bracket
+    return found[0], found[-2 if is_aside else -1]
+
+
+def read_attendees(lines: list[Line], doubts: list[Doubt], typed: Mapping[str, str] | None = None) -> Attendees:
+    """From the lines of `PEOPLE`. `typed` replaces whole groups, and takes a member out of the other one."""
+    own: list[Doubt] = []
+    found = _read(list(_groups(lines)), own)
+    texts = {group: text for group in PEOPLE if (text := (typed or {}).get(group)) is not None}
+    if Role.OFFICIALS in texts:
+        found.officials = [part.strip() for part in re.split("[、\n]", texts.pop(Role.OFFICIALS)) if part.strip()]
+    if not texts:
+        doubts += own
+        return found
+    given = _read([(0, group, line) for group, text in texts.items() for line in text.splitlines()], doubts)
+    for group, names, read in (
+        (Role.ATTENDEES, given.members, found.members),
+        (Role.ABSENT, given.absent, found.absent),
+    ):
+        if group not in texts:
+            names += [name for name in read if name not in (*given.members, *given.absent)]
+    printed = _printed([name.listed for name in given.members], [name.listed for name in given.absent])
+    return Attendees(given.members, given.absent, found.officials + given.officials, printed)
+
+
+def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attendees:
+    found = Attendees()
+    printed: dict[Role, list[str]] = {group: [] for group in PEOPLE}
+    for number, group, text in stretches:
+        printed[group].append(text.replace("\t", "\u3000").strip("、"))
+        for part in filter(None, (part.strip() for part in _SEPARATOR.split(text))):
+            if group == Role.OFFICIALS:
+                found.officials += _titles(part)
+            elif fold(part) in _FLAGS:
+                if fold(part) in _ABSENCES and found.members:
+                    found.absent.append(found.members.pop())
+            elif _is_official(part):
+                found.officials += _titles(part)
+                doubts.append(Doubt(number, part, "委員ではなく、職員の職名として読みました。"))
+            else:
+                is_absent = group == Role.ABSENT or bool(re.search("[（(]欠席?[）)]", part))
+                _add(found, _names(part, number, doubts), is_absent, number, doubts)
+    found.printed = _printed(printed[Role.ATTENDEES], printed[Role.ABSENT])
+    counts = [int(count) for text in printed[Role.ATTENDEES] for count in _COUNT.findall(text)]
+    if counts and found.members and not {len(found.members), len(found.members) + len(found.officials)} & {*counts}:
+        question = f"記載された人数と、読み取れた委員の数（{len(found.members)}名）が合いません。"
+        doubts.append(Doubt(stretches[0][0], found.printed, question, Weight.RISKY, column=Role.ATTENDEES.label))
+    return found
+
+
+def _printed(members: list[str], absent: list[str]) -> str:
+    return "、".join(members) + (f"\u3000欠席：{'、'.join(absent)}" if absent else "")
+
+
+def _groups(lines: list[Line]) -> Iterator[tuple[int, Role, str]]:
+    """Each stretch of text with its group; lines of a page are joined first."""
+    joined: list[Line] = []
+    goes_on = False
+    for line in lines:
+        if goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value):
+            joined[-1] = replace(joined[-1], value=joined[-1].value + line.value)
+        else:
+            joined.append(line)
+        is_whole = line.value.endswith(("、", "委員", "長", "名")) or "\t" in line.text
+        goes_on = (is_cut(line.text) and "、" in line.value and not is_whole) or line.value.endswith("委")
+    for line in joined:
+        stretches = _stretches(line.value, line.role, is_chosen=line.is_chosen)
+        yield from ((line.number, group, text) for group, text in stretches if text)
+
+
+def _stretches(line: str, group: Role, *, is_chosen: bool) -> Iterator[tuple[Role, str]]:
+    """A label within the line begins another group. That at its beginning does not overrule the clerk."""
+    for at, text in enumerate(_WITHIN.split(line)):
+        rest = text.strip()
+        is_headed = has_label(rest) or group == Role.OFFICIALS or "、" in rest
+        while label := _FIRST.match(rest):
+            # 委員 under 欠席者 is a member's role, not the start of those present.
+            is_role = group == Role.ABSENT and fold(label["attendees"] or "") == "委員"
+            group = group if is_role or (is_chosen and not at) else Role(str(label.lastgroup))
+            rest = rest[label.end() :].strip()
+        rest = _COUNT_AND_NAMES.sub(r"\1、\2", rest)
+        if is_headed and (note := _NOTE.fullmatch(rest)):
+            rest = note[1]
+        yield group, rest.removesuffix("）") if rest.count("）") > rest.count("（") else rest
+
+
+def _is_official(part: str) -> bool:
+    bare = _NOTE.sub("", part)
+    return not _ROLES.search(bare) and bool(
+        re.search("[課部係室局所次]長|主[査事幹任]|参事|補佐|副?[区市町村]長$", bare)
+    )
+
+
+def _titles(part: str) -> list[str]:
+    words = part.split()
+    return words if all(OFFICIAL.fullmatch(word) and not word.endswith(("部", "課")) for word in words) else [part]
+
+
+def _add(found: Attendees, names: list[Name], is_absent: bool, number: int, doubts: list[Doubt]) -> None:
+    for name in names:
+        if name in found.members or name in found.absent:
+            doubts.append(Doubt(number, str(name), "同じ氏名が二度あります。一人として読みました。"))
+        else:
+            (found.absent if is_absent else found.members).append(name)
+
+
+def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
+    """「山田会長」, 「会長 山田 太郎」, 「中村（三）委員」, or several with blanks between them."""
+    text = re.sub(r"副\s*会\s*長|会\s+長|委\s+員", lambda found: "".join(found[0].split()), part)
+    text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
+    names = []
+    for words in _ROLES.split(_NO_NAME.sub(" ", text))[::2]:
+        for one in _apart(words.strip(" \u3000：:◎○〇※。")):
+            mark = _NOTE.search(one)
+            surname, _, given = joined_name(re.sub("(?<=..)[氏様]$", "", _NOTE.sub("", one))).partition("\u3000")
+            if _COLUMN.fullmatch(surname + given) or _AFFILIATION.fullmatch(surname + given):
+                continue
+            if re.fullmatch(r"[^\W\d]{1,10}|[ァ-ー・]+", surname) and not _AFFILIATION.search(one):
+                names.append(Name(surname, mark[1] if mark else "", given))
+            else:  # an affiliation in a cell of its own hides no name
+                is_sure = _AFFILIATION.search(one) and len(one.split()) == 1
+                doubts.append(Doubt(number, one, "委員の名として読めません。", Weight.NOTE if is_sure else Weight.OPEN))
+    return names
+
+
+def _is_distinction(note: str) -> bool:
+    return bool(re.fullmatch(r"[^\W\d]{1,2}", note)) and not _ROLES.fullmatch(note) and note not in (*_FLAGS, "公募")
+
+
+def _apart(words: str) -> list[str]:
+    """Two words are one name, as are characters spaced out; more are several, parted at the widest gaps."""
+    parts = words.split()
+    if len(parts) <= 2 or (len(parts) <= 6 and sum(len(part) == 1 for part in parts) >= len(parts) - 1):
+        return [words] if words else []
+    gaps = re.findall(r"\s+", words)
+    return [part.strip() for part in words.split(max(gaps, key=lambda gap: len(gap.replace("\u3000", "  "))))]

@@ -1,0 +1,103 @@
+"""The papers (資料) behind the utterances, found by the titles of their items."""
+
+import re
+
+from councils.minutes.importing.agenda import item_named, marker_of
+from councils.minutes.importing.shapes import Doubt, Item, Lines, PaperText, Weight, fold, is_cut
+
+_DATE_LINE = re.compile(r"(?:(?:平成|令和)(?:\d+|元)|\d{4})年\d+月\d+日")
+_STAMP = re.compile(r"[【(\[]?資料(\d+)(?:[-‐−ー](\d+))?[】)\]]?")
+_CLOSING = re.compile(
+    r"[(―-]?(?:以上|了)[)―。-]?|(?:会議録|議事録)?署名.{0,20}|上記.*(?:相違ない|署名).*|.*相違ない.*署名.*|[【(]?お?問い?合わ?せ先?.{0,40}"
+)
+_ABOVE = 4  # lines above its title that a paper's date may stand
+
+
+def is_closing(line: str) -> bool:
+    """以上, a signature or an address for questions."""
+    return bool(_CLOSING.fullmatch(fold(line)))
+
+
+def first_paper_line(lines: list[str], items: list[Item], *, after: int) -> int:
+    """Where the utterances end: at the first date, stamp, paper's title or signature behind the last speaker."""
+    titles = {fold(item.title) for item in items if item.papers}
+    for at in range(after + 1, len(lines)):
+        before, line = lines[at - 1], fold(lines[at])
+        following = fold(lines[at + 1]) if at + 1 < len(lines) else ""
+        if before.endswith(("、", "は")) or (is_cut(before) and not is_closing(line)):
+            continue
+        if _CLOSING.fullmatch(line) or {line, line + following} & titles:
+            return at
+        # In a summary a date or a paper's number also stands by itself; another item then follows.
+        if (_DATE_LINE.fullmatch(line) or _STAMP.fullmatch(line)) and not _goes_on(lines[at - 1 :], items):
+            return at
+    return len(lines)
+
+
+def _goes_on(lines: list[str], items: list[Item]) -> bool:
+    titles = {fold(item.title) for item in items}
+    if any(fold(line) in titles for line in lines[1 : 3 + _ABOVE]):
+        return False
+    return "次回" in lines[0] or any(marker_of(line) and item_named(line, items) for line in lines[:200])
+
+
+def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[PaperText]:
+    """Date and senders stand above a paper's title, its stamp anywhere."""
+    keys = [fold(line) for _, line in lines]
+    titles: dict[int, tuple[int, Item]] = {}  # where a title stands → where the body begins, and the item
+    for item in items:
+        found = _title_at(keys, fold(item.title), titles)
+        if found is not None:
+            titles[found[0]] = (found[1], item)
+        elif item.paper:
+            doubts.append(Doubt(item.line, item.title, f"資料{item.paper}の本文は、このファイルにありません。"))
+    starts, floor = [], 0
+    for at in sorted(titles):
+        dates = [place for place in range(max(floor, at - _ABOVE), at) if _DATE_LINE.fullmatch(keys[place])]
+        first = dates[-1] if dates else at
+        starts.append((first - (first > floor and _is_stamp_of(keys[first - 1], titles[at][1])), at))
+        floor = titles[at][0]
+    ends = [*(first for first, _ in starts), len(lines)]
+    question = "どの議題の資料か分かりません。取り込みません。資料の標題は、議題と同じにしてください。"
+    doubts += [Doubt(number, line, question, Weight.OPEN) for number, line in lines[: ends[0]]]
+    papers = []
+    for (first, at), end in zip(starts, ends[1:], strict=True):
+        begins, item = titles[at]
+        _number(item, items, keys[first:end], lines[at][0], doubts)
+        head, body = (
+            [line for _, line in part if not _is_stamp_of(fold(line), item)]
+            for part in (lines[first:at], lines[begins:end])
+        )
+        doubts += [
+            Doubt(number, line, f"資料{item.paper}の本文の続きとして読みました。", Weight.RISKY)
+            for number, line in lines[begins:end]
+            if _STAMP.fullmatch(fold(line)) and line in body
+        ]
+        papers.append(PaperText(lines[first][0], item, head[0] if head else "", head[1:], item.title, body))
+    return papers
+
+
+def _number(item: Item, items: list[Item], keys: list[str], line: int, doubts: list[Doubt]) -> None:
+    """A text is stored under a 資料番号: where the agenda has none, that of its stamp, else the next free one."""
+    if item.papers:
+        return
+    used = {paper for other in items for paper in other.papers}
+    stamps = [(int(found[1]), int(found[2] or 0)) for key in keys if (found := _STAMP.fullmatch(key))]
+    free = (max((number for number, _ in used), default=0) + 1, 0)
+    item.papers = [next((stamp for stamp in stamps if stamp not in used), free)]
+    doubts.append(Doubt(line, item.title, f"議事に資料番号がありません。資料{item.paper}として取り込みます。"))
+
+
+def _is_stamp_of(key: str, item: Item) -> bool:
+    found = _STAMP.fullmatch(key)
+    return found is not None and (int(found[1]), int(found[2] or 0)) in item.papers[:1]
+
+
+def _title_at(keys: list[str], title: str, taken: dict[int, tuple[int, Item]]) -> tuple[int, int] | None:
+    """Where the title stands (on one line, or two), and the line after it."""
+    for at, key in enumerate(keys):
+        if at not in taken and title.startswith(key):
+            for end in (at + 1, at + 2):
+                if "".join(keys[at:end]) == title:
+                    return at, end
+    return None

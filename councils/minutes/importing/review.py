@@ -1,0 +1,103 @@
+"""What the review page shows of a plan: a page of lines, the questions that are alike, and the values."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from councils.minutes.importing.plans import Plan
+from councils.minutes.importing.roles import Line, Role, Value
+from councils.minutes.importing.shapes import Doubt, Weight
+
+PER_PAGE = 100
+# Each fate's look and name.
+FATES = {"in": "取込み", "head": "見出し", "out": "除外", "open": "未処理"}
+
+
+@dataclass
+class Row:
+    """A line with its fate. `in_file`: its text before the clerk corrected it; `role`: what its field shows."""
+
+    line: Line
+    fate: str
+    in_file: str
+    role: str
+
+    @property
+    def options(self) -> list[tuple[str, str, bool]]:
+        """For the tag `options`."""
+        return [(role.value, role.label, role == self.role) for role in Role]
+
+    @property
+    def stored(self) -> str:
+        """What is stored of it, where that is not the whole line."""
+        line = self.line
+        return line.stored or (line.value if line.value != line.text and self.fate != "out" else "")
+
+
+@dataclass
+class Alike:
+    """Doubts with one question, which are answered together."""
+
+    doubts: list[Doubt]
+
+    @property
+    def first(self) -> Doubt:
+        """It stands for all."""
+        return self.doubts[0]
+
+    @property
+    def may_accept(self) -> bool:
+        """Whether there is a proposal."""
+        return self.first.weight != Weight.MISSING
+
+    @property
+    def value(self) -> str:
+        """The field that answers it, if one does."""
+        return next((value.value for value in Value if value.label == self.first.column), "")
+
+
+def alike(doubts: list[Doubt]) -> list[Alike]:
+    """In the order of the first of each."""
+    groups: dict[str, Alike] = {}
+    for doubt in doubts:
+        groups.setdefault(doubt.question, Alike([])).doubts.append(doubt)
+    return list(groups.values())
+
+
+def values_of(plan: Plan) -> dict[str, str]:
+    """As they will be stored, by `Value`."""
+    text = plan.text
+    return {
+        Value.TITLE: text.title,
+        Value.BODY: plan.body.name if plan.body else "",
+        Value.TERM: str(plan.term.number if plan.term else text.term or ""),
+        Value.SESSION: str(text.session or ""),
+        Value.DATE: text.when,
+        Value.PLACE: text.place,
+        Value.ATTENDEES: "、".join(name.listed for name in text.members),
+        Value.ABSENT: "、".join(name.listed for name in plan.findings.absent),
+        Value.OFFICIALS: "、".join(text.ward_side),
+        Value.OBSERVERS: text.observers,
+        Value.CLOSED_GROUND: text.closed_ground,
+    }
+
+
+class Sheet:
+    """The page of lines that holds the line `number`, or the next that there is. `sent`: a form that was refused."""
+
+    def __init__(self, plan: Plan, number: int, sent: Mapping[str, Any]) -> None:
+        lines, asked = plan.text.lines, {doubt.line for doubt in plan.questions()}
+        looks = {Role.HEADING: "head", Role.LEFT_OUT: "out"}
+        fates = ["open" if line.number in asked else looks.get(line.role, "in") for line in lines]
+        at = next((at for at, line in enumerate(lines) if line.number >= number), len(lines) - 1)
+        start, counts = at - at % PER_PAGE, Counter(fates)
+        corrected = {one: plan.in_file.get(one, "") for one in plan.answers.texts}
+        self.rows = [
+            Row(line, fate, corrected.get(line.number, ""), sent.get(f"role-{line.number}", line.role))
+            for line, fate in zip(lines[start : start + PER_PAGE], fates[start:], strict=False)
+        ]
+        self.legend = [(fate, name, counts[fate]) for fate, name in FATES.items()]
+        self.previous = lines[start - PER_PAGE].number if start else 0
+        self.next = lines[start + PER_PAGE].number if start + PER_PAGE < len(lines) else 0
+        self.words = f"{self.rows[0].line.number}〜{self.rows[-1].line.number}行目（全{lines[-1].number}行）"

@@ -1,0 +1,69 @@
+"""The numbered lines of a file of minutes, whether it is text or a Word document."""
+
+import re
+from typing import NamedTuple
+
+from common.limits import MAX_TEXT
+from common.tables.decoding import decode
+from common.tables.shapes import TableError
+from common.text import without_marks
+from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError
+
+MOST_LINES = 20_000
+_WITH_BLANKS = 5  # times as many, counting the blank ones
+_SAVE_AGAIN = "Word文書（.docx）またはUTF-8のテキスト（.txt）として保存し直してください。"
+_REFUSED = {
+    b"\xd0\xcf\x11\xe0": "古い形式のWord文書（.doc）や一太郎の文書、パスワード付きの文書は読めません。",
+    b"%PDF-": "PDFは読めません。PDFの文字をコピーして貼り付けるか、元の文書を開いて、",
+    b"{\\rtf": "リッチテキスト（.rtf）は読めません。",
+}
+_INVISIBLE = re.compile("[\u200b\ufeff\x1a]")
+_CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f]")
+
+
+class Source(NamedTuple):
+    """`doubts`: about what the file holds beside its lines."""
+
+    lines: Lines
+    doubts: list[Doubt]
+    encoding: str
+
+
+def read_source(content: bytes) -> Source:
+    """Raises UnreadableFileError."""
+    if content.startswith(b"PK\x03\x04"):
+        from councils.minutes.importing.word import read_word
+
+        texts, doubts = read_word(content)
+        return source_of(texts, doubts, "docx")
+    for start, refusal in _REFUSED.items():
+        if content.startswith(start):
+            raise UnreadableFileError(refusal + _SAVE_AGAIN)
+    try:
+        decoded = decode(content)
+    except TableError as error:
+        # Its first sentence names the cause; the advice after it is for tables.
+        cause = re.sub(r"Excelで.*", "", str(error)).replace("表のファイル", "テキスト")
+        raise UnreadableFileError(cause + _SAVE_AGAIN) from error
+    return source_of(split_lines(decoded.text), [], decoded.encoding)
+
+
+def split_lines(text: str) -> list[str]:
+    """As an editor counts them: a page break starts no new line."""
+    return re.split(r"\r\n|[\r\n\x85\u2028\u2029]", text.replace("\f", " ").replace("\v", " "))
+
+
+def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Source:
+    """Numbered from 1, without the blank ones. Raises UnreadableFileError for too many, or one too long."""
+    lines = []
+    for number, text in enumerate(texts, 1):
+        line, controls = _CONTROL.subn("", _INVISIBLE.sub("", without_marks(text)))
+        if len(line) > MAX_TEXT:
+            raise UnreadableFileError(f"{number}行目が{MAX_TEXT:,}文字を超えています。段落を分けてください。")
+        if controls:
+            doubts.append(Doubt(number, line.strip(), "制御文字を取り除きました。"))
+        if line.strip():
+            lines.append((number, line.strip()))
+        if len(lines) > MOST_LINES or number > MOST_LINES * _WITH_BLANKS:
+            raise UnreadableFileError(f"{MOST_LINES:,}行を超えています。1回の会議ごとにファイルを分けてください。")
+    return Source(lines, doubts, encoding)

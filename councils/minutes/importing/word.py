@@ -1,0 +1,103 @@
+"""The lines of a Word document in reading order.
+
+A label's cell and the cell beside it become one line with a tab between them, as when a table is copied as text.
+"""
+
+from collections.abc import Iterable
+
+from common.tables.budget import Budget
+from common.tables.shapes import TableError
+from common.tables.sheets import Aside, AsideKind
+from common.tables.word_text import BROKEN, Block, Paragraph, read_blocks
+from councils.minutes.importing.attendees import is_row
+from councils.minutes.importing.headings import heading_of
+from councils.minutes.importing.shapes import Doubt, UnreadableFileError, Weight
+from councils.minutes.importing.speakers import is_role
+
+MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
+MOST_NODES, MOST_ELEMENTS, MOST_CHARACTERS = 1_000_000, 300_000, 2_000_000
+_LINE_BREAK = 5  # elements: as much as a paragraph with its runs
+_LONGEST_LABEL = 30
+_BROKEN = "Word文書（.docx）として開けません。Wordで開いて、Word文書（.docx）として保存し直してください。"
+_TOO_LARGE = "Word文書の中身が大きすぎます。1回の会議の本文だけを新しい文書に貼り付けて、保存し直してください。"
+
+
+def read_word(content: bytes) -> tuple[list[str], list[Doubt]]:
+    """The lines, and a doubt for each text or picture that is not among them. Raises UnreadableFileError."""
+    reader = _Reader(Budget(unpacked=MOST_XML, nodes=MOST_NODES, elements=MOST_ELEMENTS, characters=MOST_CHARACTERS))
+    lines: list[str] = []
+    doubts: list[Doubt] = []
+    try:
+        for block in read_blocks(content, reader.budget):
+            number = 0 if isinstance(block, Aside) else len(lines) + 1
+            lines += reader.lines_of([block])
+            doubts += [Doubt(number, *note, column="Word") for note in reader.notes]
+            reader.notes.clear()
+    except TableError as error:
+        raise UnreadableFileError(_BROKEN if str(error) == BROKEN else _TOO_LARGE) from error
+    return lines, doubts
+
+
+class _Reader:
+    def __init__(self, budget: Budget) -> None:
+        self.budget = budget
+        self.notes: list[tuple[str, str, Weight]] = []  # of the present block: the words, the question
+
+    def lines_of(self, blocks: Iterable[Block]) -> list[str]:
+        lines: list[str] = []
+        for block in blocks:
+            if isinstance(block, Aside):
+                self._put_aside(block)
+            elif isinstance(block, Paragraph):
+                lines += self._paragraph(block)
+            elif block.is_hidden:
+                words = "　".join(line for cell in block.cells for line in self.lines_of(cell.blocks))
+                self._put_aside(Aside(AsideKind.HIDDEN, words))
+            else:
+                lines += self._row([self.lines_of(cell.blocks) for cell in block.cells])
+        return lines
+
+    def _put_aside(self, aside: Aside) -> None:
+        self.budget.spend("characters", len(aside.text))
+        fate = "〓に置き換えました。" if aside.kind == AsideKind.SYMBOL else "取り込みません。"
+        self.notes.append((aside.text, f"{aside.kind}は、{fate}", Weight.OPEN if aside.kind.is_shown else Weight.NOTE))
+
+    def _paragraph(self, paragraph: Paragraph) -> list[str]:
+        """What the author struck out must not come back in published minutes."""
+        number, text = paragraph.number, paragraph.unstruck
+        self.budget.spend("characters", len(number) + len(paragraph.text))
+        self.budget.spend("elements", _LINE_BREAK * (number + text).count("\n"))
+        if paragraph.struck:
+            self.notes.append((paragraph.struck, "取り消し線の文字です。取り込みません。", Weight.NOTE))
+        for aside in paragraph.asides:
+            self._put_aside(aside)
+        lines = (f"{number} {text}" if number and text.strip() else text or number).split("\n")
+        return lines + [line for box in paragraph.boxes for line in self.lines_of(box)]
+
+    def _row(self, cells: list[list[str]]) -> list[str]:
+        filled = [lines for cell in cells if (lines := [line.strip() for line in cell if line.strip()])]
+        if len(filled) < 2:
+            return filled[0] if filled else []
+        if len(filled) > 2 and is_row(texts := [" ".join(lines) for lines in filled]) and "。" not in "".join(texts):
+            return ["\t".join(texts)]
+        *before, labels, texts = filled
+        lines = [line for cell in before for line in cell]
+        if len(labels) > 1 and all(map(is_role, labels)):
+            return lines + self._several_speakers(labels, texts)
+        label = "".join(labels)
+        if len(label) > _LONGEST_LABEL:
+            return lines + labels + texts
+        if "\t" in texts[0] and heading_of(label):  # a table within the cell has labels of its own
+            return [*lines, label, *texts]
+        if lines and lines[-1].rstrip(".．").isdecimal() and not is_role(label):  # a column of numbers
+            label = f"{lines.pop()} {label}"
+        return [*lines, f"{label}\t{texts[0]}", *texts[1:]]
+
+    def _several_speakers(self, labels: list[str], texts: list[str]) -> list[str]:
+        """Only the height on the page says who said what, and a file does not record it."""
+        words, several = "、".join(labels), "一つの欄に複数の発言者があります。"
+        if len(labels) == len(texts):
+            self.notes.append((words, f"{several}段落の順に対応させました。", Weight.RISKY))
+            return [f"{label}\t{text}" for label, text in zip(labels, texts, strict=True)]
+        self.notes.append((words, f"{several}誰の発言か分からないため、一つの発言としました。", Weight.RISKY))
+        return [f"{'・'.join(dict.fromkeys(labels))}\t{texts[0]}", *texts[1:]]

@@ -1,0 +1,264 @@
+"""会議要録を作る: begun from what is known of the meeting, its headings, and the way to publication."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from django.db import IntegrityError, transaction
+from django.utils import timezone
+
+from councils.meetings import notifications
+from councils.minutes import editions
+from councils.minutes.drafting import headings_of, skeleton_of
+from councils.minutes.marks import unresolved
+from councils.minutes.sheets import CODE
+from councils.models import (
+    CorrectionStatus,
+    Meeting,
+    MeetingStatus,
+    Minutes,
+    MinutesCorrection,
+    MinutesStatus,
+    Utterance,
+)
+from councils.models.minutes import HEADINGS
+from dispatches.services import approvals, issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
+from files import issued
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from organization import rules
+
+PAPER_KIND = "minutes"
+
+
+class NothingSaid(DomainError):
+    """発言なし: a 要録 without a word is not settled."""
+
+    def __init__(self) -> None:
+        super().__init__("発言がないため、確認依頼はできません。")
+
+
+class UnresolvedMarks(DomainError):
+    """未確認の印: somebody still wanted to ask; it may stay, but not unseen."""
+
+    def __init__(self, marks: list[str]) -> None:
+        words = "、".join(f"「{mark}」" for mark in marks)
+        super().__init__(f"未確認の箇所があります（{words}）。このまま確定するときは、その理由を入力してください。")
+        self.marks = marks
+
+
+class BesideClosed(DomainError):
+    """非公開の議題のあとの発言: without an item it would be published; whoever settles the 要録 says that it may be."""
+
+    def __init__(self, count: int) -> None:
+        super().__init__(
+            f"非公開の議題の発言の後に、議題が未選択の発言が{count}件あり、このままでは公開されます。"
+            "発言の議題を選択するか、公開してよい理由を入力してください。"
+        )
+
+
+class ClosedMeeting(DomainError):
+    """非公開の会議の要録."""
+
+    def __init__(self) -> None:
+        super().__init__("非公開の会議の要録は、公開できません。")
+
+
+class MeetingNotOverError(DomainError):
+    """The 要録 of a meeting that is still open is not the whole of it."""
+
+    def __init__(self) -> None:
+        super().__init__("会議が開催中のため、会議要録を公開できません。先に閉会してください。")
+
+
+@transaction.atomic
+def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
+    """会議要録の作成: headings and the frame of the utterances from what the meeting's pages know; once a meeting."""
+    rules.require(actor, "begin_minutes", meeting)
+    if (there := Minutes.objects.filter(meeting=meeting).first()) is not None:
+        return there
+    minutes = Minutes(meeting=meeting, **headings_of(meeting))
+    minutes.full_clean()
+    try:
+        with transaction.atomic():
+            minutes.save_as(actor, action="begin_minutes")
+    except IntegrityError:  # two clicks at the same moment
+        return Minutes.objects.get(meeting=meeting)
+    for position, line in enumerate(skeleton_of(meeting)):
+        row = Utterance(minutes=minutes, position=position, **line)
+        row.full_clean()
+        row.save_as(actor, action="begin_minutes")
+    return minutes
+
+
+@transaction.atomic
+def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Minutes:
+    """見出しの編集: `values` of HEADINGS. Raises StaleEdit, ValidationError."""
+    minutes = locked(minutes)
+    rules.require(actor, "edit_minutes", minutes)
+    minutes.check_lock(lock)
+    for name in HEADINGS:
+        setattr(minutes, name, values[name])
+    minutes.full_clean()
+    return minutes.save_as(actor, action="edit_minutes")
+
+
+@transaction.atomic
+def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
+    """案 → 確認中: those who may settle it are notified. Raises NothingSaid."""
+    minutes = locked(minutes)
+    rules.require(actor, "send_minutes", minutes)
+    if not minutes.utterances.filter(is_removed=False).exists():
+        raise NothingSaid
+    notifications.request_review(minutes, actor)
+    return _move(minutes, MinutesStatus.CHECKING, "send_minutes", actor)
+
+
+@transaction.atomic
+def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minutes:
+    """確認中 → 確定: slips of the source stay as they are.
+
+    Raises UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
+    """
+    minutes = locked(minutes)
+    rules.require(actor, "settle_minutes", minutes)
+    if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
+        raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
+    if (marks := marks_left(minutes)) and not reason:
+        raise UnresolvedMarks(marks)
+    if (count := beside_closed(minutes)) and not reason:
+        raise BesideClosed(count)
+    minutes.settled_on = timezone.localdate()
+    minutes = _move(minutes, MinutesStatus.SETTLED, "settle_minutes", actor, reason)
+    issued.keep(CODE, minutes, actor=actor)
+    notifications.answer_review(minutes, "確定しました。", actor)
+    return minutes
+
+
+@transaction.atomic
+def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars = NO_PARTICULARS) -> Minutes:
+    """確定 → 公開: from now on everybody can read it. Raises ClosedMeeting, MeetingNotOverError, NotApproved.
+
+    Minutes that were taken down and changed are marked with the day of the correction, without a note.
+    """
+    minutes = locked(minutes)
+    rules.require(actor, "publish_minutes", minutes)
+    if minutes.is_being_corrected:
+        raise DomainError("訂正には説明が必要です。会議要録のページの「訂正を公開」から公開してください。")
+    return publish(minutes, "", "publish_minutes", actor, particulars)
+
+
+def publish(
+    minutes: Minutes, note: str, action: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+) -> Minutes:
+    """For a service that has locked them. Minutes that were public before keep their first day."""
+    if refusal := publication_refusal(minutes.meeting):
+        raise refusal
+    today = timezone.localdate()
+    given = {"particulars": particulars, "options": {"note": note}, "action": action}
+    with issues.issue(PAPER_KIND, minutes, issued_on=today, on=today, actor=actor, **given):
+        return _publish(minutes, note, action, actor, today)
+
+
+def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date) -> Minutes:
+    minutes.published_on = today
+    if correction := editions.pending_correction(minutes):
+        minutes.published_on = editions.day_of(correction, "published_on")
+        if editions.changes(correction):
+            correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
+        else:
+            correction.status = CorrectionStatus.ABANDONED
+        correction.full_clean()
+        correction.save_as(actor, action=action)
+    return _move(minutes, MinutesStatus.PUBLISHED, action, actor)
+
+
+@transaction.atomic
+def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
+    """差戻し. It takes published minutes down; that of a correction leaves them online. Raises ReasonRequired."""
+    minutes = locked(minutes)
+    rules.require(actor, "return_minutes", minutes)
+    if minutes.status == MinutesStatus.PUBLISHED:
+        return take_down(minutes, reason, "return_minutes", actor)
+    minutes.settled_on, minutes.return_reason = None, reason
+    approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
+    notifications.answer_review(minutes, "差し戻されました。", actor)
+    return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
+
+
+def begin_correction(minutes: Minutes, reason: str) -> MinutesCorrection:
+    """Not saved yet; it holds the published minutes as they are. Raises ReasonRequired."""
+    if not reason.strip():
+        raise ReasonRequired("会議要録の訂正・公開停止")
+    before = editions.snapshot(minutes) | {"paper": issued.kept_key(CODE, minutes)}
+    return MinutesCorrection(minutes=minutes, reason=reason, before=before)
+
+
+def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minutes:
+    """For a service that has locked minutes which are online. What was typed for a correction stays."""
+    correction = editions.pending_correction(minutes) or begin_correction(minutes, reason)
+    correction.status, correction.reason = CorrectionStatus.OFFLINE, reason.strip() or correction.reason
+    correction.full_clean()
+    correction.save_as(actor, action=action, reason=reason)
+    minutes.settled_on = minutes.published_on = None
+    minutes.return_reason = reason
+    notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
+    return _move(minutes, MinutesStatus.DRAFT, action, actor, reason)
+
+
+def publication_refusal(meeting: Meeting) -> DomainError | None:
+    """Why the 要録 of `meeting` cannot be published now, however settled it is."""
+    if not meeting.is_public:
+        return ClosedMeeting()
+    return MeetingNotOverError() if meeting.status != MeetingStatus.CLOSED else None
+
+
+def needs_reason(minutes: Minutes) -> bool:
+    """Whether `settle_minutes` refuses without a reason."""
+    return bool(marks_left(minutes) or beside_closed(minutes))
+
+
+def update_headings(
+    meeting: Meeting, before: Mapping[str, str], *, actor: Actor, action: str = "close_meeting", reason: str = ""
+) -> None:
+    """A 要録 begun during the meeting learns its end; a heading that was edited, and so is not as `before`, stays."""
+    unsettled = Minutes.objects.filter(meeting=meeting, settled_on=None)
+    if (minutes := unsettled.select_for_update().first()) is None:
+        return
+    now = headings_of(meeting)
+    if changed := [name for name in HEADINGS if getattr(minutes, name) == before[name] != now[name]]:
+        for name in changed:
+            setattr(minutes, name, now[name])
+        minutes.full_clean()
+        minutes.save_as(actor, action=action, reason=reason)
+
+
+def marks_left(minutes: Minutes) -> list[str]:
+    """未確認の印 in the headings and utterances."""
+    texts = [getattr(minutes, name) for name in HEADINGS]
+    texts += minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
+    return [mark for text in texts for mark in unresolved(text)]
+
+
+def beside_closed(minutes: Minutes) -> int:
+    """How many utterances without an item stand behind one of a closed item, before the next of an open one."""
+    count, closed = 0, False
+    for one in minutes.utterances.filter(is_removed=False).select_related("item"):
+        if one.item is not None:
+            closed = not one.item.is_public
+        elif closed:
+            count += 1
+    return count
+
+
+def locked(minutes: Minutes) -> Minutes:
+    """The row as it stands, held until the end of the transaction."""
+    rows = Minutes.objects.select_for_update(of=("self",)).select_related("meeting__body", "meeting__term")
+    return rows.get(pk=minutes.pk)
+
+
+def _move(minutes: Minutes, status: str, action: str, actor: Actor, reason: str = "") -> Minutes:
+    minutes.status = status
+    minutes.full_clean()
+    return minutes.save_as(actor, action=action, reason=reason)

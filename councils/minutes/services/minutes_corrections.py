@@ -1,0 +1,108 @@
+"""Correcting published minutes: begin, publish or abandon a correction, and take the minutes down."""
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from councils.meetings import notifications
+from councils.minutes import editions
+from councils.minutes.services.minutes import PAPER_KIND, begin_correction, locked, publish, take_down
+from councils.minutes.sheets import CODE
+from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
+from dispatches.services import approvals
+from dispatches.services.issues import NO_PARTICULARS, Particulars
+from files import issued
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+
+
+@transaction.atomic
+def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
+    """公開 → 案, while the public goes on reading what was published. Raises ReasonRequired."""
+    minutes = locked(minutes)
+    rules.require(actor, "correct_minutes", minutes)
+    _save(begin_correction(minutes, reason), actor, "correct_minutes", reason)
+    minutes.status, minutes.settled_on, minutes.return_reason = MinutesStatus.DRAFT, None, ""
+    minutes.full_clean()
+    return minutes.save_as(actor, action="correct_minutes", reason=reason)
+
+
+@transaction.atomic
+def republish_minutes(
+    minutes: Minutes, *, note: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+) -> Minutes:
+    """The settled correction replaces what was published, with today's date and `note`, which everybody reads."""
+    minutes = locked(minutes)
+    rules.require(actor, "republish_minutes", minutes)
+    if not editions.changes(_pending(minutes)):
+        raise DomainError(
+            "公開した内容から変更がないため、訂正として公開できません。会議要録のページに戻ってください。"
+        )
+    return publish(minutes, _note(note), "republish_minutes", actor, particulars)
+
+
+@transaction.atomic
+def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
+    """The minutes are again what is online, with their days and their kept PDF. Raises ReasonRequired."""
+    action = "abandon_minutes_correction"
+    minutes = locked(minutes)
+    rules.require(actor, action, minutes)
+    correction = _pending(minutes)
+    if correction.status == CorrectionStatus.OFFLINE:
+        raise DomainError("公開を停止しているため、訂正前の内容には戻せません。内容を確定してから、公開してください。")
+    before = correction.before
+    published = {one["id"]: one | {"is_removed": False} for one in before["said"]}
+    for row in minutes.utterances.all():
+        values = published.get(row.pk, {"is_removed": True})
+        if any(getattr(row, name) != value for name, value in values.items()):
+            vars(row).update(values, lock=row.lock + 1)
+            row.save_as(actor, action=action, reason=reason)
+    correction.status = CorrectionStatus.ABANDONED
+    _save(correction, actor, action, reason)
+    notifications.cancel_review(minutes, actor)
+    approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
+    vars(minutes).update(before["headings"], return_reason=before["return_reason"], lock=minutes.lock + 1)
+    minutes.status, minutes.settled_on = MinutesStatus.PUBLISHED, editions.day_of(correction, "settled_on")
+    minutes.full_clean()
+    minutes.save_as(actor, action=action, reason=reason)
+    issued.keep_again(CODE, minutes, before["paper"], actor=actor)
+    return minutes
+
+
+@transaction.atomic
+def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
+    """公開停止: at once nothing of them is public, and they are a draft. Raises ReasonRequired."""
+    minutes = locked(minutes)
+    rules.require(actor, "unpublish_minutes", minutes)
+    if minutes.published_on is None:
+        raise DomainError("この会議要録は公開していないため、公開を停止する必要はありません。")
+    return take_down(minutes, reason, "unpublish_minutes", actor)
+
+
+@transaction.atomic
+def edit_correction_note(correction: MinutesCorrection, *, note: str, reason: str, actor: Actor) -> MinutesCorrection:
+    """Reword the public note of a correction; its day stays. Raises ReasonRequired."""
+    minutes = locked(correction.minutes)
+    rules.require(actor, "edit_correction_note", minutes)
+    correction = MinutesCorrection.objects.get(pk=correction.pk)
+    if correction.status != CorrectionStatus.PUBLISHED:
+        raise DomainError("公開していない訂正です。説明は、訂正を公開するときに入力してください。")
+    correction.note = _note(note)
+    return _save(correction, actor, "edit_correction_note", reason)
+
+
+def _pending(minutes: Minutes) -> MinutesCorrection:
+    if (correction := editions.pending_correction(minutes)) is None:
+        raise DomainError("この会議要録は訂正中ではありません。会議要録のページで、現在の状態を確認してください。")
+    return correction
+
+
+def _note(typed: str) -> str:
+    if not typed.strip():
+        raise ValidationError({"note": "訂正の説明を入力してください。"})
+    return "\n".join(typed.strip().splitlines())
+
+
+def _save(correction: MinutesCorrection, actor: Actor, action: str, reason: str) -> MinutesCorrection:
+    correction.full_clean()
+    return correction.save_as(actor, action=action, reason=reason)

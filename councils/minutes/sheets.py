@@ -1,0 +1,93 @@
+"""会議要録 as a sheet (print_sheet code `minutes`): the layout of the 要録 of 2013-01-17 (domain §6.8)."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from common.wareki import format_date
+from councils.agenda import sheets as agenda
+from councils.minutes import editions
+from councils.models import Minutes, Utterance
+from councils.models.minutes import HEADINGS
+from files import issued
+from printing.sheets import Sheet, register
+
+CODE = "minutes"
+
+
+def values(minutes: Minutes) -> Mapping[str, Any]:
+    """title, when, place, members, ward_side, observers, parts (see the 次第), and said [{speaker, paragraphs}]."""
+    return {
+        **_head(minutes),
+        "said": [
+            {"speaker": one.speaker, "paragraphs": one.text.splitlines()}
+            for one in minutes.utterances.filter(is_removed=False)
+        ],
+    }
+
+
+def _head(minutes: Minutes) -> dict[str, Any]:
+    return {**{name: getattr(minutes, name) for name in HEADINGS}, "parts": agenda.values(minutes.meeting)["parts"]}
+
+
+def public_values(minutes: Minutes) -> Mapping[str, Any]:
+    """The published edition, with its corrections [{day, note}]; of a closed item, only that it was closed."""
+    (shown,) = editions.as_published([minutes])
+    corrections = editions.published_corrections(minutes)
+    return {
+        **_head(shown),
+        "said": public_said(editions.published_utterances([minutes])[minutes.pk]),
+        "corrections": [{"day": format_date(one.corrected_on), "note": one.note} for one in corrections],
+    }
+
+
+def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
+    """[{speaker, paragraphs}] of one 要録 in its order (read with `item`), without what belongs to closed items."""
+    found: list[dict[str, Any]] = []
+    told: set[int] = set()
+    for one in utterances:
+        if one.item is None or one.item.is_public:
+            found.append({"speaker": one.speaker, "paragraphs": one.text.splitlines()})
+        elif one.item_id not in told:
+            told.add(one.item_id)
+            found.append({"speaker": "非公開", "paragraphs": [f"「{one.item}」は、非公開で審議しました。"]})
+    return found
+
+
+def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
+    """The template's context (keys of `values`: see above)."""
+    wording = layout["wording"]
+    labels, phrases = wording["labels"], wording["phrases"]
+    ward_side = values.get("ward_side", "")
+    present = [values.get("members", ""), phrases["ward_side"].format(titles=ward_side) if ward_side else ""]
+    return {
+        "sheet": {"code": layout["code"], "title": values.get("title", "") or layout["title"]},
+        "head": [
+            (labels["when"], [values.get("when", "")]),
+            (labels["place"], [values.get("place", "")]),
+            (labels["present"], [text for text in present if text]),
+            (labels["observers"], [values.get("observers", "")]),
+        ],
+        "agenda_label": labels["agenda"],
+        "said_label": labels["said"],
+        "parts": agenda.printed_parts(values.get("parts", ()), phrases),
+        "closed": phrases["closed"],
+        "said": values.get("said", ()),
+        "corrections": values.get("corrections", ()),
+    }
+
+
+def register_minutes() -> None:
+    """Called once, while the application starts."""
+    register(
+        Sheet(
+            code=CODE,
+            title="会議要録",
+            template="councils/_sheet_minutes.html",
+            queryset=Minutes.objects.select_related("meeting__body", "meeting__term").order_by("pk").all,
+            values=values,
+            context=context,
+            form_date=lambda minutes: minutes.meeting.held_on,
+            label=str,
+        )
+    )
+    issued.register(CODE, issued_on=lambda minutes: minutes.settled_on, numbers_unkept=True)

@@ -1,0 +1,116 @@
+"""A pasted transcript (反訳) as utterances. Every uncertain reading is noted at its utterance, or refused."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from councils.agenda.agenda import Line
+from councils.minutes.importing.agenda import item_named
+from councils.minutes.importing.findings import explained_items
+from councils.minutes.importing.roles import Line as TextLine
+from councils.minutes.importing.roles import Role
+from councils.minutes.importing.shapes import Doubt, Item, Name, Said
+from councils.minutes.importing.source import source_of, split_lines
+from councils.minutes.importing.speakers import MEMBER_ROLES, Speakers
+from councils.minutes.importing.speech import MEMBER_NAMED, SpeechReader
+from councils.minutes.importing.utterances import read_utterances
+from councils.models import AgendaItem, Meeting
+from history.errors import DomainError
+
+MAX_TRANSCRIPT = 200_000  # characters
+_MAX_REMARK = 300
+_NAMED_LINES = 5
+
+
+class UnassignedTextError(DomainError):
+    """Lines that belong to no speaker, and would be lost."""
+
+    def __init__(self, lines: Sequence[tuple[int, str]]) -> None:
+        named = "、".join(f"{number}行目「{text[:20]}」" for number, text in lines[:_NAMED_LINES])
+        more = f"ほか{len(lines) - _NAMED_LINES}行" if len(lines) > _NAMED_LINES else ""
+        super().__init__(
+            f"{named}{more}は、発言として読み取れません。"
+            "「（会長）開会します。」のように発言者と発言を続けて入力するか、その行を削除してください。"
+        )
+
+
+@dataclass
+class Speech:
+    """An utterance that is not stored yet. `remark`: what is uncertain about it."""
+
+    speaker: str
+    text: str
+    item: AgendaItem | None
+    remark: str
+
+
+@dataclass
+class Transcript:
+    """`notes`: what was changed or left out, a sentence each."""
+
+    speeches: list[Speech] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+
+
+def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
+    """`lines`: the agenda, whose titles divide the text. Raises UnassignedTextError, UnreadableFileError."""
+    source = source_of(split_lines(text), [])
+    doubts, speakers = source.doubts, _speakers(meeting)
+    items = [_as_read(place, line) for place, line in enumerate(lines)]
+    read = [TextLine(number, words, words) for number, words in source.lines]
+    reader = SpeechReader(read, 0, items, speakers, doubts, is_transcript=True)
+    for at in range(len(read)):
+        reader.read(at)
+    headings = {line.number: line.text for line in read if line.role in (Role.ITEM, Role.HEADING)}
+    titles = {line.number: item_named(line.text, items, exactly=True) for line in read if line.role == Role.ITEM}
+    said = read_utterances([line for line in read if line.role != Role.SUMMARY], titles, speakers, doubts)
+    doubts = [doubt for doubt in doubts if doubt.line not in headings]
+    placed = {number for one in said for number in range(one.line, one.last_line + 1)} | headings.keys()
+    if lost := [line for line in source.lines if line[0] not in placed]:
+        raise UnassignedTextError(lost)
+    found, renamed = Transcript(), {}
+    for one, subject in zip(said, _subjects(said, items), strict=True):
+        speaker = one.speaker
+        if speakers.names_a_member(speaker):
+            speaker = renamed[one.speaker] = role[0] if (role := re.search(MEMBER_ROLES, speaker)) else "委員"
+        item = lines[subject.place].item if subject else None
+        found.speeches.append(Speech(speaker, one.text, item, _remark(one, doubts)))
+    if renamed:
+        found.notes.append(f"委員の氏名を置き換えました（{'、'.join(f'{a}→{b}' for a, b in renamed.items())}）。")
+    if headings:
+        found.notes.append(f"見出しの行は、発言に含めていません（{'、'.join(headings.values())}）。")
+    return found
+
+
+def _speakers(meeting: Meeting) -> Speakers:
+    members = [row.appointment.member for row in meeting.attendances.select_related("appointment__member")]
+    titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
+    return Speakers([Name(one.surname, one.distinction, one.given_name) for one in members], titles)
+
+
+def _as_read(place: int, line: Line) -> Item:
+    consultation = line.item.consultation
+    papers = [(paper.number, paper.branch) for paper in line.papers]
+    return Item(0, place, line.item.title, line.item.presenter, consultation.number if consultation else None, papers)
+
+
+def _subjects(said: Sequence[Said], items: Sequence[Item]) -> list[Item | None]:
+    """An item lasts from its title, or from the line that explains its paper, to the next one."""
+    found: list[Item | None] = []
+    subject = heading = None
+    for one in said:
+        if one.under is not heading:
+            subject = heading = one.under
+        subject = next(iter(explained_items(one.text, items)), subject)
+        found.append(subject)
+    return found
+
+
+def _remark(said: Said, doubts: Sequence[Doubt]) -> str:
+    """A member's name is replaced here, so the import's warning about it does not apply."""
+    questions = [
+        (doubt.words, doubt.question.removesuffix(MEMBER_NAMED))
+        for doubt in doubts
+        if said.line <= doubt.line <= said.last_line
+    ]
+    return "".join(f"「{words[:30]}」{question}" for words, question in questions if question)[:_MAX_REMARK]

@@ -1,0 +1,202 @@
+"""会議要録のページ: the 要録 of a meeting, from its first words to its publication."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
+
+from common.text import row_number
+from common.views import go_to
+from councils.meetings.sections import meeting_frame
+from councils.meetings.views.steps import (
+    MeetingActionView,
+    MeetingFormView,
+    find_meeting,
+)
+from councils.minutes.forms.minutes import (
+    AddUtteranceForm,
+    HeadingsForm,
+    ReturnMinutesForm,
+    SettleMinutesForm,
+    UtteranceForm,
+)
+from councils.minutes.services import minutes as services
+from councils.minutes.services import utterances
+from councils.minutes.sheets import CODE
+from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message, view_minutes  # noqa: F401  its released path
+from councils.models import Minutes, MinutesStatus, Utterance
+from organization import rules
+from web.editing import ActionView, ServiceView
+from web.sheets import sheet_pdf
+from web.word import sheet_word
+
+
+@require_GET
+def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議の要録: leads to it, or says that there is none yet."""
+    meeting = find_meeting(request, SECTION, pk)
+    minutes = Minutes.objects.filter(meeting=meeting).first()
+    if minutes is not None and rules.may_on(request.user, "view_minutes", minutes):
+        return go_to(request, "view_minutes", pk=minutes.pk)
+    context = {
+        **meeting_frame(meeting, request.user, SECTION),
+        "is_written": minutes is not None,
+        "is_online": minutes is not None and minutes.is_being_corrected and meeting.is_public,
+        "may": rules.allowed(request.user, ["begin_minutes"], meeting),
+    }
+    return render(request, "councils/no_minutes.html", context)
+
+
+class BeginMinutesView(MeetingActionView):
+    section = SECTION
+    service = services.begin_minutes
+    opens_result = True
+
+
+@require_GET
+def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議要録の印刷."""
+    minutes = rules.find(MINUTES, request.user, "print_minutes", pk=pk)
+    return sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+
+
+@require_GET
+def export_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議要録の出力（Word）."""
+    minutes = rules.find(MINUTES, request.user, "export_minutes", pk=pk)
+    return sheet_word(CODE, minutes, str(minutes)[:80])
+
+
+class MinutesFormView(MeetingFormView):
+    section = SECTION
+    queryset = MINUTES
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.object
+
+
+class EditMinutesView(MinutesFormView):
+    form_class = HeadingsForm
+    form_takes = {"instance": "object"}
+    service = services.edit_minutes
+    heading = "会議要録の見出し"
+
+    def get_service_row(self) -> Any:
+        """As saved: the form has written what was typed into its instance."""
+        return Minutes.objects.get(pk=self.object.pk)
+
+
+class AddUtteranceView(MinutesFormView):
+    form_class = AddUtteranceForm
+    form_takes = {"minutes": "object"}
+    service = utterances.add_utterance
+    heading = "発言の追加"
+    submit_label = "追加"
+
+    @cached_property
+    def after(self) -> Utterance | None:
+        """The one that `?after=` names."""
+        return self.object.utterances.filter(is_removed=False, pk=row_number(self.request.GET.get("after", ""))).first()
+
+    def get_explanation(self) -> str:
+        after = self.after
+        return f"（{after.speaker}）{after.text[:60]}… の後に追加します。" if after else "末尾に追加します。"
+
+    def get_initial(self) -> dict[str, Any]:
+        before = self.after or self.object.utterances.filter(is_removed=False).last()
+        return {"item": before.item} if before else {}
+
+    def perform(self, form: Any) -> Any:
+        return self.call_service(after=self.after, **form.cleaned_data)
+
+    def get_next_url(self, result: Any) -> Any:
+        return _place_of(result)
+
+
+class UtteranceMixin(ServiceView):
+    """About an utterance of a 要録 in sight."""
+
+    def get_object(self) -> Any:
+        utterance = get_object_or_404(Utterance.objects.filter(is_removed=False), pk=self.kwargs["pk"])
+        self.minutes = rules.find(MINUTES, self.user, "view_minutes", pk=utterance.minutes_id)
+        self.meeting = self.minutes.meeting
+        self.find(Utterance.objects.all())
+        return utterance
+
+    @property
+    def subject(self) -> Minutes:
+        return self.minutes
+
+
+class EditUtteranceView(UtteranceMixin, MinutesFormView):
+    form_class = UtteranceForm
+    form_takes = {"minutes": "minutes"}
+    service = utterances.edit_utterance
+    heading = "発言の編集"
+
+    def get_next_url(self, result: Any) -> Any:
+        return _place_of(result)
+
+
+class MoveUtteranceView(UtteranceMixin, ActionView):
+    service = utterances.move_utterance
+
+    def perform(self) -> Any:
+        return self.call_service(up=self.request.POST.get("to") == "up")
+
+    def get_next_url(self, result: Any) -> Any:
+        return _place_of(self.object)
+
+
+class RemoveUtteranceView(UtteranceMixin, ActionView):
+    service = utterances.remove_utterance
+    success_message = "（{object.speaker}）の発言を削除しました。削除した内容は変更履歴に残ります。"
+
+
+class SendMinutesView(ActionView):
+    queryset = MINUTES
+    service = services.send_minutes
+
+    def get_success_message(self, result: Any) -> str:
+        return sent_message(self.user)
+
+
+class SettleMinutesView(MinutesFormView):
+    form_class = SettleMinutesForm
+    service = services.settle_minutes
+    heading = "会議要録の確定"
+    submit_label = "確定"
+
+    def get_explanation(self) -> str:
+        """Open marks need a reason to stay."""
+        marks = services.marks_left(self.object)
+        about = f"未確認の箇所があります：{'、'.join(marks)}" if marks else "未確認の箇所はありません。"
+        if count := services.beside_closed(self.object):
+            about += f"　非公開の議題の後に、議題が未選択の発言が{count}件あります。"
+            about += "確定して公開すると、誰でも閲覧できます。"
+        return about
+
+
+class PublishMinutesView(ActionView):
+    queryset = MINUTES
+    service = services.publish_minutes
+    success_message = "会議要録を公開しました。"
+
+
+class ReturnMinutesView(MinutesFormView):
+    form_class = ReturnMinutesForm
+    service = services.return_minutes
+    heading = "会議要録の差戻し"
+    submit_label = "差戻し"
+
+    def get_explanation(self) -> str:
+        if self.object.status != MinutesStatus.PUBLISHED:
+            return ""
+        return "差し戻すと、公開を直ちに停止します。公開を続けたまま訂正する場合は、「訂正」を使用してください。"
+
+
+def _place_of(utterance: Utterance) -> str:
+    return f"{reverse('view_minutes', args=[utterance.minutes_id])}#said-{utterance.pk}"

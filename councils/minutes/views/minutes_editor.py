@@ -1,0 +1,151 @@
+"""The page of a 会議要録: one editor for all of it while it is written, and the sheet once it is settled."""
+
+from typing import Any, cast
+
+from django.contrib import messages
+from django.core.paginator import Page, Paginator
+from django.db.models import Exists, OuterRef
+from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
+from django.views.decorators.http import require_GET, require_POST
+
+from common.views import answer_form, go_to
+from councils.meetings.discrepancies import of_minutes
+from councils.meetings.notifications import reviewers
+from councils.meetings.sections import meeting_frame
+from councils.minutes import editions
+from councils.minutes.drafting import is_drafted
+from councils.minutes.forms.minutes_editor import MinutesEditorForm
+from councils.minutes.services import minutes as services
+from councils.minutes.services import minutes_editing
+from councils.minutes.services.utterances import move_utterance
+from councils.minutes.sheets import CODE
+from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
+from dispatches.views.mixins import ask_approval
+from organization import rules
+from organization.models import User
+from web.refusals import refusals_as_message, refusals_in
+from web.sheets import sheet_html
+
+SECTION = "meeting_minutes"
+MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(
+    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk")))  # spares most pages two queries
+)
+PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
+_ACTIONS = [
+    "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",
+    "republish_minutes", "abandon_minutes_correction", "unpublish_minutes", "edit_correction_note",
+]  # fmt: skip
+
+
+@require_GET
+def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """会議要録."""
+    return _page(request, _find(request, "view_minutes", pk))
+
+
+@require_POST
+def save_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+    """Saves the editor, and then does what the pressed button says: move an utterance, send or settle."""
+    minutes = _find(request, "save_minutes", pk)
+    page = _utterances(request, minutes)
+    form = MinutesEditorForm(request.POST, minutes=minutes, utterances=list(page), first=page.start_index())
+    if form.is_valid():
+        with refusals_in(form):
+            added = minutes_editing.save_minutes(minutes, actor=_user(request), **form.arguments())
+            return go_to(request, _go_on(request, minutes, page, _report(request, form, added)))
+    return _page(request, minutes, form)
+
+
+def sent_message(sender: User) -> str:
+    """Says whom a 確認依頼 has reached; the council's members have no accounts."""
+    names = "、".join(user.name for user in reviewers(sender))
+    reached = (
+        f"{names}にお知らせを送りました。" if names else "確定できる職員が他にいないため、お知らせは送っていません。"
+    )
+    return f"確認依頼をしました。{reached}委員には通知されません。"
+
+
+def _user(request: HttpRequest) -> User:
+    return cast("User", request.user)
+
+
+def _find(request: HttpRequest, action: str, pk: int) -> Minutes:
+    return cast("Minutes", rules.find(MINUTES, _user(request), action, pk=pk))
+
+
+def _report(request: HttpRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
+    """Say what became of the transcript; returns whether somebody has to look at it."""
+    if not added:
+        return False
+    messages.success(request, f"発言を{len(added)}件追加しました。{''.join(form.pasted.notes)}")
+    doubts = []
+    if count := sum(bool(row.remark) for row in added):
+        doubts.append(f"発言者や区切りの確認が必要な発言が{count}件あります。各発言の注記を確認してください。")
+    closed = [line.item for line in form.lines if not line.item.is_public]
+    if unseen := [f"「{item}」" for item in closed if all(row.item != item for row in added)]:
+        doubts.append(f"非公開の議題{''.join(unseen)}に振り分けた発言はありません。各発言の議題を確認してください。")
+    if doubts:
+        messages.warning(request, "".join(doubts))
+    return bool(doubts)
+
+
+def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool) -> str:
+    here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
+    then, _, key = request.POST.get("then", "").partition("-")
+    moved = next((row for row in page.object_list if str(row.pk) == key), None)
+    with refusals_as_message(request):
+        if then in ("up", "down") and moved and minutes.utterances.filter(pk=moved.pk, is_removed=False).exists():
+            move_utterance(moved, up=then == "up", actor=_user(request))
+            return f"{here}#said-{moved.pk}"
+        if then in ("send", "settle") and has_doubts:
+            messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
+        elif then == "send":
+            services.send_minutes(minutes, actor=_user(request))
+            messages.success(request, sent_message(_user(request)))
+        elif then == "settle":
+            minutes.refresh_from_db()
+            if services.needs_reason(minutes):
+                return reverse("settle_minutes", args=[minutes.pk])
+            services.settle_minutes(minutes, actor=_user(request))
+            messages.success(request, "会議要録を確定しました。")
+            if key == "submit":
+                ask_approval(request, services.PAPER_KIND, minutes)
+        elif not request.POST.get("transcript", "").strip():
+            messages.success(request, "保存しました。")
+    return here
+
+
+def _utterances(request: HttpRequest, minutes: Minutes) -> Page:
+    rows = list(minutes.utterances.filter(is_removed=False).select_related("item"))
+    return Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
+
+
+def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = None) -> HttpResponse:
+    may = rules.allowed(_user(request), _ACTIONS, minutes)
+    correction = (
+        editions.pending_correction(minutes) if minutes.has_corrections and "unpublish_minutes" in may else None
+    )
+    context: dict[str, Any] = {
+        **meeting_frame(minutes.meeting, _user(request), SECTION),
+        "minutes": minutes,
+        "may": may,
+        "correction": correction,
+        "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
+        "discrepancies": of_minutes(minutes.meeting),
+    }
+    if "save_minutes" not in may:
+        is_settled = minutes.status == MinutesStatus.SETTLED
+        context["is_changed"] = correction is not None and bool(editions.changes(correction))
+        context["fragment"] = sheet_html(CODE, minutes)
+        context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
+        return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
+    page = _utterances(request, minutes)
+    context |= {
+        "form": form or MinutesEditorForm(minutes=minutes, utterances=list(page), first=page.start_index()),
+        "page": page,
+        "has_speech": not all(is_drafted(row.text) for row in page.paginator.object_list),
+        "may_note": rules.may_on(_user(request), "create_followup", minutes.meeting),
+        "marks": services.marks_left(minutes),
+    }
+    return answer_form(request, "councils/minutes_editor.html", context, invalid=form is not None)

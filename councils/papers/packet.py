@@ -1,0 +1,206 @@
+"""資料一式: 次第, 資料１…n with what is attached, and every 記録票 of the agenda, as one PDF for the members."""
+
+from collections.abc import Callable, Iterator
+from concurrent.futures.process import BrokenProcessPool
+from dataclasses import dataclass, field, replace
+from datetime import date
+from io import BytesIO
+
+from django.template.loader import render_to_string
+
+from councils.agenda import sheets as agenda
+from councils.agenda.agenda import fullwidth
+from councils.amendments import sheets as amendment
+from councils.members.naming import names_of
+from councils.models import Attendance, Meeting, MeetingAttachment, MeetingPaper
+from councils.papers import sheets as meeting_paper
+from councils.papers.packet_records import remaining_records
+from files.services import content_of
+from history.errors import DomainError
+from printing import output, sheets
+from printing.binding import Section, bind
+from printing.caching import render
+from printing.joining import Part
+from printing.models import SheetLayout
+from printing.press import Press
+from records.models import RecordVersion
+from records.papers.packet import Render, packet_parts, record_parts
+
+CODE = "packet"
+ON_DESK = "机上配布"
+DRAFT = "未確定"
+Step = Callable[[int, int], None]
+
+
+@dataclass
+class _Run:
+    """One printing: what holds for all its papers."""
+
+    today: date
+    allow_missing: bool
+    render: Render = render
+    printed: dict[str, str] = field(
+        default_factory=dict
+    )  # digest of an attachment → how the paper that has it is called
+    layouts: dict[str, SheetLayout] = field(default_factory=dict)  # of the free papers: all of the meeting's day
+
+
+class UnprintablePaper(DomainError):
+    """印刷できない資料: its own pages cannot be laid out; named, because the others can."""
+
+    def __init__(self, label: str) -> None:
+        super().__init__(f"{label}を印刷できません。本文を見直すか、PDFにして登録してください。")
+
+
+class BrokenPaper(DomainError):
+    """壊れた資料: a PDF that cannot be bound; named, so that it can be put right."""
+
+    def __init__(self, paper: MeetingPaper) -> None:
+        super().__init__(f"{paper.label}「{paper.title}」のPDFを読み込めません。差し替えてください。")
+
+
+def print_packet(
+    meeting: Meeting,
+    today: date,
+    allow_missing: bool,
+    *,
+    member: Attendance | None = None,
+    press: Press | None = None,
+    step: Step = lambda done, total: None,
+) -> bytes:
+    """資料一式の印刷; `member`: the copy of one member; `step` is told after each paper.
+
+    With a `press` its papers are laid out side by side. Raises MissingGlyphs, NoLayout, ContentChanged, BrokenPaper,
+    UnprintablePaper.
+    """
+    run = _Run(today, allow_missing, press.render if press else render)
+    sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
+    papers = papers_of(meeting)
+    remaining = remaining_records(meeting, papers, today)
+    sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
+    for name, line, records in remaining.alone:
+        parts = record_parts(records, today, allow_missing, render=run.render)
+        sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
+    for done, section in enumerate(sections):
+        _wait_for(section)
+        step(done, len(sections) - 1)
+    return bind(sections, title=f"{meeting}資料", name=f"{_name(member)}委員" if member else "")
+
+
+def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:
+    """一つの資料の印刷, with what is attached. Raises as `print_packet`."""
+    remaining = remaining_records(paper.meeting, papers_of(paper.meeting), today)
+    section = _section(paper, _Run(today, allow_missing), remaining.after_paper.get(paper.pk, []))
+    return bind([section], title=str(paper))
+
+
+def papers_of(meeting: Meeting) -> list[MeetingPaper]:
+    """The meeting's papers in the order of their numbers, with all that printing them asks for."""
+    rows = meeting.papers.filter(is_removed=False).select_related(
+        "item__consultation",
+        "item__amendment__body",
+        "meeting__body",
+        "meeting__term",
+        "paper__proposal__department__parent__parent",
+        "file",
+    )
+    return list(
+        rows.prefetch_related(
+            "paper__sections",
+            "attachments__file",
+            "attachments__same_as__file",
+            "attachments__same_as__paper__item__consultation",
+        ).order_by("number", "branch", "pk")
+    )
+
+
+def words_of(paper: MeetingPaper) -> str:
+    """How another paper names this one: 「諮問第９号」, else 「資料４」."""
+    consultation = paper.item.consultation
+    return f"諮問第{fullwidth(consultation.number)}号" if consultation else label_of(paper)
+
+
+def label_of(paper: MeetingPaper) -> str:
+    """「資料６」, as it stands in the box."""
+    return f"資料{meeting_paper.number_of(paper)}"
+
+
+def _name(member: Attendance) -> str:
+    roster = [row.appointment for row in member.meeting.attendances.seated().select_related("appointment__member")]
+    (name,) = names_of([member.appointment], among=roster)
+    return name
+
+
+def _wait_for(section: Section) -> None:
+    try:
+        for part in section.parts:
+            part.pdf  # noqa: B018  it is there from now on
+    except BrokenProcessPool as death:
+        raise UnprintablePaper(section.bookmark) from death
+
+
+def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Section:
+    import pikepdf
+
+    try:
+        parts = [*_own(paper, run), *_attached(paper, run)]
+        for part in parts:
+            if part.is_foreign:
+                pikepdf.open(BytesIO(part.pdf)).close()
+    except pikepdf.PdfError as refusal:
+        raise BrokenPaper(paper) from refusal
+    parts += record_parts(records, run.today, run.allow_missing, render=run.render)
+    notes = [ON_DESK] if paper.on_desk else []
+    if paper.is_requested or (paper.paper is None and not paper.is_ready):
+        notes.append(DRAFT)
+    return Section(f"{label_of(paper)}　{''.join(paper.title.splitlines())}", parts, label_of(paper), "・".join(notes))
+
+
+def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
+    if paper.paper is not None:
+        paper.paper.printed_number = label_of(paper)
+        yield from packet_parts(
+            paper.paper, run.today, run.allow_missing, printed=run.printed, words=words_of(paper), render=run.render
+        )
+    elif paper.item.amendment is not None and not paper.text and paper.file is None:
+        paper.item.amendment.printed_number = label_of(paper)
+        yield _sheet_part(amendment.CODE, paper.item.amendment, paper.title, run)
+    elif paper.file is not None:
+        yield Part(paper.title, content_of(paper.file), is_foreign=True)
+    else:
+        yield _sheet_part(meeting_paper.CODE, paper, paper.title, run)
+
+
+def _attached(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
+    """PDFs behind the paper; what another paper has is named instead: 「以下資料は、…と同一のため省略する。」
+
+    What was named after a paper that is no longer laid before the meeting goes with the first that names it.
+    """
+    omitted: dict[str, list[MeetingAttachment]] = {}
+    for row in [row for row in paper.attachments.all() if not row.is_removed]:
+        if row.is_printed_elsewhere:
+            omitted.setdefault(words_of(row.same_as.paper), []).append(row)
+        elif row.same_as is not None and row.stored.digest in run.printed:
+            omitted.setdefault(run.printed[row.stored.digest], []).append(row)
+        else:
+            run.printed.setdefault(row.stored.digest, words_of(paper))
+            yield Part(row.name, content_of(row.stored), is_foreign=True)
+    if omitted:
+        fragment = render_to_string("records/_sheet_omitted.html", {"groups": list(omitted.items())})
+        (checked,) = output.checked([fragment], allow_missing=run.allow_missing)
+        yield Part("同一のため省略", run.render([checked], title="同一のため省略"))
+
+
+def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
+    sheet = sheets.get(code)
+    if code not in run.layouts:
+        run.layouts[code] = sheets.layout_for(sheet, row, today=run.today)
+    fragment = sheets.render_fragment(sheet, sheet.values(row), run.layouts[code])
+    (checked,) = output.checked([fragment], allow_missing=run.allow_missing)
+    return Part(bookmark, run.render([checked], title=bookmark))
+
+
+def register_packet() -> None:
+    """Called once, while the application starts: the command prints a packet as it prints a sheet."""
+    first = sheets.get(agenda.CODE)
+    sheets.register(replace(first, code=CODE, title="資料一式", bound=print_packet))

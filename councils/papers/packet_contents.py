@@ -1,0 +1,77 @@
+"""What a meeting's packet is made of, as a digest: a stored packet is out of date once that digest differs."""
+
+import json
+from collections.abc import Iterator, Sequence
+from hashlib import sha256
+
+from councils.agenda import sheets as agenda
+from councils.amendments import sheets as amendment
+from councils.models import Distribution, Meeting, MeetingPaper, MeetingStatus
+from councils.papers import sheets as meeting_paper
+from councils.papers.packet import papers_of
+from councils.papers.readiness import UNDER_WAY
+from printing import sheets
+from records.kinds import KINDS
+from records.models import PaperAttachment
+from records.states import Status
+
+OUTDATED = "作成後に次第、資料または記録票が変更されたため、資料一式が最新ではありません。"
+# The meeting writes its own result into these, which makes no packet wrong.
+_RESULT = {
+    "council_date", "consultation_number", "has_council",
+    "change_council_date", "change_consultation_number", "has_change_council",
+}  # fmt: skip
+
+
+def contents_digest(meeting: Meeting) -> str:
+    """Of the texts and files that the packet would have now. Nothing is laid out, and no file is read."""
+    return _digest(agenda.values(meeting), _behind_agenda(meeting))
+
+
+def is_outdated(packet: Distribution) -> bool:
+    """Never after the meeting, when the packet is what the members had, nor of one stored without a digest."""
+    meeting = packet.meeting
+    if meeting.status not in UNDER_WAY or not packet.source_digest:
+        return False
+    agendas, rest = [agenda.values(meeting)], _behind_agenda(meeting)
+    if meeting.status == MeetingStatus.OPEN:  # opening gives a meeting without a time that of the clock
+        agendas.append({**agendas[0], "starts": ""})
+    return all(_digest(one, rest) != packet.source_digest for one in agendas)
+
+
+def _digest(*contents: object) -> str:
+    return sha256(json.dumps(contents, sort_keys=True, default=str).encode()).hexdigest()
+
+
+def _behind_agenda(meeting: Meeting) -> list[object]:
+    papers = papers_of(meeting)
+    return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting)]
+
+
+def _paper(row: MeetingPaper) -> list[object]:
+    attached = [
+        (one.name, one.stored.digest, one.is_printed_elsewhere) for one in row.attachments.all() if not one.is_removed
+    ]
+    found = [meeting_paper.values(row), row.on_desk, row.is_ready, row.file and row.file.digest, attached]
+    if (paper := row.paper) is not None:
+        texts = {one.key: (one.text, paper.marks_changes and one.baseline_text) for one in paper.sections.all()}
+        found += [paper.title, paper.layout_code, paper.heading_choices, paper.baseline_name, texts]
+    elif row.item.amendment is not None and not row.text and row.file is None:
+        found.append(amendment.values(row.item.amendment))
+    return found
+
+
+def _attached_by_departments(papers: Sequence[MeetingPaper]) -> list[object]:
+    rows = PaperAttachment.objects.in_use().filter(paper__in=[row.paper_id for row in papers if row.paper_id])
+    printed = ("paper", "is_omitted", "in_text", "attachment__name", "attachment__text", "attachment__file__digest")
+    return list(rows.order_by("paper", "position", "pk").values_list(*printed))
+
+
+def _records(meeting: Meeting) -> Iterator[dict[str, object]]:
+    """One query a kind."""
+    proposals = meeting.items.filter(is_removed=False).values("proposal")
+    for kind in KINDS.values():
+        rows = kind.model.objects.filter(proposal__in=proposals).exclude(status=Status.WITHDRAWN)
+        for record in rows.select_related("proposal__department__parent__parent").order_by("position", "pk"):
+            values = sheets.get(kind.sheet_code).values(record)
+            yield {name: value for name, value in values.items() if name not in _RESULT}

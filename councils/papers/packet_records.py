@@ -1,0 +1,50 @@
+"""The 記録票 of an agenda that no 資料 brings with it, and where the packet has them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import date
+
+from councils.agenda import agenda
+from councils.agenda.agenda import Line
+from councils.agenda.candidates import ROUTES
+from councils.models import BlockKind, Meeting, MeetingPaper
+from printing import sheets
+from records.models import RecordVersion
+from records.papers.packet import records_of
+from records.papers.sheets import PAPER
+
+
+@dataclass
+class Remaining:
+    """The records that follow a meeting paper, by its key, and those of items without a paper, by the item's name."""
+
+    after_paper: dict[int, list[RecordVersion]] = field(default_factory=dict)
+    alone: list[tuple[str, Line, list[RecordVersion]]] = field(default_factory=list)
+
+
+def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> Remaining:
+    """Each record once: a proposal that is both consulted on and reported stands on the agenda twice."""
+    lines = [(part, line) for part in agenda.read(meeting) for line in part.lines if line.item.proposal is not None]
+    routes = {(line.item.proposal_id, ROUTES.get(BlockKind(part.block.kind))) for part, line in lines}
+    placed = {record for paper in papers for record in _brought_by(paper, today)}
+    found = Remaining()
+    for part, line in lines:
+        proposal, route = line.item.proposal, ROUTES.get(BlockKind(part.block.kind))
+        records = [
+            record
+            for record in (proposal.records() if proposal else ())
+            if record not in placed and (record.route == route or (record.proposal_id, record.route) not in routes)
+        ]
+        placed.update(records)
+        if records and line.papers:
+            found.after_paper[max(line.papers, key=lambda paper: (paper.number, paper.branch)).pk] = records
+        elif records:
+            name = line.consultation_mark.strip("【】") or f"{part.block.heading}{line.number}"
+            found.alone.append((name, line, records))
+    return found
+
+
+def _brought_by(paper: MeetingPaper, today: date) -> list[RecordVersion]:
+    if paper.paper is None:
+        return []
+    return records_of(paper.paper, sheets.layout_for(sheets.get(PAPER), paper.paper, today=today).wording)

@@ -21,12 +21,12 @@ from bench.requests import TEXTS
 from bench.rows import BenchWard
 from bench.timing import Line, line, milliseconds, timed
 from bench.visitors import Visitor
-from disclosures.demo_samples import Sample, write_people, write_samples
+from disclosures.demo.demo_samples import Sample, write_people, write_samples
 from disclosures.kinds import RequestKind
+from disclosures.letters.services import draft_letter
+from disclosures.letters.sheets.letters import LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterStatus, OutcomeKind
-from disclosures.services.letters import draft_letter
-from disclosures.sheets.letters import LETTER
 from files import issued
 from files.models import KeptPaper
 from history.writing import SYSTEM

@@ -10,7 +10,7 @@ from bench.rows import BATCH, BenchWard
 from bench.timing import Line, counted, statements, within
 from bench.visitors import Visitor
 from common import fiscal_year
-from disclosures.demo_samples import Sample, write_people, write_samples
+from disclosures.demo.demo_samples import Sample, write_people, write_samples
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
 

@@ -5,8 +5,8 @@ import re
 from django.core.exceptions import ValidationError
 
 from complaints.models import PERSON, Complaint
-from disclosures.services import spellings
-from disclosures.services.names import names_somebody
+from disclosures.requesters.services import spellings
+from disclosures.requesters.services.names import names_somebody
 
 
 def refuse_name(complaint: Complaint, field: str, text: str) -> None:

@@ -8,9 +8,9 @@ from django.views.decorators.http import require_GET
 
 from complaints import forms, services
 from complaints.models import Complaint, ComplaintStatus
-from disclosures.views.guarding import ConfidentialMixin, confidential
-from disclosures.views.number_columns import number_options
-from disclosures.views.reading import opened
+from disclosures.cases.views.number_columns import number_options
+from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
+from disclosures.requesters.views.reading import opened
 from history.casekeys import WardKeyMissing
 from history.errors import StaleEdit
 from organization import rules

@@ -1,0 +1,7 @@
+"""開示等請求: a request from its receipt to its erasure, one package a subject.
+
+In the order of the work: `cases`, `requesters`, `deadlines`, `decisions`, `letters`, `redaction`, `execution`,
+`appeals`, `statistics`.
+"""
+
+import common.old_paths  # noqa: F401

@@ -5,8 +5,8 @@ from typing import Any
 from django.contrib import admin
 from django.http import HttpRequest
 
-from disclosures.demo import read
-from disclosures.forms.policies import TermPolicyForm
+from disclosures.deadlines.forms.policies import TermPolicyForm
+from disclosures.demo.demo import read
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
 from organization.admin_base import ReferenceAdmin
 

@@ -12,21 +12,21 @@ class DisclosuresConfig(AppConfig):
         from django.utils import timezone
 
         from disclosures.appeals.reports import register_reports
-        from disclosures.demo import load_terms
-        from disclosures.demo_requests import load_requests
+        from disclosures.cases.sheets.erasure import register_erasure
+        from disclosures.cases.sheets.request_form import register_request_form
+        from disclosures.deadlines.services.deadlines import recount_all, recount_rolling
+        from disclosures.deadlines.services.reminding import remind_request_ends
+        from disclosures.demo.demo import load_terms
+        from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
         from disclosures.letters.paper_kind import LETTERS
+        from disclosures.letters.sheets.letters import register_letters
         from disclosures.models import ClosedDay, TermPolicy
         from disclosures.redaction.jobs import register_redaction
+        from disclosures.redaction.services.redacting import register_jobs
+        from disclosures.requesters.services.names import register_guard
         from disclosures.search import register_documents
-        from disclosures.services.deadlines import recount_all, recount_rolling
-        from disclosures.services.names import register_guard
-        from disclosures.services.redacting import register_jobs
-        from disclosures.services.reminding import remind_request_ends
         from disclosures.shares import register_shares
-        from disclosures.sheets.erasure import register_erasure
-        from disclosures.sheets.letters import register_letters
-        from disclosures.sheets.request_form import register_request_form
         from disclosures.upgrading import after_migrate
         from dispatches import kinds
         from history.signals import rows_written

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from datetime import date
 
+from disclosures.cases.open_points import anything_open
+from disclosures.cases.services import erasing
 from disclosures.models import DisclosureRequest, Erasure, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
-from disclosures.open_points import anything_open
-from disclosures.services import erasing
 from disposal import kinds
 from disposal.kinds import Finished
 from files import issued

@@ -2,7 +2,7 @@
 
 from administration.master_data.registry import Group, Master, register
 from disclosures.admin import excess_warning, lacking_terms
-from disclosures.forms.policies import TermPolicyForm
+from disclosures.deadlines.forms.policies import TermPolicyForm
 from disclosures.models import (
     ClosedDay,
     CopyPolicy,

@@ -9,8 +9,12 @@ from django.db.models import F, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
-from disclosures import related_rows
 from disclosures.appeals.rules import not_carried_out, unserved
+from disclosures.cases import related_rows
+from disclosures.cases.narrowing import KEPT_ENOUGH
+from disclosures.cases.steps import steps_of
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -21,11 +25,7 @@ from disclosures.models import (
     Referral,
     RequestStatus,
 )
-from disclosures.narrowing import KEPT_ENOUGH
-from disclosures.office_days import OfficeDays
 from disclosures.redaction.drafts import Draft
-from disclosures.steps import steps_of
-from disclosures.terms import STATUTORY_MAXIMUM
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import awaited, current

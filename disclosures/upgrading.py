@@ -12,7 +12,7 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from common import newer
 from common.municipality import current
 from disclosures.appeals.services.parties import list_parties
-from disclosures.demo import read
+from disclosures.demo.demo import read
 from disclosures.kinds import ACT_BEGINS
 from disclosures.models import Appeal, Ground, Phrase, ProofKind, TermPolicy
 from history.keys import WrongKeys

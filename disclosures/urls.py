@@ -3,25 +3,16 @@
 from django.urls import path
 
 from disclosures.appeals import views as appeals
+from disclosures.cases.views import case, closing, log, receiving, request_forms
+from disclosures.deadlines import views as terms
+from disclosures.decisions.views import deciding, referring
+from disclosures.execution.views import afterwards, fees
+from disclosures.letters import views as letters
 from disclosures.redaction import urls as redaction_urls
-from disclosures.views import (
-    afterwards,
-    case,
-    closing,
-    deciding,
-    fees,
-    figures,
-    letters,
-    log,
-    looks,
-    people,
-    receiving,
-    redaction,
-    referring,
-    request_forms,
-    terms,
-)
-from disclosures.views.name_searches import FindRequestsView
+from disclosures.redaction.views import redaction
+from disclosures.requesters.views import looks, people
+from disclosures.requesters.views.name_searches import FindRequestsView
+from disclosures.statistics import views as figures
 from web.menu import in_menu
 
 urlpatterns = [

@@ -15,7 +15,7 @@ from audits.models import AuditItem
 from audits.standard_items import standard_items
 from common.municipality import localize
 from common.views import go_to
-from disclosures.demo import read
+from disclosures.demo.demo import read
 from disclosures.models import Ground, ProofKind, RequesterKind
 from incidents.models import CauseCode, IncidentKind
 from organization import rules

@@ -10,10 +10,10 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.utils import timezone
 
 from common import municipality
+from disclosures.cases.sheets.request_form import PROXY, REQUEST_FORM, blank_form, blank_forms, title_of
+from disclosures.execution.services.fees import schedule_on
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import ProofKind, RequesterKind, TermPolicy
-from disclosures.services.fees import schedule_on
-from disclosures.sheets.request_form import PROXY, REQUEST_FORM, blank_form, blank_forms, title_of
 from file_register.models import FilePolicy
 from printing import caching, imprint, output, pdf
 from printing.errors import NoLayout

@@ -11,7 +11,7 @@ from assessments.models.assessments import LEVEL_CHOICES
 from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
 from assessments.services.past import PAST_FIELDS
 from common.municipality import localize_lazy
-from disclosures.forms.parts import day_box, text_box
+from disclosures.cases.forms.parts import day_box, text_box
 from files.forms import CheckedFileField
 from web.forms import CaseForm
 

@@ -14,7 +14,7 @@ from assessments.models.choices import NetworkUse
 from assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
 from common.business_number import with_example_lazy
 from common.validators import reason_text
-from disclosures.forms.parts import day_box
+from disclosures.cases.forms.parts import day_box
 from file_register.models import PersonalFile
 from incidents.cases.forms.registered import OneActivityField, RegisteredField
 from organization import rules

@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple, cast
 
-from disclosures import related_rows
 from disclosures.appeals.rules import discloses_more, overturns
-from disclosures.holders import Holders
+from disclosures.cases import related_rows
+from disclosures.cases.holders import Holders
+from disclosures.decisions.outcomes import ACCEPTING, SHOWING, outcomes_of
 from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
-from disclosures.outcomes import ACCEPTING, SHOWING, outcomes_of
 from dispatches.models import Status
 
 

@@ -11,9 +11,10 @@ from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import check_report
 from disclosures.appeals.rules import NOTICES, results_allowed
 from disclosures.appeals.services.parties import Person
-from disclosures.forms.documents import DocumentsForm
-from disclosures.forms.parts import day_box, text_box
-from disclosures.holders import Holders, Organ
+from disclosures.cases.forms.parts import day_box, text_box
+from disclosures.cases.holders import Holders, Organ
+from disclosures.decisions.forms.documents import DocumentsForm
+from disclosures.decisions.outcomes import SHOWING, outcomes_of
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -25,7 +26,6 @@ from disclosures.models import (
     OutcomeKind,
     Ruling,
 )
-from disclosures.outcomes import SHOWING, outcomes_of
 from files.errors import FileRefused
 from organization.municipality import organ_name
 from web.forms import CaseForm

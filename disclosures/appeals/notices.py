@@ -17,9 +17,9 @@ from disclosures.appeals.rules import (
     discloses_more,
     overturns,
 )
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
-from disclosures.outcomes import SHOWING
 
 _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
 

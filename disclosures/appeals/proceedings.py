@@ -8,8 +8,8 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, parties_of
+from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Appeal, AppealEvent, EventKind
-from disclosures.office_days import OfficeDays
 
 _DAY = timedelta(days=1)
 _ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}

@@ -1,7 +1,7 @@
 """答申書: the 審査会's PDF. It names people, so it is kept under the request's key and destroyed with it."""
 
 from disclosures.models import Appeal
-from disclosures.services.people import note_look
+from disclosures.requesters.services.people import note_look
 from files import issued, purposes
 from files.examining import examine
 from files.kinds import MEGABYTE, FileType

@@ -6,7 +6,8 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, F, OuterRef, Q
 
-from disclosures.holders import Organ
+from disclosures.cases.holders import Organ
+from disclosures.decisions.outcomes import SHOWING, WITHOUT_DOCUMENTS
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     Appeal,
@@ -21,7 +22,6 @@ from disclosures.models import (
     Ruling,
     ThirdParty,
 )
-from disclosures.outcomes import SHOWING, WITHOUT_DOCUMENTS
 
 CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
 ORDER_TOLD, DEFENCE_TOLD = "order_told_on", "defence_told_on"

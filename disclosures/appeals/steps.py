@@ -7,11 +7,11 @@ from disclosures.appeals.decisions import notice_of, result_words
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, pending
 from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
+from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS
 from disclosures.models import Appeal, LetterKind, LetterStatus, Ruling
-from disclosures.steps.progress import Progress, day_text
 from web.steps import Step
 
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)

@@ -18,14 +18,14 @@ from disclosures.appeals.proceedings import lateness, omissions, pending
 from disclosures.appeals.reports import read_report
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, reversals
-from disclosures.forms.parts import RemovalForm
+from disclosures.cases.forms.parts import RemovalForm
+from disclosures.cases.views.answering import RequestFormView, find_request
+from disclosures.cases.views.rows import RemovalView, RowFormView
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.terms import execution_earliest
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
-from disclosures.services.deadlines import policy_of
-from disclosures.terms import execution_earliest
-from disclosures.views.answering import RequestFormView, find_request
-from disclosures.views.guarding import confidential
-from disclosures.views.reading import opened
-from disclosures.views.rows import RemovalView, RowFormView
+from disclosures.requesters.views.guarding import confidential
+from disclosures.requesters.views.reading import opened
 from organization.models import User
 from web.refusals import refusals_as_message
 

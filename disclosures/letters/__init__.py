@@ -1,1 +1,4 @@
-"""通知書等の下書き: about what a letter can be, what is known of it, and the words that the layouts make of that."""
+"""通知書等: a request's letters, from the draft to the issued paper.
+
+Start at `services.py`; `drafting.py` fills a layout with the values of `facts.py`.
+"""

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from common import municipality
 from common.regime import Regime
 from disclosures.appeals import papers
-from disclosures.holders import Holders, is_outside_the_act
+from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.letters import offer, reasons
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from common import municipality
-from disclosures.holders import is_outside_the_act
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.execution.services.fees import schedule_on
 from disclosures.models import Document, Letter
-from disclosures.services.fees import schedule_on
 
 
 def cost_facts(letter: Letter, documents: Sequence[Document]) -> dict[str, str]:

@@ -14,13 +14,13 @@ from django.utils import timezone
 
 from common.regime import Regime
 from disclosures.appeals import papers
-from disclosures.holders import Holders, is_outside_the_act
+from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import waiting
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
-from disclosures.outcomes import SHOWING
 from disclosures.redaction.letters import pages_told
 from printing.catalog import Layout
 from printing.errors import BrokenLayout, NoLayout

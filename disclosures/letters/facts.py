@@ -14,7 +14,11 @@ from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.appeals.decisions import documents_of, notice_of, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
-from disclosures.holders import Holders, Organ, is_outside_the_act
+from disclosures.cases.holders import Holders, Organ, is_outside_the_act
+from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
+from disclosures.deadlines.terms import application_deadline
+from disclosures.decisions.outcomes import words_of
+from disclosures.execution.recipients import untold
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
 from disclosures.letters.places import PLACES
@@ -33,11 +37,7 @@ from disclosures.models import (
     SpecialBasis,
     Withholding,
 )
-from disclosures.outcomes import words_of
-from disclosures.recipients import untold
 from disclosures.redaction.letters import with_pages
-from disclosures.services.deadlines import deadline_of, policy_of, unextended_deadline_of
-from disclosures.terms import application_deadline
 from organization.models import Assignment, Department, Role
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR

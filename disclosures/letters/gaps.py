@@ -7,7 +7,9 @@ from typing import NamedTuple
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.appeals import papers
-from disclosures.holders import is_outside_the_act
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.terms import open_day
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import offer, waiting
 from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
@@ -15,8 +17,6 @@ from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advic
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
-from disclosures.services.deadlines import policy_of
-from disclosures.terms import open_day
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 

@@ -6,11 +6,10 @@ from typing import Any
 
 from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.letters import cautions
+from disclosures.letters import cautions, services
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Ruling
-from disclosures.services import letters as services
-from disclosures.services.people import note_look
+from disclosures.requesters.services.people import note_look
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from history.writing import Actor

@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Iterator
 
 from common.regime import Regime
-from disclosures.holders import Holders, is_outside_the_act
+from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.letters.drafting import Words, code_of, decision_code
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from printing.prose.cleaning import BAR

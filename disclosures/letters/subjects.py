@@ -8,10 +8,13 @@ from django.utils import timezone
 
 from common.regime import Regime
 from common.wareki import format_date
-from disclosures import related_rows
 from disclosures.appeals import notices
 from disclosures.appeals import rules as appeal_rules
-from disclosures.holders import Holders, Organ
+from disclosures.cases import related_rows
+from disclosures.cases.holders import Holders, Organ
+from disclosures.decisions.outcomes import outcomes_of, words_of
+from disclosures.execution.recipients import corrected_on
+from disclosures.execution.services.third_parties import concerns
 from disclosures.letters.drafting import FAMILY, OWN, RECIPIENT, decision_code
 from disclosures.models import (
     Appeal,
@@ -24,9 +27,6 @@ from disclosures.models import (
     RequestCorrection,
     ThirdParty,
 )
-from disclosures.outcomes import outcomes_of, words_of
-from disclosures.recipients import corrected_on
-from disclosures.services.third_parties import concerns
 from organization.municipality import organ_name
 from printing.models import SheetLayout
 

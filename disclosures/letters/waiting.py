@@ -5,11 +5,11 @@ from datetime import date
 
 from common.wareki import format_date
 from disclosures.appeals.notices import wait_of
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.terms import execution_earliest, open_day
+from disclosures.execution.services.executing import earliest
 from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
-from disclosures.services.deadlines import policy_of
-from disclosures.services.executing import earliest
-from disclosures.terms import execution_earliest, open_day
 
 EXECUTION = "execution"
 _UNMET_WISH = re.compile(r"ご希望（.*?）のとおり(?=には実施できません|の実施の可否)")

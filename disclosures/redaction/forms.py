@@ -7,16 +7,16 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from disclosures.forms.parts import phrases_of, text_box
-from disclosures.forms.redaction import ConfirmPagesForm
-from disclosures.holders import is_outside_the_act
+from disclosures.cases.forms.parts import phrases_of, text_box
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.decisions.services.documents import Held, grounds_of
+from disclosures.execution.services.fees import schedule_on
 from disclosures.letters.reasons import worded
 from disclosures.models import Document, Ground, Method, Outcome, Phrase, Tone
 from disclosures.redaction import handover
+from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
 from disclosures.redaction.storage import MOST_BYTES, MOST_PAGES
-from disclosures.services.documents import Held, grounds_of
-from disclosures.services.fees import schedule_on
 from files.blackout.geometry import TURNS, Box
 from files.errors import TooLarge
 from files.kinds import MEGABYTE

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
-from disclosures.copies import FitCopy
 from disclosures.models import Copy, Execution, Outcome
+from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.drafts import Draft
 from files.private import LIFETIME, Expired, PrivateFolder
 from files.storage import digest_of

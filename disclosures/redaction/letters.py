@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import Any
 
-from disclosures.holders import Holders
+from disclosures.cases.holders import Holders
 from disclosures.models import Document, Ground, Letter, LetterKind
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import quoted

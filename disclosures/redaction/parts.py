@@ -6,12 +6,12 @@ through a retyped list and through a ruling, and must be decided again wherever 
 
 from typing import NamedTuple
 
-from disclosures import related_rows
 from disclosures.appeals import decisions
 from disclosures.appeals.rules import overturns
+from disclosures.cases import related_rows
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, Document, Ground, OutcomeKind
-from disclosures.outcomes import SHOWING
 from disclosures.redaction.marks import keyed
 
 _NOT_DISCLOSED = "この文書は開示しないため、写しは作成できません。"

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from django.urls import reverse
 
+from disclosures.cases.steps.progress import Progress
 from disclosures.kinds import RequestKind
 from disclosures.models import CopyState
 from disclosures.redaction.drafts import Draft
-from disclosures.steps.progress import Progress
 from web.steps import Button, Link, Step
 
 _TITLE = "写しの作成"

@@ -2,4 +2,6 @@
 
 `reading` asks the database, `counting` says what counts as one, `tables` lays out the rows, `checks` holds them against
 each other. These but `reading` work on plain values. `breakdowns` counts in SQL, by the `dimensions`.
+
+Start at `counting.py`.
 """

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from disclosures.deadlines.terms import Correction
 from disclosures.models import CountedBy, OutcomeKind
-from disclosures.terms import Correction
 
 
 class Decided(NamedTuple):

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Count, Exists, OuterRef
 
 from common import fiscal_year, regime
+from disclosures.deadlines.terms import Correction
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     Appeal,
@@ -24,7 +25,6 @@ from disclosures.models.dated import in_force
 from disclosures.statistics.counting import Case, Decided
 from disclosures.statistics.tables import Figures, figures
 from disclosures.statistics.words import appeal_words
-from disclosures.terms import Correction
 
 
 class Basis(NamedTuple):

@@ -8,8 +8,13 @@ from django.db.models import Max
 
 from common import fiscal_year
 from common.working_days import rolled
-from disclosures.demo_requests import open_day, spread
-from disclosures.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
+from disclosures.cases.services import closing, receiving
+from disclosures.deadlines.services import corrections
+from disclosures.decisions.services import deciding, referring
+from disclosures.decisions.services.documents import Found, Held
+from disclosures.demo.demo_requests import open_day, spread
+from disclosures.demo.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
+from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     DisclosureRequest,
@@ -22,9 +27,7 @@ from disclosures.models import (
     RequesterKind,
     RequestStatus,
 )
-from disclosures.services import closing, corrections, deciding, executing, receiving, referring
-from disclosures.services.documents import Found, Held
-from disclosures.services.people import Proof
+from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM
 from home.demo.originals import attach_record
 from home.demo.scenario import Scenario, letter, token

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET
 from common import months
 from common.views import download
 from common.wareki import format_date
-from disclosures.office_days import OfficeDays
+from disclosures.deadlines.office_days import OfficeDays
 from home.due.feed import calendar_file
 from web.filters import select_box
 from web.tasks import Calendar, Due

@@ -26,7 +26,7 @@ from audits.trail.evidence import is_withheld
 from common import scratch
 from common.tables.writing import write_csv
 from common.wareki import PartialDate
-from disclosures.views.reading import opened
+from disclosures.requesters.views.reading import opened
 from files import issued
 from files.errors import ContentChanged
 from files.kinds import SUFFIXES

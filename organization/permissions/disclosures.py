@@ -67,7 +67,7 @@ DISCLOSURES |= {
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
     "refer_request": Rule("所管課への照会", _office(OPEN), reverse="remove_referral"),
     "answer_referral": Rule("開示等請求の照会への回答", _ANSWER, reverse="return_referral"),
-    # Until the department has answered (disclosures.services.referring.may_identify).
+    # Until the department has answered (disclosures.decisions.services.referring.may_identify).
     "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}, only=READS),
     "return_referral": Rule("照会への回答の差戻し", _office(OPEN), reverse="answer_referral"),
     "remove_referral": Rule(

@@ -9,28 +9,20 @@ from disclosures.appeals.rules import results_allowed
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services import hearing, parties, reversals
 from disclosures.appeals.services.parties import Person
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services import closing, erasing
+from disclosures.cases.services.entries import remove_row
+from disclosures.deadlines.services import corrections, extending
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.services import deciding, referring
+from disclosures.decisions.services.documents import Found, undecided
+from disclosures.execution.recipients import Recipient, corrected_on
+from disclosures.execution.services import executing, fees, recipients, third_parties
+from disclosures.letters import services as letters
 from disclosures.letters.subjects import course_subjects
 from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
-from disclosures.open_points import refusals
-from disclosures.outcomes import SHOWING
-from disclosures.recipients import Recipient, corrected_on
-from disclosures.services import (
-    closing,
-    corrections,
-    deciding,
-    erasing,
-    executing,
-    extending,
-    fees,
-    letters,
-    recipients,
-    referring,
-    representation,
-    third_parties,
-)
-from disclosures.services.documents import Found, undecided
-from disclosures.services.entries import remove_row
+from disclosures.requesters.services import representation
 from dispatches.models import Approval
 from dispatches.services import approvals
 from dispatches.services.issues import Particulars

@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from common.regime import Regime
+from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.kinds import RequestKind
 from disclosures.models import (
     DisclosureRequest,
@@ -15,8 +16,7 @@ from disclosures.models import (
     RequesterKind,
     TermPolicy,
 )
-from disclosures.services.people import Proof
-from disclosures.services.receiving import Received, receive_request
+from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM, Actor
 
 RECEIVED_ON = date(2024, 6, 3)  # a Monday

@@ -7,7 +7,10 @@ from io import BytesIO
 import pikepdf
 
 from disclosures.appeals.services.parties import Person, add_party
+from disclosures.cases.services.receiving import receive_request
+from disclosures.deadlines.services.deadlines import recount
 from disclosures.kinds import RequestKind
+from disclosures.letters.services import HEAD, draft_letter, edit_letter, issue_letter, words_of
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
     Appeal,
@@ -23,9 +26,6 @@ from disclosures.models import (
     ThirdParty,
     Withholding,
 )
-from disclosures.services.deadlines import recount
-from disclosures.services.letters import HEAD, draft_letter, edit_letter, issue_letter, words_of
-from disclosures.services.receiving import receive_request
 from history.writing import SYSTEM
 from organization.models import Department, Role, Ward
 from printing.models import SheetLayout

@@ -1,6 +1,6 @@
 """The page of a request."""
 
-from disclosures.views.case import TABS
+from disclosures.cases.views.case import TABS
 
 
 def whole_page(client, case):

@@ -2,9 +2,9 @@
 
 from datetime import date, timedelta
 
+from disclosures.cases.services.closing import close_request
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import DisclosureRequest, Execution, Method, Outcome, OutcomeKind, RequestStatus
-from disclosures.outcomes import SHOWING
-from disclosures.services.closing import close_request
 from history.writing import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, received
 

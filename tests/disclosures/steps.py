@@ -2,13 +2,13 @@
 
 from datetime import date, timedelta
 
+from disclosures.decisions.services.deciding import Scope, decide_request, notify_outcome
+from disclosures.decisions.services.documents import Found, Held, edit_documents
+from disclosures.decisions.services.referring import answer_referral, refer_request
+from disclosures.execution.services.executing import execute_disclosure
+from disclosures.execution.services.third_parties import answer_third_party, ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
-from disclosures.services.deciding import Scope, decide_request, notify_outcome
-from disclosures.services.documents import Found, Held, edit_documents
-from disclosures.services.executing import execute_disclosure
-from disclosures.services.referring import answer_referral, refer_request
-from disclosures.services.third_parties import answer_third_party, ask_third_party
 from history.writing import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, ground, received, terms
 from tests.organization.factories import DepartmentFactory

@@ -6,14 +6,14 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
-from disclosures.copies import FitCopy
+from disclosures.cases.services.entries import remove_row
+from disclosures.cases.services.rows import RowTakenBack, WrongDay
+from disclosures.execution.recipients import Recipient, recipients_of
+from disclosures.execution.services.executing import LateApplication, NotExecutable, pay_fee
+from disclosures.execution.services.recipients import NothingCorrected, list_recipients, tell_recipient
+from disclosures.execution.services.third_parties import NothingShown, tell_third_party
 from disclosures.models import OutcomeKind, Ruling
-from disclosures.recipients import Recipient, recipients_of
-from disclosures.services.entries import remove_row
-from disclosures.services.executing import LateApplication, NotExecutable, pay_fee
-from disclosures.services.recipients import NothingCorrected, list_recipients, tell_recipient
-from disclosures.services.rows import RowTakenBack, WrongDay
-from disclosures.services.third_parties import NothingShown, tell_third_party
+from disclosures.redaction.copies import FitCopy
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role

@@ -14,19 +14,20 @@ from disclosures.appeals.figures import results_after_appeal
 from disclosures.appeals.papers import doubts
 from disclosures.appeals.proceedings import lateness, omissions, term_end
 from disclosures.appeals.rules import results_after
+from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services.hearing import record_appeal_event, redecide_appeal
 from disclosures.appeals.services.parties import Person, notify_party
 from disclosures.appeals.services.reversals import undo_appeal_ruling
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services.closing import awaited_executions
+from disclosures.cases.steps import steps_of
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.recipients import corrected_on
+from disclosures.execution.services.executing import NotExecutable
+from disclosures.execution.services.third_parties import tell_third_party
+from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, Ruling
-from disclosures.open_points import refusals
-from disclosures.recipients import corrected_on
-from disclosures.services import appeals, letters
-from disclosures.services.closing import awaited_executions
-from disclosures.services.documents import Found
-from disclosures.services.executing import NotExecutable
-from disclosures.services.third_parties import tell_third_party
-from disclosures.steps import steps_of
 from files.services import raw_content
 from history.writing import SYSTEM
 from organization.models import Role

@@ -5,14 +5,14 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from disclosures.models import RequestCorrection, RequestStatus
-from disclosures.services.corrections import (
+from disclosures.cases.services.rows import RowTakenBack, WrongDay
+from disclosures.deadlines.services.corrections import (
     ask_request_correction,
     settle_request_correction,
     take_back_request_correction,
 )
-from disclosures.services.rows import RowTakenBack, WrongDay
-from disclosures.terms import CorrectionOutOfOrder
+from disclosures.deadlines.terms import CorrectionOutOfOrder
+from disclosures.models import RequestCorrection, RequestStatus
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role

@@ -6,11 +6,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.birth_dates import normalized
+from disclosures.cases.services.erasing import erase_request
+from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.models import Look, Proves, RequesterIdentity
-from disclosures.services.deciding import withdraw_request
-from disclosures.services.erasing import erase_request
-from disclosures.services.people import Proof, edit_requester, look_at_requester, unlock_requester
+from disclosures.requesters.birth_dates import normalized
+from disclosures.requesters.services.people import Proof, edit_requester, look_at_requester, unlock_requester
 from history.casekeys import CaseKeyErased
 from history.writing import SYSTEM
 from organization.models import Role

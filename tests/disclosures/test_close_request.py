@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 
 from disclosures.appeals.services.course import file_inaction_appeal
 from disclosures.appeals.services.reversals import remove_appeal
+from disclosures.cases.services.closing import NotFinished, close_request, reopen_request
 from disclosures.models import (
     Appeal,
     Document,
@@ -18,7 +19,6 @@ from disclosures.models import (
     RequestCorrection,
     RequestStatus,
 )
-from disclosures.services.closing import NotFinished, close_request, reopen_request
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role

@@ -6,8 +6,8 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
+from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Document
-from disclosures.services.erasing import erase_request
 from files import issued
 from files.models import KeptPaper
 from history.writing import SYSTEM

@@ -5,9 +5,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from disclosures.holders import Holders
+from disclosures.cases.holders import Holders
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, Proves, RequestStatus, Ruling
-from disclosures.services.people import Proof
+from disclosures.requesters.services.people import Proof
 from dispatches.models import Status
 from history.errors import DomainError
 from history.writing import SYSTEM

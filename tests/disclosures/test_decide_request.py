@@ -8,10 +8,10 @@ from django.core.exceptions import ValidationError
 
 from common.regime import Regime
 from disclosures.appeals.services.course import file_appeal
-from disclosures.kinds import RequestKind
-from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
-from disclosures.outcomes import OUTCOMES, outcomes_of, words_of
-from disclosures.services.deciding import (
+from disclosures.cases.services.receiving import receive_request
+from disclosures.cases.services.rows import WrongDay
+from disclosures.decisions.outcomes import OUTCOMES, outcomes_of, words_of
+from disclosures.decisions.services.deciding import (
     NothingToNotify,
     NotYetDecidable,
     OutcomeInUse,
@@ -19,10 +19,10 @@ from disclosures.services.deciding import (
     remove_outcome,
     withdraw_request,
 )
-from disclosures.services.documents import Found, Held
-from disclosures.services.receiving import receive_request
-from disclosures.services.rows import WrongDay
-from disclosures.services.third_parties import ask_third_party
+from disclosures.decisions.services.documents import Found, Held
+from disclosures.execution.services.third_parties import ask_third_party
+from disclosures.kinds import RequestKind
+from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -246,7 +246,7 @@ def test_nothing_of_a_decision_is_kept_when_its_last_row_cannot_be_written(monke
     def broken(*_args):
         raise OSError
 
-    monkeypatch.setattr("disclosures.services.deciding._settle", broken)
+    monkeypatch.setattr("disclosures.decisions.services.deciding._settle", broken)
     with pytest.raises(OSError):
         decided(case)
     assert (Outcome.objects.count(), case.documents.get().outcome) == (0, None)

@@ -13,11 +13,11 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
+from disclosures.cases.services.erasing import erase_request
+from disclosures.decisions.services.deciding import withdraw_request
+from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Execution, OutcomeKind, Phrase, Referral
-from disclosures.services.deciding import withdraw_request
-from disclosures.services.documents import Found
-from disclosures.services.erasing import erase_request
-from disclosures.services.referring import answer_referral
 from files.models import StoredFile
 from files.storage import digest_of
 from history.writing import SYSTEM

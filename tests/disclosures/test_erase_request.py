@@ -5,11 +5,11 @@ from hashlib import sha256
 
 import pytest
 
+from disclosures.cases.services.closing import AlreadyErased, NotFinished, reopen_request
+from disclosures.cases.services.erasing import StillKept, erasable_from, erase_request
+from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.models import Appeal, DisclosureRequest, RequestCorrection
-from disclosures.services.closing import AlreadyErased, NotFinished, reopen_request
-from disclosures.services.deadlines import deadline_of
-from disclosures.services.erasing import StillKept, erasable_from, erase_request
-from disclosures.services.people import look_at_requester
+from disclosures.requesters.services.people import look_at_requester
 from history.casekeys import CaseKeyErased
 from history.writing import SYSTEM
 from organization.models import Role

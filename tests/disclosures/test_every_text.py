@@ -14,6 +14,10 @@ from django.utils import timezone
 from lxml import html
 
 from disclosures import urls
+from disclosures.cases.services.erasing import erase_request
+from disclosures.cases.services.receiving import edit_request
+from disclosures.cases.sheets import erasure
+from disclosures.deadlines.services.extending import extend_request
 from disclosures.models import (
     AppealEvent,
     AppealParty,
@@ -31,12 +35,8 @@ from disclosures.models import (
     RequestCorrection,
 )
 from disclosures.redaction import storage
-from disclosures.services import names
-from disclosures.services.erasing import erase_request
-from disclosures.services.extending import extend_request
-from disclosures.services.people import edit_requester, look_at_requester
-from disclosures.services.receiving import edit_request
-from disclosures.sheets import erasure
+from disclosures.requesters.services import names
+from disclosures.requesters.services.people import edit_requester, look_at_requester
 from disposal.models import Disposal, DisposalItem
 from history.models import Trail
 from history.sealed import SealedField

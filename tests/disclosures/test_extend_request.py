@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
+from disclosures.cases.services.rows import WrongDay
+from disclosures.deadlines.services.extending import NothingExtended, extend_request, notify_mass, take_back_extension
+from disclosures.deadlines.terms import NoExtension, NoticeTooLate
+from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.models import RequestStatus
-from disclosures.services.deciding import remove_outcome
-from disclosures.services.extending import NothingExtended, extend_request, notify_mass, take_back_extension
-from disclosures.services.rows import WrongDay
-from disclosures.terms import NoExtension, NoticeTooLate
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role

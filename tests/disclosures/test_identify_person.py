@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from disclosures.forms.referring import ReferRequestForm
+from disclosures.cases.services.erasing import erase_request
+from disclosures.decisions.forms.referring import ReferRequestForm
+from disclosures.decisions.services.deciding import withdraw_request
+from disclosures.decisions.services.referring import remove_referral, return_referral
 from disclosures.models import Look, Proves
-from disclosures.services.deciding import withdraw_request
-from disclosures.services.erasing import erase_request
-from disclosures.services.people import Proof
-from disclosures.services.referring import remove_referral, return_referral
+from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind

@@ -10,27 +10,28 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
+from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services.parties import Person, join_appeal, notify_party, remove_participant
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services.closing import NotFinished, close_request
+from disclosures.cases.services.erasing import erase_request
+from disclosures.cases.sheets import erasure
+from disclosures.cases.sheets.request_form import blank_form
+from disclosures.deadlines.services.extending import extend_request
+from disclosures.decisions.services.deciding import NotYetDecidable, Particulars
+from disclosures.decisions.services.documents import Found, Held
+from disclosures.decisions.services.referring import answer_referral
+from disclosures.execution.services.executing import NotExecutable
+from disclosures.execution.services.third_parties import answer_third_party, ask_third_party, tell_third_party
 from disclosures.kinds import RequestKind
 from disclosures.letters import cautions, drafting
+from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
+from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Intake, LetterKind, LetterStatus, OutcomeKind, Proves, Ruling
-from disclosures.open_points import refusals
-from disclosures.services import appeals, letters
-from disclosures.services.closing import NotFinished, close_request
-from disclosures.services.deciding import NotYetDecidable, Particulars
-from disclosures.services.documents import Found, Held
-from disclosures.services.erasing import erase_request
-from disclosures.services.executing import NotExecutable
-from disclosures.services.extending import extend_request
-from disclosures.services.people import Proof
-from disclosures.services.referring import answer_referral
-from disclosures.services.representation import report_authority_loss, revoke_authority_loss
-from disclosures.services.third_parties import answer_third_party, ask_third_party, tell_third_party
-from disclosures.sheets import erasure
-from disclosures.sheets.enclosures import enclosure_html, enclosure_of
-from disclosures.sheets.request_form import blank_form
+from disclosures.requesters.services.people import Proof
+from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from disclosures.statistics.reading import figures_of
 from files import issued as kept
 from history.writing import SYSTEM

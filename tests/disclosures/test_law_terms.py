@@ -9,11 +9,11 @@ from django.core.exceptions import ValidationError
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
-from disclosures.demo import read
+from disclosures.deadlines.services.extending import extend_request
+from disclosures.deadlines.terms import Correction, Facts, TooLongAfterDisclosure, decision_deadline
+from disclosures.demo.demo import read
 from disclosures.kinds import RequestKind
 from disclosures.models import Ground, Phrase, ProofKind, TermPolicy
-from disclosures.services.extending import extend_request
-from disclosures.terms import Correction, Facts, TooLongAfterDisclosure, decision_deadline
 from disclosures.upgrading import after_migrate
 from history.writing import SYSTEM
 from organization.models import Role

@@ -7,14 +7,13 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from disclosures.letters import blanks
+from disclosures.letters import blanks, services
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of
+from disclosures.letters.services import words_of
 from disclosures.models import LetterStatus, Proves
-from disclosures.services import letters as services
-from disclosures.services.letters import words_of
-from disclosures.services.people import Proof
-from disclosures.services.representation import report_authority_loss, revoke_authority_loss
+from disclosures.requesters.services.people import Proof
+from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout

@@ -9,24 +9,24 @@ from django.utils import timezone
 
 from common.working_days import rolled
 from disclosures.appeals.proceedings import term_end
-from disclosures.demo import read
-from disclosures.holders import Holders
+from disclosures.cases.holders import Holders
+from disclosures.cases.services.closing import unfinished
+from disclosures.cases.steps import steps_of
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.deadlines.services.corrections import ask_request_correction
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.services.extending import extend_request
+from disclosures.deadlines.terms import application_deadline
+from disclosures.decisions.services.deciding import Particulars, notify_outcome
+from disclosures.decisions.services.documents import Found, Held
+from disclosures.demo.demo import read
+from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
+from disclosures.letters import services as letters
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.reasons import says_nothing, worded
 from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, Phrase, Proves
-from disclosures.office_days import OfficeDays
-from disclosures.services import letters
-from disclosures.services.closing import unfinished
-from disclosures.services.corrections import ask_request_correction
-from disclosures.services.deadlines import policy_of
-from disclosures.services.deciding import Particulars, notify_outcome
-from disclosures.services.documents import Found, Held
-from disclosures.services.executing import NotExecutable
-from disclosures.services.extending import extend_request
-from disclosures.services.people import NotProven, Proof
-from disclosures.steps import steps_of
-from disclosures.terms import application_deadline
+from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
 from history.writing import SYSTEM
 from printing.prose.filling import TO_FILL

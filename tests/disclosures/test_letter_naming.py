@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 
 from disclosures.letters.naming import telling
+from disclosures.letters.services import TellsWhoAsks
 from disclosures.models import LetterKind, LetterStatus
-from disclosures.services.letters import TellsWhoAsks
 from organization.models import Role
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import drafted, edited, issued, on_the_way, ward

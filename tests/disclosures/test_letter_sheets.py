@@ -10,12 +10,12 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils.html import strip_tags
 
+from disclosures.cases.sheets.request_form import blank_form
 from disclosures.kinds import kinds_on
 from disclosures.letters.drafting import SHARED, code_of
+from disclosures.letters.services import words_of
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
-from disclosures.services.letters import words_of
-from disclosures.services.people import Proof
-from disclosures.sheets.request_form import blank_form
+from disclosures.requesters.services.people import Proof
 from organization.models import Role
 from printing import output, pdf, sheets
 from printing.models import SheetLayout

@@ -6,12 +6,12 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
+from disclosures.decisions.services.deciding import remove_outcome
+from disclosures.execution.services.executing import NotExecutable, execute_disclosure
 from disclosures.kinds import RequestKind
+from disclosures.letters.services import words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, LetterStatus, OutcomeKind, ThirdParty
-from disclosures.services.deciding import remove_outcome
-from disclosures.services.executing import NotExecutable, execute_disclosure
-from disclosures.services.letters import words_of
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.prose.filling import TO_FILL

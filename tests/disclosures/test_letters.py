@@ -8,12 +8,12 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from disclosures.cases.services.rows import WrongDay
 from disclosures.kinds import RequestKind
+from disclosures.letters import services
+from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus, OutcomeKind
-from disclosures.services import letters as services
-from disclosures.services.letters import HEAD, words_of
-from disclosures.services.rows import WrongDay
 from history.errors import IssuedIsFrozen, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role

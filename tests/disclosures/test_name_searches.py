@@ -6,8 +6,8 @@ import pytest
 from django.test import RequestFactory
 from django.urls import reverse
 
+from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, NameSearch
-from disclosures.services.erasing import erase_request
 from history.writing import SYSTEM
 from organization.models import Role
 from signin.keeping import sent_fields

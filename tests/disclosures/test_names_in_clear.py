@@ -8,11 +8,11 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from audits.trail import indexing
+from disclosures.cases.services.entries import remove_row
+from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, RecipientNotice
-from disclosures.services.entries import remove_row
-from disclosures.services.erasing import erase_request
-from disclosures.services.names import names_somebody, pattern_of, refuse_names
-from disclosures.services.people import look_at_requester, unlock_requester
+from disclosures.requesters.services.names import names_somebody, pattern_of, refuse_names
+from disclosures.requesters.services.people import look_at_requester, unlock_requester
 from history import verifying
 from history.writing import SYSTEM
 from organization.models import Role, SavedList

@@ -8,9 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
+from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Proves
-from disclosures.services.deciding import notify_outcome
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.dump import whole_database

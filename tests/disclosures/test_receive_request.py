@@ -8,11 +8,11 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.regime import Regime
+from disclosures.cases.services.receiving import edit_request, receive_request
+from disclosures.deadlines.terms import TooLongAfterDisclosure
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Intake, Proves, TermPolicy
-from disclosures.services.people import NotProven, Proof, look_at_requester, unlock_requester
-from disclosures.services.receiving import edit_request, receive_request
-from disclosures.terms import TooLongAfterDisclosure
+from disclosures.requesters.services.people import NotProven, Proof, look_at_requester, unlock_requester
 from history.casekeys import CaseKeyErased
 from history.errors import ReasonRequired
 from history.writing import SYSTEM

@@ -9,8 +9,8 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures import copies
-from disclosures.services import redacting
+from disclosures.redaction import copies
+from disclosures.redaction.services import redacting
 from files import private
 from files.errors import TooIntricate
 from files.storage import store

@@ -7,7 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from disclosures.views import redaction
+from disclosures.redaction.views import redaction
 from files.models import StoredFile
 from organization.models import Role
 from tests.files.test_redaction import BLACK, NAME, written

@@ -5,9 +5,8 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from disclosures.models import DisclosureRequest, Referral
-from disclosures.services.documents import Found, Held, NoSuchGround
-from disclosures.services.referring import (
+from disclosures.decisions.services.documents import Found, Held, NoSuchGround
+from disclosures.decisions.services.referring import (
     AlreadyAnswered,
     DocumentsDecided,
     NotAnswered,
@@ -15,6 +14,7 @@ from disclosures.services.referring import (
     remove_referral,
     return_referral,
 )
+from disclosures.models import DisclosureRequest, Referral
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from notices.models import Notice

@@ -5,10 +5,10 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from disclosures.deadlines.services import reminding
+from disclosures.deadlines.services.extending import extend_request, notify_mass
+from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.models import RequestStatus
-from disclosures.services import reminding
-from disclosures.services.extending import extend_request, notify_mass
-from disclosures.services.reminding import remind_request_ends
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role

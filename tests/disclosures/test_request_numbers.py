@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from common import fiscal_year
 from common.wareki.eras import era_of_fiscal_year
-from disclosures.numbers import Number, read
+from disclosures.cases.numbers import Number, read
 
 years, serials = st.integers(1990, 2100), st.integers(1, 99_999)
 WIDE = str.maketrans("0123456789-", "０１２３４５６７８９－")

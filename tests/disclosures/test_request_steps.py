@@ -6,16 +6,16 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from disclosures.appeals.services import course as appeals
+from disclosures.cases.services.closing import NotFinished, close_request
+from disclosures.cases.steps import steps_of
+from disclosures.deadlines.services.corrections import ask_request_correction, settle_request_correction
+from disclosures.deadlines.services.extending import extend_request
+from disclosures.decisions.services.deciding import Particulars
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.recipients import Recipient
+from disclosures.execution.services.recipients import list_recipients, tell_recipient
 from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus, Ruling
-from disclosures.recipients import Recipient
-from disclosures.services import appeals
-from disclosures.services.closing import NotFinished, close_request
-from disclosures.services.corrections import ask_request_correction, settle_request_correction
-from disclosures.services.deciding import Particulars
-from disclosures.services.documents import Found
-from disclosures.services.extending import extend_request
-from disclosures.services.recipients import list_recipients, tell_recipient
-from disclosures.steps import steps_of
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role, User

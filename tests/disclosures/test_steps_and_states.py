@@ -6,11 +6,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from simple_history.signals import post_create_historical_record
 
+from disclosures.appeals.services import course as appeals
+from disclosures.cases.services.entries import remove_row
+from disclosures.decisions.services import deciding, documents, referring
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.recipients import Recipient
+from disclosures.execution.services import executing, recipients, third_parties
 from disclosures.models import OutcomeKind, RequestStatus, Ruling
-from disclosures.recipients import Recipient
-from disclosures.services import appeals, deciding, documents, executing, recipients, referring, third_parties
-from disclosures.services.documents import Found
-from disclosures.services.entries import remove_row
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.rules import NotPermitted

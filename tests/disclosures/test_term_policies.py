@@ -9,10 +9,10 @@ from django.core.management import CommandError, call_command
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
+from disclosures.deadlines.services.extending import extend_request
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import NoTermPolicy
-from disclosures.services.extending import extend_request
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import received, terms

@@ -7,10 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.working_days import is_closed
-from disclosures.kinds import RequestKind, kinds_on
-from disclosures.models import ClosedDay, TermPolicy
-from disclosures.office_days import OfficeDays
-from disclosures.terms import (
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.deadlines.terms import (
     Correction,
     CorrectionOutOfOrder,
     Facts,
@@ -23,6 +21,8 @@ from disclosures.terms import (
     execution_earliest,
     require_soon_after_disclosure,
 )
+from disclosures.kinds import RequestKind, kinds_on
+from disclosures.models import ClosedDay, TermPolicy
 
 OLD = TermPolicy(regime="ordinance", kind="disclosure", days=15, article="旧条例", basis="旧条例")
 OLD_STOP = TermPolicy(regime="ordinance", kind="stop_use", days=20, article="旧条例", basis="旧条例")

@@ -6,11 +6,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from disclosures.cases.services.closing import unfinished
+from disclosures.cases.steps import steps_of
+from disclosures.decisions.services.deciding import remove_outcome
+from disclosures.letters.services import drop_letter, issue_letter, redraft_letter, words_of
 from disclosures.models import Letter, Look
-from disclosures.services.closing import unfinished
-from disclosures.services.deciding import remove_outcome
-from disclosures.services.letters import drop_letter, issue_letter, redraft_letter, words_of
-from disclosures.steps import steps_of
 from dispatches.errors import NotApproved, NotApprover, OtherStage
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending

@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common import fiscal_year
+from disclosures.cases.services.erasing import StillKept, erase_request
 from disclosures.models import Appeal, DisclosureRequest
-from disclosures.services.erasing import StillKept, erase_request
 from disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
 from disposal.services.deciding import InUseAgain, ListChanged, decide_disposal, seal_of
 from disposal.services.drawing_up import draw_up_disposal, refresh_disposal

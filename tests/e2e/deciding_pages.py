@@ -3,10 +3,10 @@
 from disclosures.appeals.services.course import consult_appeal, file_appeal, rule_appeal
 from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.appeals.services.parties import Person, join_appeal
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.recipients import Recipient
+from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind
-from disclosures.recipients import Recipient
-from disclosures.services.documents import Found
-from disclosures.services.recipients import list_recipients
 from history.writing import SYSTEM
 from organization.models import Department
 from tests.disclosures.factories import received

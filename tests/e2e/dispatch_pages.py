@@ -1,6 +1,6 @@
 """決裁・発出 in every state that a page shows."""
 
-from disclosures.services.letters import issue_letter
+from disclosures.letters.services import issue_letter
 from dispatches.models import Mode
 from dispatches.services.approvals import submit_paper
 from dispatches.services.issues import Particulars

@@ -4,8 +4,8 @@ from datetime import date
 
 from django.utils import timezone
 
-from disclosures.services.erasing import erase_request
-from disclosures.services.extending import extend_request
+from disclosures.cases.services.erasing import erase_request
+from disclosures.deadlines.services.extending import extend_request
 from history.writing import SYSTEM
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided

@@ -4,10 +4,10 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from disclosures.decisions.services.deciding import notify_outcome
+from disclosures.decisions.services.documents import Found
 from disclosures.models import Execution
 from disclosures.redaction.marks import MM, content_of, marks_of
-from disclosures.services.deciding import notify_outcome
-from disclosures.services.documents import Found
 from files.storage import digest_of
 from history.writing import SYSTEM
 from home.demo.originals import sample_record

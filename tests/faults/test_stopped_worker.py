@@ -17,7 +17,7 @@ from django.test import Client
 from django.urls import reverse
 
 from common import scratch
-from disclosures.services.redacting import flatten_copy
+from disclosures.redaction.services.redacting import flatten_copy
 from files.private import PrivateFolder
 from notices.models import JobState
 from organization.models import Role

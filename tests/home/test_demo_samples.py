@@ -14,9 +14,9 @@ from assessments.models import Assessment
 from audits.models import Audit, AuditStatus, TrailCheck
 from common import fiscal_year
 from councils.models import Appointment, Meeting
+from disclosures.letters.services import draft_letter, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
-from disclosures.services.letters import draft_letter, words_of
 from history.links import Link
 from history.writing import SYSTEM
 from home.demo.loading import finish

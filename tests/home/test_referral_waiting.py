@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from disclosures.services.deciding import withdraw_request
+from disclosures.decisions.services.deciding import withdraw_request
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.disclosures.factories import SUBJECT, received

@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from councils.meetings.services.convening import convene_meeting
 from councils.models import Term
+from disclosures.appeals.services.course import consult_appeal, file_appeal
+from disclosures.decisions.services.documents import Found
 from disclosures.models import LetterKind, Outcome, OutcomeKind
-from disclosures.services.appeals import consult_appeal, file_appeal
-from disclosures.services.documents import Found
 from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, issue_statement
 from printing.prose.filling import TO_FILL

@@ -12,10 +12,10 @@ from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.appeals.reports import keep_report
 from disclosures.appeals.rules import UPHOLDING, parties_of, why_consultation_is_needed
 from disclosures.appeals.services.parties import Person, add_party, list_parties
-from disclosures.holders import Holders, Organ
+from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
-from disclosures.services.entries import write
-from disclosures.services.rows import locked, locked_row, require_day
 from history.errors import DomainError
 from history.writing import Actor
 

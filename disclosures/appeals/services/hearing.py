@@ -11,12 +11,12 @@ from disclosures.appeals.decisions import Part, documents_of, notice_of, parts_a
 from disclosures.appeals.proceedings import last_of
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_allowed
 from disclosures.appeals.services.course import OutOfTurn, running
-from disclosures.holders import Holders, is_outside_the_act
+from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.cases.services.entries import enter, remove_row, write
+from disclosures.cases.services.rows import locked_row, require_day
+from disclosures.decisions.outcomes import REASONED
+from disclosures.decisions.services.documents import NoSuchGround, grounds_of
 from disclosures.models import Appeal, AppealEvent, EventKind, NewWithholding, OutcomeKind, Ruling
-from disclosures.outcomes import REASONED
-from disclosures.services.documents import NoSuchGround, grounds_of
-from disclosures.services.entries import enter, remove_row, write
-from disclosures.services.rows import locked_row, require_day
 from history.writing import Actor
 
 _WITH_DUE = (EventKind.ORDER, EventKind.PERIOD)

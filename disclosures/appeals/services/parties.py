@@ -10,9 +10,9 @@ from django.db import transaction
 from common.wareki import format_date
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import NOTICES, objectors, parties_of
+from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
-from disclosures.services.entries import write
-from disclosures.services.rows import locked_row, require_day
 from history.errors import DomainError
 from history.writing import Actor
 

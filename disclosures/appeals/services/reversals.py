@@ -7,10 +7,10 @@ from django.db.models import Q
 
 from disclosures.appeals.rules import overturns, parties_of
 from disclosures.appeals.services.course import OutOfTurn
+from disclosures.cases.services.entries import take_back
+from disclosures.cases.services.rows import locked_row, settled_status
+from disclosures.letters.services import drop_letter
 from disclosures.models import Appeal, LetterKind, LetterStatus, RequestStatus
-from disclosures.services.entries import take_back
-from disclosures.services.letters import drop_letter
-from disclosures.services.rows import locked_row, settled_status
 from history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"

@@ -9,9 +9,7 @@ from django.core.management.base import CommandError
 
 from common.commands import ProjectCommand
 from common.wareki import format_date, parse
-from disclosures.kinds import RequestKind
-from disclosures.models import TermPolicy
-from disclosures.terms import (
+from disclosures.deadlines.terms import (
     Correction,
     Deadline,
     Facts,
@@ -20,6 +18,8 @@ from disclosures.terms import (
     decision_deadline,
     last_after_disclosure,
 )
+from disclosures.kinds import RequestKind
+from disclosures.models import TermPolicy
 from history.errors import DomainError
 
 USAGE = 2

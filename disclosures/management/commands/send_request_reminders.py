@@ -5,7 +5,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.commands import ProjectCommand
-from disclosures.services.reminding import remind_request_ends
+from disclosures.deadlines.services.reminding import remind_request_ends
 
 
 class Command(ProjectCommand):

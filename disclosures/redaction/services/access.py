@@ -2,8 +2,8 @@
 
 from django.utils import timezone
 
+from disclosures.cases.services.rows import RowTakenBack, require
 from disclosures.models import DisclosureRequest, Document, Look
-from disclosures.services.rows import RowTakenBack, require
 from history.writing import Actor
 from organization.models import User
 

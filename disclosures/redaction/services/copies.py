@@ -11,14 +11,14 @@ from django.utils import timezone
 
 from common import progress
 from common.batches import batched
-from disclosures.copies import UnfitCopy
+from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, Document
 from disclosures.redaction import storage
+from disclosures.redaction.copies import UnfitCopy
 from disclosures.redaction.drafts import BURN, READ, Draft
 from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.search import black_boxes, hits_in
 from disclosures.redaction.services.access import locked, note_opening, reloaded
-from disclosures.services.entries import write
 from files import issued
 from files.blackout.copies import Sheet, Tone, burn
 from files.redaction import examine

@@ -5,13 +5,13 @@ from math import ceil
 from django.db import transaction
 from django.db.models import Q, Sum
 
+from disclosures.cases.services.entries import take_back
+from disclosures.cases.services.rows import RowTakenBack
 from disclosures.models import Document, MarkState, Original, OriginalPage, Reading
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import READ, Draft
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.access import locked
-from disclosures.services.entries import take_back
-from disclosures.services.rows import RowTakenBack
 from files.blackout.geometry import Size
 from files.blackout.originals import page_sizes
 from files.errors import FileRefused

@@ -3,11 +3,11 @@
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from disclosures.decisions.services.documents import Held
 from disclosures.models import Document, MarkState, Withholding
 from disclosures.redaction.marks import marks_of, quoted
 from disclosures.redaction.parts import Part, part_key
 from disclosures.redaction.services.edits import AlreadyDecided, Edit
-from disclosures.services.documents import Held
 from history.errors import DomainError
 from history.writing import Actor
 

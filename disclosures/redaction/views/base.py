@@ -5,8 +5,8 @@ from typing import Any
 from django.http import HttpRequest
 from django.urls import reverse
 
+from disclosures.cases.views.answering import RequestFormView, find_open
 from disclosures.models import Document
-from disclosures.views.answering import RequestFormView, find_open
 from history.casekeys import CaseKeyErased
 from organization import rules
 

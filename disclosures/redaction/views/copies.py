@@ -17,7 +17,7 @@ from disclosures.redaction.screens import proofs_of
 from disclosures.redaction.services import copies as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
-from disclosures.views.guarding import confidential
+from disclosures.requesters.views.guarding import confidential
 from organization import rules
 
 _ACTIONS = ["edit_redaction", "approve_copy", "return_copy", "download_approved_copy"]

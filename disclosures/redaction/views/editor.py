@@ -9,8 +9,8 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
+from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Document, RequestStatus, Tone
-from disclosures.office_days import OfficeDays
 from disclosures.redaction import forms
 from disclosures.redaction.drafts import BURN, READ, Draft
 from disclosures.redaction.marks import pages_of, size_of
@@ -18,7 +18,7 @@ from disclosures.redaction.screens import Screen
 from disclosures.redaction.services import copies, edits, marks, originals
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
-from disclosures.views.guarding import confidential
+from disclosures.requesters.views.guarding import confidential
 from files.blackout.geometry import turned
 from files.blackout.texts import missing_extras
 from organization import rules

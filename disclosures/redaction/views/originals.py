@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_GET
 
 from common.views import download
-from disclosures.forms.parts import RemovalForm
+from disclosures.cases.forms.parts import RemovalForm
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import READ, Draft
 from disclosures.redaction.forms import OriginalForm
@@ -15,7 +15,7 @@ from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services import originals as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
-from disclosures.views.guarding import confidential
+from disclosures.requesters.views.guarding import confidential
 from files import issued
 from files.blackout.geometry import TURNS
 from files.errors import FileRefused

@@ -8,14 +8,14 @@ from django.urls import reverse
 from lxml import html
 from PIL import Image, ImageChops
 
+from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Document, MarkState
 from disclosures.redaction.drafts import BURN, READ, Draft
 from disclosures.redaction.marks import marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.originals import attach_original
-from disclosures.services.documents import Found
-from disclosures.services.redacting import FLATTEN
-from disclosures.services.referring import answer_referral
+from disclosures.redaction.services.redacting import FLATTEN
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job

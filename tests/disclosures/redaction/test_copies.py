@@ -14,18 +14,18 @@ from PIL import Image
 
 from disclosures.appeals.decisions import Part
 from disclosures.appeals.services.hearing import redecide_appeal
-from disclosures.copies import FitCopy
+from disclosures.cases.services.erasing import erase_request
+from disclosures.cases.steps import steps_of
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.gaps import gaps_of, why_outdated
+from disclosures.letters.services import words_of
 from disclosures.models import Copy, CopyPolicy, Execution, FeeSchedule, Mark, Ruling
+from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.marks import MM, marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.edits import last_edit, undo_redaction
 from disclosures.redaction.services.originals import remove_original
-from disclosures.services.documents import Found, Held
-from disclosures.services.erasing import erase_request
-from disclosures.services.letters import words_of
-from disclosures.steps import steps_of
 from files.blackout.geometry import Box
 from files.models import StoredFile
 from files.storage import digest_of

@@ -11,11 +11,11 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from PIL import Image
 
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.models import Look, Mark, Original, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import content_of, marks_of, pages_of
 from disclosures.redaction.services.originals import attach_original
-from disclosures.services.documents import Found, Held
 from files.blackout import texts
 from files.models import StoredFile
 from files.storage import store

@@ -4,23 +4,18 @@ from datetime import timedelta
 
 from disclosures.appeals.services import course, hearing, parties, reversals
 from disclosures.appeals.services.parties import Person
+from disclosures.cases.services import closing
+from disclosures.cases.services.entries import remove_row
+from disclosures.deadlines.services import corrections, extending
+from disclosures.decisions.services import deciding, referring
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.recipients import Recipient
+from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
+from disclosures.letters.services import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
-from disclosures.recipients import Recipient
-from disclosures.services import (
-    closing,
-    corrections,
-    deciding,
-    extending,
-    recipients,
-    referring,
-    representation,
-    third_parties,
-)
-from disclosures.services.documents import Found
-from disclosures.services.entries import remove_row
-from disclosures.services.letters import drop_letter
-from disclosures.services.people import Proof
+from disclosures.requesters.services import representation
+from disclosures.requesters.services.people import Proof
 from dispatches.services.afterwards import record_sending, revoke_sending
 from dispatches.services.issues import Particulars
 from tests.disclosures import letters, steps

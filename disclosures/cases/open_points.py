@@ -1,0 +1,127 @@
+"""残っていること: what a request waits for, asked of its rows; the list names the first, the closing all of them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
+
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
+from disclosures.decisions.outcomes import ACCEPTING
+from disclosures.execution.recipients import untold
+from disclosures.kinds import ACT_BEGINS, RequestKind
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    DisclosureRequest,
+    Document,
+    Execution,
+    Outcome,
+    OutcomeKind,
+    RecipientNotice,
+    Referral,
+    RequestCorrection,
+    RequestStatus,
+    Ruling,
+)
+
+_WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
+# 却下 and 取下げ wait for no 補正 and no answer, and none can be registered after them.
+_CUT_SHORT = Outcome.objects.standing().filter(
+    case=OuterRef("pk"), kind__in=(OutcomeKind.DISMISSED, OutcomeKind.WITHDRAWN)
+)
+_ENDED_EARLY = _WITHDRAWN | (~Q(status=RequestStatus.OPEN) & Q(Exists(_CUT_SHORT)))
+_NEVER = Q(pk__in=[])
+_REVOKING = Appeal.objects.standing().filter(outcome=OuterRef("pk"), is_by_third_party=True, ruling__in=UPHOLDING)
+_LISTED = RecipientNotice.objects.standing().filter(case=OuterRef("case"))
+
+
+@dataclass(frozen=True)
+class OpenPoint:
+    """残っていること: in words for a list and for who wants to close; `rows` of `model` that are open.
+
+    `unless` names requests of which it is not asked: nobody answers or decides for one that was withdrawn.
+    """
+
+    code: str
+    waits: str
+    refusal: str
+    model: Any
+    rows: Q
+    unless: Q = _NEVER
+
+    def stands(self) -> Q:
+        """The requests that have such a row."""
+        open_rows = self.model.objects.standing().filter(self.rows, case=OuterRef("pk"))
+        return Q(Exists(open_rows)) & ~self.unless
+
+
+POINTS: Sequence[OpenPoint] = (
+    OpenPoint(
+        "correction", "補正", "補正が完了していません", RequestCorrection, Q(corrected_on=None), _ENDED_EARLY
+    ),
+    OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _ENDED_EARLY),
+    OpenPoint("document", "文書の決定", "未決定の文書があります", Document, Q(outcome=None), _WITHDRAWN),
+    OpenPoint(
+        "notice", "決定の通知", "通知していない決定があります",
+        Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN) & ~Q(Exists(_REVOKING)),
+        Q(authority_lost_on__isnull=False),
+    ),
+    OpenPoint("fee", "費用", "未受領の費用があります", Execution, Q(fee__gt=0, paid_on=None)),
+    OpenPoint(
+        "consultation_notice", "諮問の通知", "諮問をした旨を通知していない関係人がいます", AppealParty,
+        Q(appeal__is_removed=False, appeal__consulted_on__isnull=False, consultation_told_on=None)
+        & ~Q(appeal__ruling=Ruling.WITHDRAWN),
+        Q(received_on__lt=ACT_BEGINS),
+    ),
+    OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
+    OpenPoint("ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty, unserved()),
+    OpenPoint(
+        "granted", "裁決に基づく決定",
+        "認容の裁決に基づく決定を通知していません",
+        Appeal, not_carried_out(), Q(authority_lost_on__isnull=False),
+    ),
+    OpenPoint(
+        "recipients", "提供先の確認", "訂正した情報の提供先を確認していません",
+        Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),
+    ),
+    OpenPoint(
+        "ruled_recipients", "提供先の確認", "裁決により訂正した情報の提供先を確認していません",
+        Appeal, corrects() & NOT_CLOSED_SINCE & ~Q(Exists(_LISTED)),
+    ),
+    OpenPoint("recipient", "提供先への通知", "通知していない提供先があります", RecipientNotice, untold()),
+)  # fmt: skip
+UNDECIDED, DONE = "undecided", "done"
+WAITS = {point.code: point.waits for point in POINTS} | {UNDECIDED: "決定", DONE: "終了"}
+_NOTHING_DECIDED = "決定がありません"
+
+
+def with_waits(rows: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
+    """The requests with `waits_for`, a code of WAITS; empty for closed ones."""
+    cases = [When(point.stands(), then=Value(point.code)) for point in POINTS]
+    return rows.annotate(
+        waits_for=Case(
+            When(status=RequestStatus.CLOSED, then=Value("")),
+            *cases,
+            When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
+            default=Value(DONE),
+            output_field=CharField(),
+        )
+    )
+
+
+def anything_open() -> Q:
+    """The requests of which some point is open, also closed ones: a complaint may come afterwards."""
+    return reduce(or_, (point.stands() for point in POINTS))
+
+
+def refusals(case: DisclosureRequest) -> list[str]:
+    """Why the request cannot be closed yet, each in words; one statement."""
+    asked = {point.code: Case(When(point.stands(), then=Value(1)), default=Value(0)) for point in POINTS}
+    decided = Exists(Outcome.objects.standing().filter(case=OuterRef("pk")))
+    found = DisclosureRequest.objects.filter(pk=case.pk).annotate(is_decided=decided, state=F("status"))
+    row = found.values("is_decided", "state", **asked).get()
+    nothing = row["state"] == RequestStatus.OPEN and not row["is_decided"]
+    return [point.refusal for point in POINTS if row[point.code]] + ([_NOTHING_DECIDED] if nothing else [])

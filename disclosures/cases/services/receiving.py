@@ -1,0 +1,215 @@
+"""請求の受付: a request gets its number, its key and its deadline; what is personal in it is encrypted at once."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import IntegrityError, transaction
+from django.db.models import Max
+
+from common import fiscal_year
+from common.wareki import format_date
+from disclosures.cases.services.rows import first_step, locked
+from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE
+from disclosures.deadlines.services.deadlines import policy_of, recount
+from disclosures.deadlines.terms import require_soon_after_disclosure
+from disclosures.decisions.outcomes import OUTCOMES
+from disclosures.kinds import RequestKind, kinds_on
+from disclosures.models import (
+    DisclosureRequest,
+    Intake,
+    OutcomeKind,
+    Requester,
+    RequesterKind,
+)
+from disclosures.requesters.services.names import clear_columns, refuse_names
+from disclosures.requesters.services.people import NotProven, Proof, unproven, write_person, write_proofs
+from history.casekeys import CaseKey
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+
+TRIES = 5  # for a number that somebody else takes at the same moment
+
+# What one may still put right while the request runs.
+EDITABLE = (
+    "requester_kind", "is_resident", "received_on", "intake", "disclosed_on", "disclosure", "wished_method",
+    "wished_on", "is_exchange_record", "transferred_from", "transferred_on",
+)  # fmt: skip
+
+
+class NumberTaken(DomainError):
+    """番号の取り合い: several people register at the same moment."""
+
+    def __init__(self) -> None:
+        super().__init__("他の職員が同時に受付を行っています。もう一度「受付」を押してください。")
+
+
+@dataclass(frozen=True)
+class Received:
+    """受付票: what is written down when a request comes in.
+
+    `values`: EDITABLE by name; `person`: PERSON by name, in clear; `same_as`: an earlier request of the same person.
+    """
+
+    kind: RequestKind
+    values: Mapping[str, Any]
+    subject: str
+    person: Mapping[str, str]
+    proofs: Sequence[Proof] = field(default_factory=tuple)
+    same_as: DisclosureRequest | None = None
+    source_note: str = ""
+    information: str = ""  # of a 訂正 or 利用停止: which disclosed data it is about
+
+
+@transaction.atomic
+def receive_request(
+    received: Received, *, token: UUID, on: date, actor: Actor, is_late_checked: bool = False
+) -> DisclosureRequest:
+    """請求の受付 with the next number of its year. The same `token` again gives the first one back.
+
+    `on`: today; `is_late_checked`: somebody knows that too many days have passed since the disclosure. Raises
+    ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
+    """
+    rules.require_action(actor, "receive_request")
+    if (there := DisclosureRequest.objects.filter(token=token).first()) is not None:
+        return there
+    key = CaseKey.objects.create()
+    requester = received.same_as.requester if received.same_as else Requester().save_as(actor, action="receive_request")
+    case = DisclosureRequest(
+        kind=received.kind, requester=requester, key=key, token=token, source_note=received.source_note,
+        **received.values,
+    )  # fmt: skip
+    _check_facts(case, on, is_late_checked=is_late_checked)
+    case.seal(subject=received.subject, information=received.information)
+    recount(case)
+    if not _numbered(case, actor):
+        return DisclosureRequest.objects.get(token=token)
+    write_person(case, received.person, actor, "receive_request")
+    # The request was saved before there was a name to look for.
+    refuse_names(case, **{name: getattr(case, name) for name in clear_columns(DisclosureRequest)})
+    write_proofs(case, received.proofs, on, actor, "receive_request")
+    if case.intake == Intake.COUNTER and (missing := unproven(case)):
+        raise NotProven(missing)
+    return case
+
+
+@transaction.atomic
+def edit_request(
+    case: DisclosureRequest,
+    *,
+    values: Mapping[str, Any],
+    subject: str,
+    person: Mapping[str, str] | None,
+    proofs: Sequence[Proof] | None,
+    lock: int,
+    on: date,
+    actor: Actor,
+    is_late_checked: bool = False,
+    information: str | None = None,
+) -> DisclosureRequest:
+    """受付票の編集; `person` and `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
+    case = locked(case, actor, "edit_request")
+    case.check_lock(lock)
+    for name in EDITABLE:
+        if name in values:
+            setattr(case, name, values[name])
+    _check_facts(case, on, is_late_checked=is_late_checked)
+    case.seal(subject=subject)
+    if information is not None:
+        case.seal(information=information)
+    recount(case)
+    case.full_clean()
+    if person is not None:  # first, so that the request's texts are checked for the new name
+        write_person(case, person, actor, "edit_request")
+    elif case.requester_kind.is_representative and not case.identity.principal_name:
+        raise ValidationError({"requester_kind": "先に「請求者を表示」で本人の氏名を入力してください。"})
+    case.save_as(actor, action="edit_request")
+    if proofs is not None:
+        write_proofs(case, proofs, on, actor, "edit_request")
+    return case
+
+
+def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) -> None:
+    """Raise ValidationError, at its field, for what cannot be on the day of the request; TooLongAfterDisclosure."""
+    wrong = {}
+    if case.received_on > on:
+        wrong["received_on"] = f"請求のあった日は、本日（{format_date(on)}）までの日にしてください。"
+    elif case.kind not in kinds_on(case.received_on):
+        wrong["kind"] = f"{format_date(case.received_on)}には、「{case.get_kind_display()}」の制度がありません。"
+    if not RequesterKind.objects.as_of(case.received_on).filter(pk=case.requester_kind_id).exists():
+        wrong["requester_kind"] = "請求のあった日には、この区分で請求できません。"
+    if case.fiscal_year is not None and case.fiscal_year != fiscal_year.of(case.received_on):
+        wrong["received_on"] = f"受付番号が{fiscal_year.label(case.fiscal_year)}のため、その年度の日にしてください。"
+    if case.disclosed_on is not None and case.disclosed_on > case.received_on:
+        wrong["disclosed_on"] = "開示を受けた日が、請求のあった日より後です。"
+    if case.pk and (done := first_step(case)) is not None and done < case.received_on:
+        wrong["received_on"] = (
+            f"{format_date(done)}に、この請求について決定または照会をしています。その日以前の日にしてください。"
+        )
+    wrong |= _wrong_wishes(case) | _wrong_transfer(case, on)
+    if wrong:
+        raise ValidationError(wrong)
+    policy = policy_of(case)
+    if policy.after_disclosure_days is not None and case.disclosed_on is None:
+        raise ValidationError({"disclosed_on": f"開示を受けた日が必要です（{policy.after_disclosure_article}）。"})
+    _check_disclosure(case)
+    if case.disclosed_on is not None and not is_late_checked:
+        require_soon_after_disclosure(policy, case.disclosed_on, case.received_on)
+
+
+def _wrong_wishes(case: DisclosureRequest) -> dict[str, str]:
+    if case.kind != RequestKind.DISCLOSURE:
+        given = [name for name in ("wished_method", "wished_on") if getattr(case, name)]
+        return dict.fromkeys(given, "開示の実施の希望は、開示請求の場合のみ入力します。")
+    if case.wished_on is not None and case.wished_on < case.received_on:
+        return {"wished_on": "希望する日が、請求のあった日より前です。"}
+    return {}
+
+
+def _wrong_transfer(case: DisclosureRequest, on: date) -> dict[str, str]:
+    """What cannot be of a case that another body transferred here (法第85条, 第96条)."""
+    if not case.transferred_from and case.transferred_on is None:
+        return {}
+    if OutcomeKind.TRANSFERRED not in OUTCOMES[case.regime].get(case.kind, {}):
+        return {"transferred_from": "移送の対象は、法による開示請求と訂正請求に限られます（法第85条、第96条）。"}
+    if case.is_exchange_record:
+        return {"transferred_from": EXCHANGE_RECORD_NOTE}
+    if not case.transferred_from:
+        return {"transferred_from": "移送元の行政機関の長等を入力してください。"}
+    if case.transferred_on is None or not case.received_on <= case.transferred_on <= on:
+        return {"transferred_on": "移送を受けた日は、請求のあった日（移送元が受け付けた日）から本日までの日です。"}
+    return {}
+
+
+def _check_disclosure(case: DisclosureRequest) -> None:
+    """Raise ValidationError where the earlier request, if it is one of this ward, was not carried out on that day."""
+    if case.disclosure is None:
+        return
+    days = case.disclosure.executions.standing().order_by("executed_on").values_list("executed_on", flat=True)
+    if not days:
+        raise ValidationError({"disclosure": f"{case.disclosure.number}には、開示の実施の記録がありません。"})
+    if case.disclosed_on not in days:
+        shown = "、".join(map(format_date, days))
+        raise ValidationError({"disclosed_on": f"{case.disclosure.number}の開示を実施した日は、{shown}です。"})
+
+
+def _numbered(case: DisclosureRequest, actor: Actor) -> bool:
+    """Save the request under the next number of its year; False where another click of the same page was first."""
+    case.fiscal_year = fiscal_year.of(case.received_on)
+    rows = DisclosureRequest.objects.in_fiscal_year(case.fiscal_year)
+    for attempt in range(TRIES):
+        case.serial = (rows.aggregate(last=Max("serial"))["last"] or 0) + 1
+        case.full_clean(validate_constraints=attempt == 0)
+        try:
+            with transaction.atomic():
+                case.save_as(actor, action="receive_request")
+        except IntegrityError:
+            if DisclosureRequest.objects.filter(token=case.token).exists():
+                return False
+        else:
+            return True
+    raise NumberTaken

@@ -1,0 +1,47 @@
+"""Rules that depend on who holds the data or on its kind: the assembly, clinics, 情報提供等記録."""
+
+from collections.abc import Collection
+
+from common.regime import Body
+from disclosures.decisions.outcomes import ACCEPTING
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, OutcomeKind
+
+# What a 利用停止請求 may allege: 法第98条第1項, and for clinics as 第125条第3項 rewords it.
+_ALLEGATIONS = {
+    Body.ORDINARY: (
+        "法第61条第2項、第63条、第64条または第69条第1項・第2項の違反（利用の停止または消去）、"
+        "第69条第1項・第2項または第71条第1項の違反（提供の停止）（法第98条第1項）"
+    ),
+    Body.MEDICAL: (
+        "病院・診療所の運営に係る情報については、法第18条、第19条または第20条の違反（利用の停止または消去）、"
+        "第27条第1項または第28条の違反（提供の停止）（法第125条第3項）"
+    ),
+}
+ASSEMBLY_NOTE = (
+    "議会が保有する情報に、法の開示等の規定は適用されません（法第2条第11項第2号）。"
+    "期限、応じない理由、通知書の根拠、発出者および教示は、議会の条例で確認してください。"
+)
+EXCHANGE_RECORD_NOTE = "情報提供等記録は、移送できず、利用停止請求の対象にもなりません（番号法第31条第1項）。"
+
+
+def allegations(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
+    """On which violations a 利用停止請求 to these holders may rest; nothing for other requests."""
+    if case.kind != RequestKind.SUSPENSION or case.is_exchange_record:
+        return []
+    return [words for body, words in _ALLEGATIONS.items() if body in bodies]
+
+
+def notes(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
+    """What whoever decides this request must know."""
+    return [
+        *([ASSEMBLY_NOTE] if Body.ASSEMBLY in bodies else []),
+        *([EXCHANGE_RECORD_NOTE] if case.is_exchange_record else []),
+        *(f"利用停止を請求できる理由：{words}" for words in allegations(case, bodies)),
+    ]
+
+
+def is_barred(case: DisclosureRequest, kind: OutcomeKind) -> bool:
+    """Whether 番号法第31条第1項 rules this result out."""
+    is_suspended = case.kind == RequestKind.SUSPENSION and kind in ACCEPTING
+    return case.is_exchange_record and (kind == OutcomeKind.TRANSFERRED or is_suspended)

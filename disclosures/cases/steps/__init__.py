@@ -1,0 +1,39 @@
+"""The steps of a request (対応の手順), from the predicates that its services enforce."""
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date
+
+from disclosures.appeals import steps as appeals
+from disclosures.cases.steps import afterwards, handling
+from disclosures.cases.steps.progress import Progress
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.models import DisclosureRequest
+from disclosures.redaction import steps as redaction
+from web.steps import Step
+
+
+def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
+    """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
+    progress = Progress(case, may, today)
+    recipients = list(afterwards.recipients(progress))
+    is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
+    steps = [
+        *handling.receipt(progress),
+        *handling.corrections(progress),
+        *handling.longer_term(progress),
+        *handling.search(progress),
+        *handling.third_parties(progress),
+        *handling.decision(progress),
+        *afterwards.notices(progress),
+        *redaction.copies(progress),
+        *afterwards.execution(progress),
+        *afterwards.fees(progress),
+        *([] if is_ruled else recipients),
+        *appeals.appeals(progress),
+        *afterwards.execution_after_ruling(progress),
+        *(recipients if is_ruled else []),
+        *afterwards.closing(progress),
+    ]
+    count = OfficeDays().countdown
+    return [replace(step, count=count) if step.due else step for step in steps]

@@ -1,0 +1,166 @@
+"""The steps after a decision, up to the erasure."""
+
+from collections.abc import Iterator, Sequence
+
+from disclosures.appeals.decisions import first_told_on, in_force, is_revoked
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services.closing import AwaitedExecution, unfinished
+from disclosures.cases.services.erasing import erasable_from
+from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.decisions.outcomes import SHOWING, words_of
+from disclosures.execution.recipients import corrected_on, untold
+from disclosures.execution.services.executing import why_not_executable
+from disclosures.execution.services.third_parties import is_told
+from disclosures.kinds import RequestKind
+from disclosures.letters.gaps import why_barred
+from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
+from dispatches.models import Status
+from web.steps import Link, Step
+
+
+def notices(progress: Progress) -> Iterator[Step]:
+    """The letters of each decision: to the body that takes the case over, to the requester, to who objected."""
+    decisions = [row for row in progress.outcomes if row.kind != OutcomeKind.WITHDRAWN]
+    if not decisions and progress.is_open:
+        yield Step("決定の通知", note="決定の内容から通知書を作成します。")
+    for outcome in decisions:
+        is_owed = not progress.is_closed and progress.case.authority_lost_on is None
+        for step in _notices_of(progress, outcome, is_one_of_several=len(decisions) > 1):
+            if step.done or is_owed:
+                yield step
+    for letter in progress.letters:
+        if letter.status == LetterStatus.DRAFT and (why := why_barred(progress.case, letter.kind)):
+            button = progress.button("下書きを確認", "view_letter", letter.pk)
+            yield Step(f"下書きの取りやめ（{letter.get_kind_display()}）", note=why, button=button)
+
+
+def _notices_of(progress: Progress, outcome: Outcome, *, is_one_of_several: bool) -> Iterator[Step]:
+    for subject in progress.subjects(LetterKind.TRANSFER, outcome=outcome):
+        step = progress.letter_step("移送先への送付", subject, paper="移送書", note=outcome.transferred_to)
+        if step.done or outcome.notified_on is None:
+            yield step
+    title = "移送の通知" if outcome.kind == OutcomeKind.TRANSFERRED else "決定の通知"
+    title = f"{title}（{words_of(outcome)}）" if is_one_of_several else title
+    links = progress.links("通知日のみ登録", "notify_outcome", outcome.pk)
+    for subject in progress.subjects(LetterKind.DECISION, outcome=outcome, appeal=None):
+        if outcome.notified_on or not is_revoked(outcome):
+            yield progress.letter_step(title, subject, told_on=outcome.notified_on, links=links)
+    for subject in progress.subjects(LetterKind.THIRD_PARTY_TOLD, outcome=outcome):
+        if (party := subject.third_party) is not None:
+            yield progress.letter_step(
+                "反対した第三者への通知",
+                subject,
+                told_on=party.told_on if is_told(party, outcome) else None,
+                note=f"{subject.words}。決定後直ちに通知します（法第86条第3項）。",
+                links=progress.links("通知日のみ登録", "tell_third_party", party.pk),
+            )
+
+
+def execution(progress: Progress) -> Iterator[Step]:
+    """開示の実施: one step for all decisions that disclose."""
+    case, title = progress.case, "開示の実施"
+    if case.kind != RequestKind.DISCLOSURE:
+        return
+    shown = [row for row in progress.outcomes if row.kind in SHOWING and case.authority_lost_on is None]
+    awaited = [one for one in progress.awaited if not one.follows_ruling]
+    shown = [row for row in shown if in_force(row).discloses]
+    if awaited and not progress.is_closed:
+        yield _execute(progress, title, awaited)
+    elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
+        yield Step(title, note="開示の決定を通知した後に実施します。")
+    elif last := case.executions.standing().last():
+        yield Step(title, done=True, note=f"{day_text(last.executed_on)}　{last.get_method_display()}")
+
+
+def execution_after_ruling(progress: Progress) -> Iterator[Step]:
+    """The same of what a 裁決 has granted."""
+    awaited = [one for one in progress.awaited if one.follows_ruling]
+    title = "裁決に基づく開示の実施"
+    if awaited and not progress.is_closed:
+        yield _execute(progress, title, awaited)
+    elif any(one.is_due(progress.today) for one in awaited):
+        yield Step(
+            title, note="終了を取り消してから登録します。", button=progress.button("終了の取消し", "reopen_request")
+        )
+
+
+def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]) -> Step:
+    first, *others = awaited
+    if why := why_not_executable(first.outcome, progress.today):
+        return Step(title, note=why)
+    links = [
+        link
+        for one in others
+        for link in progress.links(f"{words_of(one.outcome)}の実施", "execute_disclosure", one.outcome.pk)
+    ]
+    button = progress.button("実施を登録", "execute_disclosure", first.outcome.pk)
+    if first.apply_by is None:
+        return Step(title, links=links, button=button)
+    if first.is_due(progress.today):
+        return Step(title, note=f"申出の期限は{day_text(first.apply_by)}です。", links=links, button=button)
+    note = f"申出の期限（{day_text(first.apply_by)}）を経過しました。"
+    return Step(title, optional=True, note=note, links=links, button=button)
+
+
+def fees(progress: Progress) -> Iterator[Step]:
+    """What is still to be paid, for the request and for copies."""
+    if owed := progress.case.fee_owed:
+        button = progress.button("受領を登録", "record_request_fee")
+        yield Step("手数料の受領", optional=progress.is_open, note=f"{owed:,}円", button=button)
+    if not progress.has_outcome_or_appeal:
+        return
+    for row in progress.case.executions.standing().filter(fee__gt=0, paid_on=None):
+        yield Step("費用の受領", note=f"{row.fee:,}円", button=progress.button("受領を登録", "pay_fee", row.pk))
+
+
+def recipients(progress: Progress) -> Iterator[Step]:
+    """提供先への通知 of what a decision or a ruling corrects."""
+    case, title = progress.case, "提供先への通知"
+    if not progress.has_outcome_or_appeal or corrected_on(case) is None:
+        if case.kind == RequestKind.CORRECTION and progress.is_open:
+            yield Step(title, note="訂正を決定したときに、提供先を確認して通知します。")
+        return
+    listed = case.recipient_notices.standing()
+    owed = list(listed.filter(untold()))
+    for row in owed:
+        note = (
+            "裁決により訂正した内容を、改めて通知します。"
+            if row.notified_on
+            else "通知日または通知しない理由を登録します。"
+        )
+        yield Step(f"{title}（{row.name}）", note=note, button=progress.button("通知を登録", "tell_recipient", row.pk))
+    if not owed:
+        is_done = listed.exists()
+        yield Step(
+            title,
+            done=is_done,
+            optional=progress.is_closed and not refusals(case),
+            note="" if is_done else "訂正した情報の提供先を確認します。",
+            button=progress.button("提供先を追加" if is_done else "提供先を確認", "list_recipients"),
+        )
+
+
+def closing(progress: Progress) -> Iterator[Step]:
+    """終了, and after the retention period the erasure."""
+    case = progress.case
+    if case.closed_on is not None:
+        yield Step("終了", done=True, note=day_text(case.closed_on))
+        if first := erasable_from(case):
+            yield _erasure(progress, f"保存年限は{case.retention_years}年です。{day_text(first)}から消去できます。")
+    elif progress.is_open and not progress.outcomes:
+        yield Step("終了", note="上の手順の完了後に終了できます。")
+    elif points := [*refusals(case), *unfinished(case, progress.today)]:
+        yield Step("終了", note=f"{'。'.join(points)}。", links=_drafts(progress))
+    else:
+        yield Step("終了", note="保存年限を登録して終了します。", button=progress.button("請求を終了", "close_request"))
+
+
+def _erasure(progress: Progress, note: str) -> Step:
+    is_due = DisclosureRequest.objects.kept_long_enough(progress.today).filter(pk=progress.case.pk).exists()
+    button = progress.button("内容を消去", "erase_request") if is_due and not refusals(progress.case) else None
+    return Step("消去", optional=not is_due, note=note, button=button)
+
+
+def _drafts(progress: Progress) -> list[Link]:
+    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT or one.stage == Status.ISSUED]
+    return [link for one in drafts for link in progress.links(one.get_kind_display(), "view_letter", one.pk)]

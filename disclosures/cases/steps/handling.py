@@ -1,0 +1,171 @@
+"""The steps up to the decision."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+
+from disclosures.appeals.decisions import in_force
+from disclosures.cases.steps.progress import TO_LETTER, Progress, day_text
+from disclosures.decisions.outcomes import words_of
+from disclosures.decisions.services.deciding import waits
+from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
+from disclosures.kinds import RequestKind
+from disclosures.models import LetterKind, OutcomeKind, Referral, RequestStatus
+from disclosures.requesters.services.people import unproven
+from web.steps import Button, Link, Step
+
+
+def receipt(progress: Progress) -> Iterator[Step]:
+    """受付, and the proof of the person where it is still missing."""
+    case = progress.case
+    note = f"{day_text(case.received_on)}　{case.get_intake_display()}"
+    yield Step("受付", done=True, note=f"{note}　{case.transferred_from}から移送" if case.transferred_on else note)
+    if progress.is_open and (missing := unproven(case)):
+        yield Step(
+            "本人確認",
+            note=f"{'、'.join(missing)}を確認する書類が必要です。",
+            links=progress.links("補正を求める", "ask_request_correction"),
+            button=progress.button("確認書類を登録", "edit_request"),
+        )
+
+
+def corrections(progress: Progress) -> Iterator[Step]:
+    """補正: its letter, and its completion."""
+    for row in progress.rows("corrections"):
+        is_awaited = progress.is_open and row.corrected_on is None
+        yield from _letters(progress, "補正の求め", LetterKind.CORRECTION, row.asked_on, is_awaited, correction=row)
+        if row.corrected_on is not None:
+            yield Step("補正", done=True, note=f"{day_text(row.corrected_on)}補正済み")
+        elif is_awaited:
+            button = progress.button("補正の完了を登録", "settle_request_correction", row.pk)
+            yield Step("補正", note="補正に要する日数は、決定の期間に算入しません。", button=button, due=row.due_on)
+
+
+def search(progress: Progress) -> Iterator[Step]:
+    """所管課への照会, and the documents that it finds."""
+    case = progress.case
+    referrals = progress.rows("referrals")
+    documents = progress.rows("documents")
+    count = len(documents)
+    awaited = [row for row in referrals if row.answered_on is None]
+    title = "所管課への照会"
+    if not referrals:
+        is_needless = bool(count or progress.outcomes) or not progress.is_open
+        note = "" if is_needless else "対象文書の有無と、決定についての意見を照会します。"
+        button = None if is_needless else progress.button("所管課に照会", "refer_request")
+        yield Step(title, unneeded=is_needless, note=note, button=button)
+    else:
+        links = [Link(f"{row.department.name}（{_state(row)}）", row.get_absolute_url()) for row in referrals]
+        due = min((row.due_on for row in awaited), default=None)
+        links += progress.links("照会先を追加", "refer_request")
+        yield Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
+    if count or progress.is_open:
+        note = f"{count}件　" if count else "所管課の回答から登録されます。"
+        undecided = {row.pk for row in documents if row.outcome_id is None}
+        withholds = any(part.document_id in undecided for part in progress.rows("withholdings"))
+        if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds:
+            note += PARTIAL_NEEDS_PARTS
+        button = progress.button("対象文書を編集" if count else "対象文書を入力", "edit_documents")
+        yield Step(
+            "対象文書の特定",
+            done=bool(count) and not (awaited and progress.is_open),
+            optional=True,
+            note=note,
+            button=button,
+        )
+
+
+def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
+    """What a department sees: its own referrals."""
+    return [
+        Step(
+            f"照会への回答（{row.department.name}）",
+            done=row.answered_on is not None,
+            unneeded=row.answered_on is None and not may_answer,
+            note=f"{day_text(row.answered_on)}回答" if row.answered_on else f"{day_text(row.due_on)}まで",
+            button=Button("照会を表示", row.get_absolute_url()),
+            due=row.due_on,
+        )
+        for row in referrals
+    ]
+
+
+def third_parties(progress: Progress) -> Iterator[Step]:
+    """第三者への意見照会: the letter to each, and their 意見書."""
+    rows = progress.rows("third_parties")
+    if not rows and progress.is_open and progress.case.kind == RequestKind.DISCLOSURE:
+        button = progress.button("意見照会を登録", "ask_third_party")
+        yield Step("第三者への意見照会", optional=True, note="第三者に関する情報を含むときに行います。", button=button)
+    for number, row in enumerate(rows, 1):
+        is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
+        title = f"第三者{number}への意見照会"
+        yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_awaited, third_party=row)
+        title, button = f"第三者{number}の意見書", progress.button("意見書を登録", "answer_third_party", row.pk)
+        if row.answered_on is not None:
+            yield Step(
+                title, done=True, note=f"{day_text(row.answered_on)}　{'反対あり' if row.opposes else '反対なし'}"
+            )
+        elif is_awaited:
+            yield Step(title, note=f"{day_text(row.due_on)}まで", button=button, due=row.due_on)
+        else:
+            yield Step(title, optional=True, note="意見書の提出はありません。", button=button)
+
+
+def longer_term(progress: Progress) -> Iterator[Step]:
+    """The written notice of an extension or of 期限の特例. Once a decision is told, it no longer leads the work."""
+    case = progress.case
+    is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.authority_lost_on is None
+    is_overtaken = any(row.notified_on for row in progress.outcomes)
+    for title, kind, day in (
+        ("期限の延長の通知", LetterKind.EXTENSION, case.extended_on),
+        ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
+    ):
+        for step in _letters(progress, title, kind, day, is_owed) if day else ():
+            yield replace(step, optional=is_overtaken and not step.done)
+
+
+def decision(progress: Progress) -> Iterator[Step]:
+    """What was decided or withdrawn, and the decision on the rest."""
+    case = progress.case
+    for row in progress.outcomes:
+        title = "取下げ" if row.kind == OutcomeKind.WITHDRAWN else f"決定（{words_of(row)}）"
+        now = in_force(row)
+        yield Step(
+            title, done=True, note=day_text(row.decided_on) + (f"　現在の決定：{now.words}" if now.appeal else "")
+        )
+    if not progress.is_open:
+        return
+    title = "残りの部分の決定" if progress.outcomes else "決定"
+    may_extend = not (case.extended_on or case.mass_notified_on) and progress.today <= (case.due_on or date.min)
+    links = progress.links("期限を延長", "extend_request") if may_extend else []
+    if missing := waits(case, progress.today):
+        links += progress.links("却下する場合", "decide_request")
+        yield Step(title, note="".join(missing), links=links, due=case.due_on)
+        return
+    step = Step(
+        title,
+        note=f"{day_text(case.due_on)}まで" if case.due_on else "",
+        links=links,
+        button=progress.button("決定を入力", "decide_request", then=TO_LETTER),
+        due=case.due_on,
+    )
+    is_untold = any(row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN for row in progress.outcomes)
+    yield replace(step, optional=is_untold)  # the notice of the first part comes first
+
+
+def _letters(
+    progress: Progress, title: str, kind: LetterKind, day: date, is_awaited: bool, **rows: object
+) -> Iterator[Step]:
+    """A letter about a registered day. No service waits for it, so it is left out once it is too late to send."""
+    paper = "照会書" if kind == LetterKind.THIRD_PARTY else "通知書"
+    note = f"{day_text(day)}付け。別の方法で通知済みのときは不要です。"
+    for subject in progress.subjects(kind, **rows):
+        step = progress.letter_step(title, subject, paper_day=day, paper=paper, note=note)
+        if step.done or is_awaited:
+            yield step
+
+
+def _state(referral: Referral) -> str:
+    if referral.answered_on is None:
+        return "回答待ち"
+    return "保有あり" if referral.is_held else "保有なし"

@@ -1,0 +1,120 @@
+"""The rows of one request, each read once, and the buttons and links that the reader may use."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.urls import reverse
+
+from common.wareki import format_date
+from disclosures.cases import related_rows
+from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
+from disclosures.letters.subjects import Subject, course_subjects
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from dispatches.models import Status
+from dispatches.steps import UNDER_WAY, paper_step
+from organization.municipality import organ_name
+from web.steps import Button, Link, Step
+
+# `?then=…` on a form's URL: go on to the next step instead of back to the request.
+TO_DECISION, TO_LETTER, TO_EDITOR, TO_ISSUE = "decide", "letter", "edit", "issue"
+
+
+def day_text(day: date) -> str:
+    """A day in a step's note."""
+    return format_date(day, "weekday")
+
+
+class Progress:
+    """How far a request has come."""
+
+    def __init__(self, case: DisclosureRequest, may: Collection[str], today: date) -> None:
+        self.case, self.may, self.today = case, may, today
+        self.is_open = case.status == RequestStatus.OPEN
+        self.is_closed = case.status == RequestStatus.CLOSED
+        self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
+        self.letters: list[Letter] = [
+            one for one in related_rows.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
+        ]
+        # Until then nothing can be disclosed, paid for or corrected, and no query needs to ask.
+        self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
+        self._subjects = course_subjects(case)
+
+    def rows(self, name: str) -> list[Any]:
+        """Those of a relation that are not revoked."""
+        return related_rows.standing(self.case, name)
+
+    @cached_property
+    def awaited(self) -> list[AwaitedExecution]:
+        """The disclosures that were notified and not carried out."""
+        return awaited_executions(self.case) if self.has_outcome_or_appeal else []
+
+    def button(self, label: str, action: str, *rows: int, then: str = "") -> Button | None:
+        """None for a reader who may not."""
+        return Button(label, self._url(action, *rows, then=then)) if action in self.may else None
+
+    def links(self, label: str, action: str, *rows: int) -> list[Link]:
+        """One link, or none for a reader who may not."""
+        return [Link(label, self._url(action, *rows))] if action in self.may else []
+
+    def subjects(self, kind: LetterKind, **rows: object) -> list[Subject]:
+        """The letters of a kind that can be written about these rows: one for each 実施機関."""
+        return [one for one in self._subjects if one.kind == kind and rows.items() <= one.rows.items()]
+
+    def letter(self, subject: Subject, status: LetterStatus) -> Letter | None:
+        """The latest letter about `subject` in that state."""
+        return next(reversed(self._letters(subject, status)), None)
+
+    def _letters(self, subject: Subject, status: LetterStatus) -> list[Letter]:
+        found = [one for one in self.letters if one.status == status and subject.is_told_by(one)]
+        if subject.is_one_of_several:
+            found = [one for one in found if one.organ_id == (subject.organ and subject.organ.pk)]
+        return found
+
+    def letter_step(
+        self,
+        title: str,
+        subject: Subject,
+        *,
+        told_on: date | None = None,
+        paper_day: date | None = None,
+        paper: str = "通知書",
+        note: str = "",
+        links: Sequence[Link] = (),
+    ) -> Step:
+        """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
+        title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
+        issued = self._letters(subject, LetterStatus.ISSUED)
+        if not any(paper_day in (None, one.paper_day) for one in issued):  # a correction bears a later day
+            issued = []
+        if sent := [one.sent_on for one in issued if one.sent_on]:
+            shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)
+            return Step(title, done=True, note=f"{day_text(min(sent))}送付", links=shown)
+        if issued and issued[-1].stage in UNDER_WAY:
+            return self._under_way(Step(title), issued[-1], paper)
+        if told_on is not None:
+            return Step(title, done=True, note=day_text(told_on))
+        step = Step(title, note=note, links=links)
+        if draft := self.letter(subject, LetterStatus.DRAFT):
+            if draft.stage in UNDER_WAY:
+                return self._under_way(Step(title), draft, paper)
+            action, then = ("issue_letter", "") if draft.number else ("edit_letter", TO_ISSUE)
+            button = self.button(f"{paper}を確認して発出", action, draft.pk, then=then)
+            return replace(step, note="下書きを作成済みです。", button=button)
+        if "draft_letter" not in self.may:
+            return step
+        fields = {"about": subject.key, "paper_day": (paper_day or self.today).isoformat()}
+        url = self._url("draft_letter", then=TO_EDITOR)
+        return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
+
+    def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
+        url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
+        return paper_step(
+            step, letter.stage, letter.dispatch_key, paper=paper, url=letter.get_absolute_url(), issue_url=url
+        )
+
+    def _url(self, action: str, *rows: int, then: str = "") -> str:
+        url = reverse(action, args=[self.case.pk, *rows])
+        return f"{url}?then={then}" if then else url

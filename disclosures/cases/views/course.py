@@ -1,0 +1,155 @@
+"""処理の経過: the panels of a request's page from the 照会 to what comes after the decision, in the order of the work.
+
+The office reads all of it, an auditor numbers, days and results; a department finds its own answers there alone.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.db.models import Count, Q
+from django.http import HttpRequest
+from django.utils import timezone
+
+from disclosures.appeals.decisions import Decision, in_force
+from disclosures.appeals.views import appeals_shown
+from disclosures.deadlines.services.deadlines import deadline_of, policy_of
+from disclosures.deadlines.terms import execution_earliest
+from disclosures.decisions.outcomes import words_of
+from disclosures.execution.recipients import corrected_on
+from disclosures.execution.services.third_parties import concerns, is_told
+from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
+from disclosures.requesters.views.reading import documents_shown, opened
+from organization import rules
+
+# What the panels offer, for whoever may.
+COURSE_ACTIONS = [
+    "refer_request", "edit_documents", "decide_request", "withdraw_request", "notify_outcome", "remove_outcome",
+    "ask_third_party", "answer_third_party", "tell_third_party", "remove_third_party", "execute_disclosure", "pay_fee",
+    "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
+    "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
+    "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
+    "undo_appeal_ruling",
+    "appeal_report_pdf",
+]  # fmt: skip
+
+
+@dataclass(frozen=True)
+class ShownOutcome:
+    """処理の結果 as the page shows it; `days` from the request to the decision."""
+
+    row: Outcome
+    words: str
+    part: str
+    reason: str
+    days: int
+    is_late: bool
+    documents: list[int]
+    in_force: Decision
+
+    @property
+    def is_told(self) -> bool:
+        """取下げ is told by who asked."""
+        return self.row.notified_on is not None or self.row.kind == OutcomeKind.WITHDRAWN
+
+    @property
+    def is_shown(self) -> bool:
+        """Whether an execution follows."""
+        return self.in_force.discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
+
+    @property
+    def may_be_appealed(self) -> bool:
+        """Whether somebody was told something to complain of."""
+        return self.row.notified_on is not None
+
+
+@dataclass(frozen=True)
+class ShownThirdParty:
+    """第三者 as the page shows it: a number for who does not read the name; `is_to_tell`: of a decision, still."""
+
+    row: ThirdParty
+    name: str
+    opinion: str
+    is_to_tell: bool
+
+
+def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
+    """所管課への照会: to a department its own."""
+    rows = rules.permitted(case.referrals.standing(), request.user, "view_referral")
+    found = Count("documents", filter=Q(documents__is_removed=False))
+    rows = rows.select_related("department").annotate(found=found).order_by("asked_on", "pk")
+    return {"referrals": list(rows), "today": timezone.localdate()}
+
+
+def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
+    """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
+    reads = rules.may(request.user, "decide_request")
+    documents = documents_shown(case, case.documents.standing(), reads=reads)
+    appeals = appeals_shown(case, reads=reads)
+    outcomes = _outcomes(case, documents, reads=reads)
+    third_parties = _third_parties(case, outcomes, reads=reads)
+    correction = corrected_on(case)
+    return {
+        "documents": documents,
+        "outcomes": outcomes,
+        "third_parties": third_parties,
+        "executions": list(case.executions.standing().select_related("outcome")),
+        "earliest": _earliest(case, outcomes, third_parties),
+        "appeals": appeals,
+        "correction": correction,
+        "recipients": list(case.recipient_notices.standing()) if correction else [],
+    }
+
+
+def kept_outcomes_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
+    """処理の結果 of an erased request: kind and days, which outlast its content."""
+    return {"outcomes": [(row, words_of(row)) for row in case.outcomes.standing()]}
+
+
+def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool) -> list[ShownOutcome]:
+    numbers: dict[int, list[int]] = {}
+    for one in documents:
+        if one.outcome is not None:
+            numbers.setdefault(one.outcome.pk, []).append(one.number)
+    rows, ends = list(case.outcomes.standing()), deadline_of(case)
+    first = min(rows, key=lambda row: row.decided_on, default=None)
+    return [
+        ShownOutcome(
+            row=row,
+            words=words_of(row),
+            part=opened(row, "part", reads=reads),
+            reason=opened(row, "reason", reads=reads),
+            days=(row.decided_on - case.received_on).days,
+            is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
+            documents=numbers.get(row.pk, []),
+            in_force=in_force(row),
+        )
+        for row in rows
+    ]
+
+
+def _is_late(row: Outcome, *ends: date | None) -> bool:
+    return any(end is not None and row.decided_on > end for end in ends)
+
+
+def _third_parties(case: DisclosureRequest, outcomes: Iterable[ShownOutcome], *, reads: bool) -> list[ShownThirdParty]:
+    return [
+        ShownThirdParty(
+            row=row,
+            name=opened(row, "name", reads=reads) or f"第三者{number}",
+            opinion=opened(row, "opinion", reads=reads),
+            is_to_tell=bool(row.opposes)
+            and any(concerns(row, one.row) and not is_told(row, one.row) for one in outcomes),
+        )
+        for number, row in enumerate(case.third_parties.standing().select_related("document"), start=1)
+    ]
+
+
+def _earliest(
+    case: DisclosureRequest, outcomes: Iterable[ShownOutcome], heard: Iterable[ShownThirdParty]
+) -> date | None:
+    """実施できる最初の日, where a third party's objection keeps a decision back (法第86条第3項)."""
+    opposed = [one.row for one in heard if one.row.opposes]
+    decided = [one.row.decided_on for one in outcomes if any(concerns(row, one.row) for row in opposed)]
+    return execution_earliest(policy_of(case), max(decided)) if decided else None

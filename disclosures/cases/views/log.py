@@ -1,0 +1,132 @@
+"""開示等請求の一覧: numbers and days alone; who asks and for what, no list says."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.db.models import Case, CharField, QuerySet, Value, When
+from django.utils.functional import cached_property
+
+from common.expressions import FirstDayOfFiscalYear
+from common.paging import ListPage, page_of
+from disclosures.cases import narrowing
+from disclosures.cases.numbers import read
+from disclosures.cases.open_points import WAITS, with_waits
+from disclosures.cases.views.number_columns import number_options
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.statistics.behind import Figure, requests_behind
+from organization import rules
+from organization.models import Department
+from web.columns import Column, Kind, days_left_column, extra_column, field_columns, state_column
+from web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
+from web.lists import ListView
+from web.routes import link_to
+
+
+class FigureFilter(LinkFilter):
+    """The requests that a figure of the 運用状況 counts."""
+
+    def clean(self, text: str, view: Any) -> Figure | None:
+        return Figure.read(text)
+
+    def apply(self, rows: Any, value: Figure) -> Any:
+        return rows.filter(pk__in=requests_behind(value))
+
+
+_STATES = dict(RequestStatus.choices) | {"erased": "消去済"}
+_STATE = Case(When(erased_on__isnull=False, then=Value("erased")), default="state", output_field=CharField())
+
+
+def _waits(row: Any) -> str:
+    return WAITS.get(row.waits_for, "")
+
+
+def _basis(row: Any) -> str:
+    return STATUTORY_MAXIMUM if row.is_statutory_maximum else ""
+
+
+def _released_state(row: Any) -> str:
+    return str(row.shown_state.label).replace("済", "ずみ")  # released
+
+
+class RequestListView(ListView):
+    """Those received by the 基準日, in the state of that day."""
+
+    template_name = "disclosures/request_list.html"
+    title = "開示等請求"
+    caption = "開示等請求の一覧。決定の期限の近い順。"
+    queryset = DisclosureRequest.objects.all()
+    has_as_of = True
+    only = ["fiscal_year", "serial", "kind", "received_on", "status", "erased_on", "due_on"]
+    create = ("receive_request", "請求を受付")
+    filters = [
+        SearchFilter(label="番号で検索（例：R6-12）"),
+        SelectFilter("status", "状態", narrowing.STATES),
+        ParameterFilter("kind", "種類", RequestKind.choices),
+        YearParameter(),
+        SelectFilter("department", "所管課", pattern="[0-9]{1,9}"),
+        FigureFilter("figure", describe=lambda figure: figure.words),
+    ]
+
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest"), **number_options()),
+            Column("種類", "get_kind_display", "nowrap"),
+            Column("請求のあった日", "received_on", "nowrap"),
+            replace(state_column(css="nowrap", expression=_STATE, choices=_STATES), export_value=_released_state),
+            Column("未了の事項", _waits, "nowrap", export_label="待っていること", plain=_waits, kind=Kind.TEXT),
+            Column("決定の期限", "due_on", "nowrap"),
+            days_left_column("残り", self.running_until, self.day, OfficeDays().countdown),
+            Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=Kind.TEXT),
+            extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), Kind.YEAR),
+            *field_columns(DisclosureRequest, "requester_kind", "intake"),
+        ]
+
+    def running_until(self, row: Any) -> date | None:
+        """None once it is decided, and while a 補正 is open."""
+        return row.due_on if row.state == RequestStatus.OPEN else None
+
+    def get_rows(self) -> Any:
+        rows = self.get_queryset().as_of(self.day).with_state_on(self.day)
+        return narrowing.by_urgency(self.filter_queryset(rows), "state")
+
+    def paginate(self, rows: Any) -> ListPage:
+        shown = self.with_details(self.queryset.with_state_on(self.day).only(*self.only))
+        return page_of(self.request, rows, shown=self.query.sort(narrowing.by_urgency(shown, "state")), keyset=True)
+
+    def with_details(self, rows: Any) -> QuerySet:
+        """What a request waits for is known of today alone."""
+        rows = rows.with_statutory_maximum()
+        return with_waits(rows) if self.day == self.today else rows.annotate(waits_for=Value(""))
+
+    def is_filtered(self) -> bool:
+        return bool(self.values or self.request.GET.get("as_of"))
+
+    def filter_q(self, rows: Any, typed: str) -> Any:
+        """What is no number finds no request."""
+        number = read(typed)
+        return rows.none() if number is None else narrowing.of_number(rows, number)
+
+    def filter_status(self, rows: Any, state: str) -> Any:
+        return rows.kept_long_enough(self.day) if state == narrowing.KEPT_ENOUGH else rows.filter(state=state)
+
+    def filter_department(self, rows: Any, key: str) -> Any:
+        """Whom else the office asked is not told."""
+        return rows.filter(DisclosureRequest.owned_by([int(key)])) if key in self.departments else rows.none()
+
+    def filter_year(self, rows: Any, year: str) -> Any:
+        return rows.filter(fiscal_year=year)
+
+    def department_choices(self) -> Iterable[tuple[str, str]]:
+        return self.departments.items()
+
+    @cached_property
+    def departments(self) -> dict[str, str]:
+        """所管課 that were asked, as far as this person sees the 照会."""
+        referrals = rules.permitted(Referral.objects.standing(), self.user, "view_referral")
+        departments = Department.objects.filter(pk__in=referrals.values("department")).order_by("name", "pk")
+        return {str(one.pk): one.name for one in departments}

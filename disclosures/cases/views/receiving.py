@@ -1,0 +1,65 @@
+"""請求の受付のページ: the paper beside the screen; what is refused stays in the boxes and nowhere else."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm
+from disclosures.cases.services import receiving as services
+from disclosures.cases.views.answering import RequestFormView, find_request
+from disclosures.deadlines.terms import TooLongAfterDisclosure
+from disclosures.requesters.services.people import NotProven, look_at_requester
+from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
+
+# A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
+_ERROR_FIELDS = {TooLongAfterDisclosure: "is_late_checked", PerhapsSame: "is_same", NotProven: "proofs"}
+
+
+class ReceiveRequestView(RequestFormView):
+    form_class = ReceiveRequestForm
+    heading = "開示等請求の受付"
+    submit_label = "受付"
+    success_message = "{result.number}として受け付けました。"
+    template_name = "disclosures/conditional_form.html"
+    error_fields = _ERROR_FIELDS
+    subject = None
+
+    def get_object(self) -> Any:
+        return None
+
+    def perform(self, form: Any) -> Any:
+        return receive_asking(on=self.today, actor=self.user, **form.arguments())
+
+
+class RepeatRequestView(ReceiveRequestView):
+    """同じ人の別の請求の受付: first the form with name and address, which is a look; then what was typed in it."""
+
+    template_name = "disclosures/repeat_request.html"
+    context_object_name = "same_as"
+    http_method_names = ["post"]
+    form_takes = {"same_as": "object"}
+
+    def get_object(self) -> Any:
+        return find_request(self.request, self.url_name, self.kwargs["pk"])
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "token" in request.POST:
+            return super().post(request, *args, **kwargs)
+        shown = look_at_requester(self.object, purpose="同じ請求者の別の請求の受付", actor=self.user) | {
+            "requester_kind": self.object.requester_kind,
+            "is_resident": "yes" if self.object.is_resident else "no",
+        }
+        form = ReceiveRequestForm(initial=shown, same_as=self.object)
+        return render(request, self.template_name, self.get_context_data(form=form))
+
+
+class EditRequestView(RequestFormView):
+    form_class = EditRequestForm
+    service = services.edit_request
+    heading = "受付票の編集"
+    error_fields = _ERROR_FIELDS
+
+    def perform(self, form: Any) -> Any:
+        """Who asks is put right where it was looked at."""
+        return self.call_service(person=None, **form.arguments())

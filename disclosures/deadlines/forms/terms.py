@@ -1,0 +1,70 @@
+"""期限を動かすことの入力らん: 補正, extension, the notice of 84条."""
+
+from typing import Any
+
+from django import forms
+
+from common.validators import reason_text
+from disclosures.cases.forms.receiving import day_box
+from disclosures.models import DisclosureRequest
+from web.forms import CaseForm, area
+
+
+class AskCorrectionForm(CaseForm):
+    """補正を求める."""
+
+    asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
+    due_on = day_box("補正の期限", required=False)
+    text = forms.CharField(label="補正を求める内容", widget=area(4), validators=[reason_text])
+    optional_notes = {"due_on": "通知書を発出するときは必須"}
+
+
+class SettleCorrectionForm(CaseForm):
+    """補正された日."""
+
+    corrected_on = day_box("補正された日")
+
+
+class _LockedForm(CaseForm):
+    """A form about columns of the request itself."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @classmethod
+    def of(cls, case: DisclosureRequest) -> dict[str, Any]:
+        """What the boxes show."""
+        return {name: getattr(case, name) for name in cls.base_fields}  # type: ignore[attr-defined]
+
+
+class ExtendForm(_LockedForm):
+    """決定の期限の延長."""
+
+    extended_on = day_box("延長を通知した日", help_text="期限までに通知します。")
+    extension_days = forms.IntegerField(
+        label="延長する日数",
+        required=False,
+        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
+        help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
+    )
+    extension_reason = forms.CharField(
+        label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
+    )
+
+    needed = frozenset({"extension_days"})
+
+    def clean_extension_days(self) -> int | None:
+        """The page must say it; a program that does not know the field extends by the policy's days."""
+        days: int | None = self.cleaned_data["extension_days"]
+        if days is None and "extension_days" in self.data:
+            raise forms.ValidationError("延長する日数を入力してください。")
+        return days
+
+
+class MassForm(_LockedForm):
+    """期限の特例の通知."""
+
+    mass_notified_on = day_box("期限の特例を通知した日", help_text="期限までに通知します。")
+    rest_by = day_box("残りの期限", help_text="相当の部分の決定後、残りの部分を決定する期限です。")
+    mass_reason = forms.CharField(
+        label="期限の特例の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
+    )

@@ -1,0 +1,80 @@
+"""決定の期限: counted anew with every fact that moves it."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, TermPolicy
+from history.writing import SYSTEM, Actor, current_write
+
+
+def policy_of(case: DisclosureRequest) -> TermPolicy:
+    """期限の方針 of the day on which the request was received. Raises NoTermPolicy."""
+    return TermPolicy.objects.of(RequestKind(case.kind), case.received_on)
+
+
+def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None) -> Deadline:
+    """By when the request is decided, and why that day; under `policy`, or that of its day.
+
+    Raises NoTermPolicy, WrongTerm.
+    """
+    corrections = [
+        Correction(row.asked_on, row.corrected_on)
+        for row in (case.corrections.standing().order_by("asked_on", "pk") if case.pk else [])
+    ]
+    mass = MassNotice(case.mass_notified_on, case.rest_by) if case.mass_notified_on and case.rest_by else None
+    facts = Facts(case.received_on, corrections, case.extended_on, mass, case.extension_days)
+    return decision_deadline(policy or policy_of(case), facts)
+
+
+def unextended_deadline_of(case: DisclosureRequest) -> Deadline:
+    """The deadline as it stood before the extension, without a 補正 that was asked for after it."""
+    if case.extended_on is None:
+        return deadline_of(case)
+    rows = case.corrections.standing().filter(asked_on__lt=case.extended_on).order_by("asked_on", "pk")
+    corrections = [Correction(row.asked_on, row.corrected_on) for row in rows]
+    return decision_deadline(policy_of(case), Facts(case.received_on, corrections))
+
+
+def received_under(policy: TermPolicy) -> Iterator[DisclosureRequest]:
+    """The requests of its kind and days, without those erased."""
+    rows = DisclosureRequest.objects.filter(kind=policy.kind, erased_on=None)
+    rows = rows.filter(received_on__gte=policy.valid_from) if policy.valid_from else rows
+    rows = rows.filter(received_on__lt=policy.valid_to) if policy.valid_to else rows
+    yield from rows.order_by("pk").iterator(500)
+
+
+def recount_all(sender: Any, rows: Sequence[TermPolicy], **kwargs: Any) -> None:
+    """`history.signals.rows_written`: a policy that was put right moves the ends of its requests, in the same write."""
+    write = current_write()
+    for policy in rows:
+        for case in received_under(policy):
+            save_recounted(case, write.actor if write else SYSTEM, "edit_reference", f"{policy}の変更")
+
+
+def recount_rolling(sender: Any, **kwargs: Any) -> None:
+    """The same for a closed day of the municipality, under the policies whose last day moves off such days."""
+    recount_all(sender, list(TermPolicy.objects.filter(rolls=True)))
+
+
+def recount(case: DisclosureRequest) -> None:
+    """Put the next end into the row, which the caller saves. Raises NoTermPolicy, WrongTerm.
+
+    Under 84条 that is the day for the part, until something is decided, and then the day for the rest.
+    """
+    deadline = deadline_of(case)
+    waits_for_part = deadline.part_by is not None and not (case.pk and case.outcomes.standing().exists())
+    case.due_on = deadline.part_by if waits_for_part else deadline.day
+
+
+def save_recounted(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> None:
+    """Count anew after a change of a row of the request, and save the request where its deadline moved.
+
+    Raises as `recount`.
+    """
+    before = case.due_on
+    recount(case)
+    if case.due_on != before:
+        case.full_clean()
+        case.save_as(actor, action=action, reason=reason)

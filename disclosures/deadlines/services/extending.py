@@ -1,0 +1,80 @@
+"""延長と期限の特例: the ward takes longer, and has said so in time (法第83条第2項, 第84条 and what matches them)."""
+
+from datetime import date
+
+from django.db import transaction
+
+from disclosures.cases.services.rows import locked, require_day
+from disclosures.deadlines.services.deadlines import recount
+from disclosures.models import DisclosureRequest
+from history.errors import DomainError
+from history.writing import Actor
+
+
+class NothingExtended(DomainError):
+    """延長なし: there is neither an extension nor a notice of 84条 to take back."""
+
+    def __init__(self) -> None:
+        super().__init__("延長も期限の特例も、通知していません。")
+
+
+@transaction.atomic
+def extend_request(
+    case: DisclosureRequest,
+    *,
+    extended_on: date,
+    extension_reason: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    extension_days: int | None = None,
+) -> DisclosureRequest:
+    """決定の期限の延長: told on `extended_on`, before the end; a second time mends it.
+
+    Without `extension_days` those entered before hold, else all that the policy allows. Raises StaleEdit, WrongDay,
+    NoExtension, WrongExtensionDays, NoticeTooLate.
+    """
+    case = locked(case, actor, "extend_request")
+    case.check_lock(lock)
+    require_day(case, "延長を通知した日", extended_on, on)
+    case.extended_on, case.extension_reason = extended_on, extension_reason
+    if extension_days is not None:
+        case.extension_days = extension_days
+    return _saved(case, actor, "extend_request")
+
+
+@transaction.atomic
+def notify_mass(
+    case: DisclosureRequest,
+    *,
+    mass_notified_on: date,
+    rest_by: date,
+    mass_reason: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+) -> DisclosureRequest:
+    """期限の特例の通知: a part within its days, the rest by `rest_by`. Raises as `extend_request`."""
+    case = locked(case, actor, "notify_mass")
+    case.check_lock(lock)
+    require_day(case, "期限の特例を通知した日", mass_notified_on, on)
+    case.mass_notified_on, case.rest_by, case.mass_reason = mass_notified_on, rest_by, mass_reason
+    return _saved(case, actor, "notify_mass")
+
+
+@transaction.atomic
+def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
+    """延長・期限の特例の取消し: the days are those of the policy again. Raises ReasonRequired, NothingExtended."""
+    case = locked(case, actor, "take_back_extension")
+    if case.extended_on is None and case.mass_notified_on is None:
+        raise NothingExtended
+    case.extended_on = case.mass_notified_on = case.rest_by = case.extension_days = None
+    case.extension_reason = case.mass_reason = ""
+    case.lock += 1
+    return _saved(case, actor, "take_back_extension", reason)
+
+
+def _saved(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> DisclosureRequest:
+    recount(case)
+    case.full_clean()
+    return case.save_as(actor, action=action, reason=reason)

@@ -1,0 +1,171 @@
+"""決定と取下げの入力らん."""
+
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from django import forms
+
+from common.regime import Regime
+from common.wareki import format_date
+from disclosures.cases.forms.conditional import AskingRadios, ConditionalForm
+from disclosures.cases.forms.parts import day_box, phrases_of, text_box
+from disclosures.cases.special_rules import is_barred
+from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of
+from disclosures.decisions.services.deciding import Particulars, Scope
+from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, undecided, withholds
+from disclosures.kinds import RequestKind
+from disclosures.letters.reasons import worded
+from disclosures.models import DisclosureRequest, OutcomeKind, Phrase, SpecialBasis, Unheard
+from organization.models import Department, DepartmentKind
+from web.forms import CaseForm
+
+_PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
+
+
+class ScopeForm(CaseForm):
+    """決定の対象: some of the documents, or a part in words."""
+
+    documents = forms.MultipleChoiceField(
+        label="対象の文書", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
+    )
+    part = text_box("対象の部分", 2, required=False, help_text=_PART_HELP)
+    optional_notes = {"documents": "未選択のときは全部", "part": "一部のみのとき"}
+
+    def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.documents = {str(row.pk): row for row in undecided(case)}
+        if self.documents:
+            self.fields["documents"].choices = [(key, row.opened("title")) for key, row in self.documents.items()]
+        else:
+            del self.fields["documents"]
+
+    @property
+    def chosen(self) -> list[Any]:
+        """The documents that were ticked."""
+        return [self.documents[key] for key in self.cleaned_data.get("documents", [])]
+
+
+class DecideRequestForm(ScopeForm, ConditionalForm):
+    """開示決定等: the results are those that the request may have."""
+
+    kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
+    phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
+    reason = text_box(
+        "理由", required=False, help_text="この請求の具体的な事実を入力します。文例に続けて通知書に記載されます。"
+    )
+    decided_on = day_box("決定した日")
+    leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
+    is_as_wished = forms.TypedChoiceField(
+        label="請求者の希望どおりの実施",
+        required=False,
+        choices=[("yes", "できる（申出は不要）"), ("no", "できない")],
+        coerce=lambda value: value == "yes",
+        empty_value=None,
+        widget=forms.RadioSelect,
+    )
+    organ = forms.ModelChoiceField(
+        label="実施機関",
+        required=False,
+        queryset=Department.objects.filter(kind=DepartmentKind.ORGAN),
+        empty_label="所管課の回答のとおり",
+        help_text="照会をせずに決定するときなど、保有する実施機関が回答から特定できないときに選択します。",
+    )
+    basis = forms.ChoiceField(
+        label="開示の根拠",
+        required=False,
+        choices=[("", "該当しない"), *SpecialBasis.choices],
+        help_text="先に第三者への意見照会が必要です（法第86条第2項）。",
+    )
+    unheard = forms.ChoiceField(
+        label="意見照会をしない理由", required=False, choices=[("", "照会した"), *Unheard.choices]
+    )
+    transferred_to = forms.CharField(label="移送先", required=False, max_length=100, help_text="例：○○県知事")
+    conferred_on = day_box("移送の協議をした日", required=False)
+    field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
+
+    GROUPS = (
+        ("wishes", "開示の実施", ("is_as_wished",)),
+        ("transfer", "移送", ("transferred_to", "conferred_on")),
+    )
+    SECTIONS = (
+        ("請求の一部のみを決定するとき", ("documents", "part", "leaves_rest")),
+        ("実施機関を指定するとき", ("organ",)),
+        ("裁量的開示などのとき", ("basis", "unheard")),
+    )
+
+    def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
+        super().__init__(*args, case=case, on=on, **kwargs)
+        words = {kind: label for kind, label in outcomes_of(case).items() if kind != OutcomeKind.WITHDRAWN}
+        self.fields["kind"].choices = list(words.items())
+        barred = {kind for kind in words if is_barred(case, kind)}
+        if OutcomeKind.PARTIAL in words and not withholds(self.documents.values()):
+            barred.add(OutcomeKind.PARTIAL)
+        self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in barred else ""
+        self.fields["kind"].widget.barred = frozenset(barred)
+        self.fields["kind"].widget.asks = dict.fromkeys(SHOWING, "wishes") | {OutcomeKind.TRANSFERRED: "transfer"}
+        needing = "、".join(label for kind, label in words.items() if kind in REASONED)
+        self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
+        self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
+        self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
+        for ground in grounds_of(case).exclude(pk__in={phrase.ground_id for phrase in self.phrases.values()}):
+            self.phrases[f"ground-{ground.pk}"] = Phrase(ground=ground, title=ground.words, text=ground.words)
+        if self.phrases:
+            rows = [(key, f"{one.ground.article}：{one.title}") for key, one in self.phrases.items()]
+            self.fields["phrase"].choices = [("", "選択しない"), *rows]
+        else:
+            del self.fields["phrase"]
+        self.fields["decided_on"].initial = on
+        self.wished_on = case.wished_on
+        if wish := "、".join(
+            filter(None, [case.get_wished_method_display(), case.wished_on and format_date(case.wished_on)])
+        ):
+            self.fields["is_as_wished"].help_text = f"希望：{wish}"
+            self.optional_notes["is_as_wished"] = "開示するときは必須"
+        else:
+            del self.fields["is_as_wished"]
+        if case.kind != RequestKind.DISCLOSURE or case.regime != Regime.ACT:
+            del self.fields["basis"], self.fields["unheard"]
+        if OutcomeKind.TRANSFERRED not in words:
+            del self.fields["transferred_to"], self.fields["conferred_on"]
+
+    def clean(self) -> dict[str, Any]:
+        """A decision that discloses answers the requester's wish (令第24条第2項)."""
+        given = self.cleaned_data
+        if "is_as_wished" in given and given.get("kind") in SHOWING:
+            if given["is_as_wished"] is None:
+                self.add_error("is_as_wished", "希望どおりに実施できるかどうかを選択してください。")
+            elif given["is_as_wished"] and (self.wished_on or date.max) < given.get("decided_on", date.min):
+                self.add_error("is_as_wished", "希望する日が、決定した日より前です。「できない」を選択してください。")
+        return given
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments; a phrase stands before what was typed."""
+        given = self.cleaned_data
+        phrase = self.phrases.get(given.get("phrase", ""))
+        reasons = worded(phrase.text, given["reason"], phrase.ground.article) if phrase else [given["reason"]]
+        return {
+            "kind": OutcomeKind(given["kind"]),
+            "decided_on": given["decided_on"],
+            "scope": Scope(self.chosen, given["part"], given["leaves_rest"]),
+            "reason": "\n".join(reasons),
+            "particulars": Particulars(
+                **{one.name: given[one.name] for one in fields(Particulars) if one.name in given}
+            ),
+        }
+
+
+class WithdrawRequestForm(ScopeForm):
+    """取下げ of the request, or of a part."""
+
+    withdrawn_on = day_box("取り下げた日")
+    field_order = ("withdrawn_on", "documents", "part")
+
+    def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
+        super().__init__(*args, case=case, on=on, **kwargs)
+        self.fields["withdrawn_on"].initial = on
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        return {"withdrawn_on": given["withdrawn_on"], "documents": self.chosen, "part": given["part"]}

@@ -1,0 +1,176 @@
+"""対象文書の入力らん: the documents as numbered rows, and what is withheld of each by that number."""
+
+import unicodedata
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+from common.regime import Body
+from common.rows import Column, RowsFormField
+from disclosures.cases.forms.parts import phrases_of, text_box
+from disclosures.cases.holders import Holders
+from disclosures.decisions.services.documents import Found, Held, grounds_of, undecided
+from disclosures.kinds import RequestKind
+from disclosures.letters.reasons import worded
+from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
+from printing.prose.filling import TO_FILL
+from web.forms import CaseForm
+
+_BLANK_ROWS = 4
+_MOST_PAGES = 99_999
+_DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
+Row = Mapping[str, str]
+
+
+class DocumentsForm(CaseForm):
+    """対象文書と、開示しない部分."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    optional_notes = {"withheld": "ないときは空欄"}
+
+    def __init__(self, *args: Any, case: DisclosureRequest, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.has_assembly = Body.ASSEMBLY in Holders(case).bodies()
+        self.grounds = {str(ground.pk): ground for ground in grounds_of(case)}
+        self.phrases = {f"{phrase.ground_id}-{phrase.pk}": phrase for phrase in phrases_of(case)}
+        self.fields["documents"] = RowsFormField(label="対象文書", columns=_DOCUMENTS, blank_rows=_BLANK_ROWS)
+        if case.kind == RequestKind.DISCLOSURE:  # of what is to be corrected or stopped nothing is withheld
+            self.fields["withheld"] = RowsFormField(
+                label="開示しない部分", columns=self._columns(), blank_rows=_BLANK_ROWS, help_text=self._help()
+            )
+
+    def _columns(self) -> list[Column]:
+        columns = [Column("document", "文書の行", is_short=True), Column("part", "開示しない部分", needed=True)]
+        if self.grounds:
+            choices = _choices(self.grounds, self.phrases)
+            columns.append(Column("ground", "条文・文例", needed=not self.has_assembly, choices=choices))
+        return [*columns, Column("reason", "理由", needed=not self.grounds)]
+
+    def _help(self) -> str:
+        words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
+        if self.has_assembly:
+            words += "議会の文書は、条文を選択せず、理由のみを入力します。"
+        return f"{words}文例を選択したときは、「理由」にこの請求の具体的な事実を入力します。" if self.phrases else words
+
+    @staticmethod
+    def rows_of(documents: Iterable[Document]) -> dict[str, Any]:
+        """What the boxes show of documents with their standing withholdings."""
+        shown: dict[str, list[dict[str, str]]] = {"documents": [], "withheld": []}
+        for number, document in enumerate(documents, start=1):
+            pages = "" if document.pages is None else str(document.pages)
+            shown["documents"].append({"title": document.opened("title"), "pages": pages})
+            for row in document.withholdings.standing():
+                row.case = document.case
+                texts = {name: row.opened(name) for name in ("part", "reason")}
+                ground = str(row.ground_id or "")
+                shown["withheld"].append({"document": str(number), "ground": ground, **texts})
+        return shown
+
+    def clean(self) -> dict[str, Any]:
+        """`found`: the documents as the service takes them."""
+        given = self.cleaned_data
+        if not {"documents", "withheld"} & set(self.errors):
+            given["found"] = self._found(given["documents"], given.get("withheld", []))
+        return given
+
+    def _found(self, documents: list[Row], withheld: list[Row]) -> list[Found]:
+        held: dict[int, list[Held]] = {}
+        for number, row in enumerate(withheld, start=1):
+            try:
+                held.setdefault(_place(row["document"], len(documents)), []).append(self._held(row))
+            except ValidationError as fault:
+                self.add_error("withheld", f"{number}行目：{fault.message}")
+        found = []
+        for number, row in enumerate(documents, start=1):
+            try:
+                found.append(Found(row["title"], _pages(row["pages"]), held.get(number, [])))
+            except ValidationError as fault:
+                self.add_error("documents", f"{number}行目：{fault.message}")
+        return found
+
+    def _held(self, row: Row) -> Held:
+        """A phrase brings its ground, and its words where it asks for facts or none were typed."""
+        chosen = row.get("ground", "")
+        phrase = self.phrases.get(chosen)
+        ground = phrase.ground if phrase else self.grounds.get(chosen)
+        reason = row["reason"]
+        if phrase and (TO_FILL in phrase.text or not reason):
+            reason = "".join(worded(phrase.text, reason))
+        if not reason:
+            raise ValidationError("「理由」を入力するか、文例を選択してください。")
+        return Held(row["part"], reason, ground)
+
+
+class EditDocumentsForm(DocumentsForm):
+    """対象文書の編集 by the office: what is decided already is not among them."""
+
+    @classmethod
+    def of(cls, case: DisclosureRequest) -> dict[str, Any]:
+        """What the boxes show."""
+        return cls.rows_of(undecided(case)) | {"lock": case.lock}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {name: self.cleaned_data[name] for name in ("found", "lock")}
+
+
+class AnswerReferralForm(DocumentsForm):
+    """照会への回答: one page, to be filled in within a few minutes."""
+
+    is_held = forms.TypedChoiceField(
+        label="保有の有無",
+        choices=[("yes", "保有している"), ("no", "保有していない")],
+        coerce=lambda value: value == "yes",
+        widget=forms.RadioSelect,
+    )
+    opinion = text_box("意見", required=False, help_text="開示の可否、留意事項などを入力します。")
+    field_order = ("is_held", "documents", "withheld", "opinion")
+    optional_notes = DocumentsForm.optional_notes | {"documents": "保有しているときは必須"}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.order_fields(self.field_order)
+
+    @classmethod
+    def of(cls, referral: Referral) -> dict[str, Any]:
+        """What the boxes show: after a return what was answered before."""
+        documents = list(referral.documents.standing())
+        for document in documents:
+            document.case = referral.case
+        is_held = {"is_held": "yes"} if documents else {}
+        return cls.rows_of(documents) | is_held | {"opinion": referral.opened("opinion"), "lock": referral.lock}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {name: self.cleaned_data[name] for name in ("is_held", "found", "opinion", "lock")}
+
+
+def _choices(grounds: Mapping[str, Ground], phrases: Mapping[str, Phrase]) -> dict[str, str]:
+    """Each ground, and behind it its phrases."""
+    found = {}
+    for key, ground in grounds.items():
+        found[key] = str(ground)
+        found |= {code: f"　文例：{one.title}" for code, one in phrases.items() if one.ground_id == ground.pk}
+    return found
+
+
+def _number(text: str, words: str, most: int) -> int:
+    plain = unicodedata.normalize("NFKC", text).strip().removesuffix("枚")
+    if not plain.isascii() or not plain.isdecimal() or not 1 <= int(plain[:9]) <= most:
+        raise ValidationError(f"「{words}」は、1から{most:,}までの数で入力してください。")
+    return int(plain)
+
+
+def _pages(text: str) -> int | None:
+    return _number(text, "枚数", _MOST_PAGES) if text else None
+
+
+def _place(text: str, documents: int) -> int:
+    """The row of the document that is meant; the only one where none was typed."""
+    if not documents:
+        raise ValidationError("先に対象文書を入力してください。")
+    if not text and documents == 1:
+        return 1
+    return _number(text, "文書の行", documents)

@@ -1,0 +1,329 @@
+"""決定: what becomes of a request or a part of it, when that was told, and how it is taken back."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, fields
+from datetime import date, timedelta
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Q
+
+from common.wareki import format_date
+from disclosures.appeals.rules import check_full_grant
+from disclosures.cases import related_rows
+from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.services.entries import enter, take_back, write
+from disclosures.cases.services.rows import locked, locked_row, require_day, settled_status
+from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
+from disclosures.deadlines.services.deadlines import save_recounted
+from disclosures.decisions.outcomes import ACCEPTING, REASONED, SHOWING, outcomes_of
+from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
+from disclosures.decisions.services.referring import spare_departments
+from disclosures.decisions.services.transfers import require_conferred
+from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
+from disclosures.requesters.services.people import unproven
+from history.errors import DomainError
+from history.writing import Actor
+
+
+class NotYetDecidable(DomainError):
+    """まだ決定できない請求: something that the decision rests on is still waited for."""
+
+    def __init__(self, waits: Sequence[str]) -> None:
+        super().__init__(f"決定できません。{''.join(waits)}")
+
+
+class OutcomeInUse(DomainError):
+    """もとになっている決定: an execution, a complaint or a notice to a recipient rests on it."""
+
+    def __init__(self, what: str) -> None:
+        super().__init__(f"この決定には{what}があります。先にその登録を取り消してください。")
+
+
+class NothingToNotify(DomainError):
+    """通知しない結果: who withdraws a request knows it."""
+
+    def __init__(self) -> None:
+        super().__init__("取下げには、決定の通知はありません。")
+
+
+@dataclass(frozen=True)
+class Scope:
+    """決定の対象: some documents, a part in words, or, without either, all that is left of the request.
+
+    `leaves_rest`: more of the request is decided later (法第84条).
+    """
+
+    documents: Sequence[Document] = ()
+    part: str = ""
+    leaves_rest: bool = False
+
+
+@dataclass(frozen=True)
+class Particulars:
+    """What only some decisions have; each is the `Outcome` field of its name."""
+
+    organ: Organ = None
+    is_as_wished: bool | None = None
+    basis: str = ""
+    unheard: str = ""
+    transferred_to: str = ""
+    conferred_on: date | None = None
+
+
+def waits(case: DisclosureRequest, on: date) -> list[str]:
+    """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
+    found = []
+    if any(row.corrected_on is None for row in related_rows.standing(case, "corrections")):
+        found.append("補正が完了していません。")
+    if missing := unproven(case):
+        found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
+    asked = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
+    if names := "、".join(row.department.name for row in asked):
+        found.append(f"{names}の回答を待っています。")
+    heard = [row.due_on for row in related_rows.standing(case, "third_parties") if row.answered_on is None]
+    if heard and max(heard) >= on:
+        found.append(f"第三者の意見書を待っています（{format_date(max(heard))}まで）。")
+    return found
+
+
+def is_held_by_nobody(case: DisclosureRequest) -> bool:
+    """Whether every department that was asked has said that it holds nothing, and no document was entered."""
+    answers = set(case.referrals.standing().values_list("is_held", flat=True))
+    return answers == {False} and not case.documents.standing().exists()
+
+
+@transaction.atomic
+def decide_request(
+    case: DisclosureRequest,
+    *,
+    kind: OutcomeKind,
+    decided_on: date,
+    scope: Scope,
+    reason: str,
+    on: date,
+    actor: Actor,
+    particulars: Particulars | None = None,
+) -> Outcome:
+    """開示決定等: one result for what `scope` names; the request is decided once nothing of it is left.
+
+    A day after the deadline is taken: late is late, and the pages say so. 却下 waits for nothing, since a 補正 that was
+    not made is what it is for. Raises NotYetDecidable, WrongDay, ValidationError.
+    """
+    case = locked(case, actor, "decide_request")
+    if kind != OutcomeKind.DISMISSED and (missing := waits(case, on)):
+        raise NotYetDecidable(missing)
+    require_day(case, "決定した日", decided_on, on)
+    _check_kind(case, kind, reason)
+    documents = _concerned(case, scope)
+    _check_documents(kind, documents)
+    given = particulars or Particulars()
+    if kind != OutcomeKind.EXISTENCE_REFUSED:  # which is the same whoever holds something
+        _check_holder(case, documents, given.organ)
+    _check_basis(case, kind, documents, reason, given)
+    _check_hearings(case, kind, documents, decided_on)
+    deciders = [organ for one in documents for organ in Holders(case).of_document(one, given.organ)]
+    check_full_grant(case, kind, decided_on, deciders or [given.organ])
+    _check_transfer(case, kind, decided_on, given)
+    values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
+    outcome = _record(case, values, scope, documents, reason, actor, "decide_request")
+    _spare_if_over(case, on)
+    return outcome
+
+
+@transaction.atomic
+def withdraw_request(
+    case: DisclosureRequest,
+    *,
+    withdrawn_on: date,
+    documents: Sequence[Document] = (),
+    part: str = "",
+    on: date,
+    actor: Actor,
+) -> Outcome:
+    """取下げ of all that is not decided yet, or of some documents or a part in words: then the rest goes on.
+
+    Nobody has to answer for a request that is withdrawn. Raises WrongDay, ValidationError.
+    """
+    case = locked(case, actor, "withdraw_request")
+    require_day(case, "取り下げた日", withdrawn_on, on)
+    scope = Scope(documents, part, leaves_rest=bool(part.strip()))
+    concerned = _concerned(case, scope)
+    values = {"kind": OutcomeKind.WITHDRAWN, "decided_on": withdrawn_on}
+    outcome = _record(case, values, scope, concerned, "", actor, "withdraw_request")
+    _spare_if_over(case, on)
+    return outcome
+
+
+@transaction.atomic
+def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Actor) -> Outcome:
+    """決定の通知: on which day the person was told. Raises NothingToNotify, OutcomeInUse, WrongDay, ValidationError."""
+    outcome = locked_row(outcome, actor, "notify_outcome")
+    if outcome.kind == OutcomeKind.WITHDRAWN:
+        raise NothingToNotify
+    _refuse_used(outcome, executions="実施の記録")
+    require_day(outcome.case, "通知した日", notified_on, on)
+    require_conferred(outcome)
+    outcome.notified_on = notified_on
+    outcome.full_clean()
+    return outcome.save_as(actor, action="notify_outcome")
+
+
+@transaction.atomic
+def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
+    """決定の取消し: its documents wait for another one, and the request is open again.
+
+    Raises OutcomeInUse, ReasonRequired.
+    """
+    outcome = locked_row(outcome, actor, "remove_outcome")
+    _refuse_used(outcome, executions="実施の記録", appeals="審査請求")
+    case = outcome.case
+    if case.authority_lost_on is not None:
+        raise OutcomeInUse("代理人の資格喪失の届出")
+    if outcome.kind in ACCEPTING and case.recipient_notices.standing().exists():
+        raise OutcomeInUse("提供先への通知の記録")
+    take_back(outcome, actor, "remove_outcome", reason)
+    for document in outcome.documents.standing():
+        document.outcome = None
+        document.save_as(actor, action="remove_outcome", reason=reason)
+    save_recounted(case, actor, "remove_outcome", reason)
+    if case.status != RequestStatus.OPEN:
+        case.status = RequestStatus.OPEN
+        case.full_clean()
+        case.save_as(actor, action="remove_outcome", reason=reason)
+    return outcome
+
+
+def _record(
+    case: DisclosureRequest,
+    values: Mapping[str, Any],
+    scope: Scope,
+    documents: Sequence[Document],
+    reason: str,
+    actor: Actor,
+    action: str,
+) -> Outcome:
+    """Write the result, tie its documents to it, and let the state of the locked request follow."""
+    outcome = Outcome(case=case)
+    texts = {"part": scope.part, "reason": reason}
+    if documents:  # one that is decided cannot come a second time
+        write(outcome, actor, action, values, texts)
+    else:
+        outcome, _is_new = enter(outcome, actor, action, values, texts)
+    for document in documents:
+        document.outcome = outcome
+        document.save_as(actor, action=action)
+    save_recounted(case, actor, action)
+    if not scope.leaves_rest and not undecided(case).exists():
+        _settle(case, actor, action)
+    return outcome
+
+
+def _settle(case: DisclosureRequest, actor: Actor, action: str) -> None:
+    case.status = settled_status(case)
+    case.full_clean()
+    case.save_as(actor, action=action)
+
+
+def _spare_if_over(case: DisclosureRequest, on: date) -> None:
+    if case.status != RequestStatus.OPEN:
+        spare_departments(case, on)
+
+
+def _check_kind(case: DisclosureRequest, kind: OutcomeKind, reason: str) -> None:
+    words = outcomes_of(case)
+    if kind not in words or kind == OutcomeKind.WITHDRAWN:
+        raise ValidationError({"kind": f"{case.get_kind_display()}には、この決定を選択できません。"})
+    if is_barred(case, kind):
+        raise ValidationError({"kind": EXCHANGE_RECORD_NOTE})
+    if kind in REASONED and not reason.strip():
+        raise ValidationError({"reason": f"「{words[kind]}」には、理由が必要です。"})
+
+
+def _check_holder(case: DisclosureRequest, documents: Sequence[Document], chosen: Organ) -> None:
+    """Each document has one holder, and `chosen` decides nothing that only others hold. Raises ValidationError."""
+    holders = Holders(case)
+    organs = [holders.of_document(document, chosen) for document in documents]
+    if any(len(some) > 1 for some in organs):
+        message = "所管課の回答にない文書があります。その文書を保有する実施機関を選択してください。"
+        raise ValidationError({"organ": message})
+    if chosen is not None and organs and [holders.organ_of(chosen)] not in organs:
+        raise ValidationError({"organ": "決定するのは、対象の文書を保有する実施機関です。選択を外してください。"})
+
+
+def _check_basis(
+    case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], reason: str, given: Particulars
+) -> None:
+    """法第86条第2項: a disclosure on a special basis follows the hearing of the third party. Raises ValidationError."""
+    if not given.basis:
+        if given.unheard:
+            raise ValidationError({"basis": "意見照会をしない理由を選択したときは、開示の根拠も選択してください。"})
+        return
+    if kind not in SHOWING:
+        raise ValidationError({"basis": "この根拠は、開示する決定の場合のみ選択します。"})
+    if not reason.strip():
+        raise ValidationError({"reason": "この根拠により開示する理由を入力してください。"})
+    if given.unheard == Unheard.NOBODY and given.basis != SpecialBasis.DISCRETION:
+        raise ValidationError({"unheard": "この根拠で開示するのは第三者に関する情報です。意見照会が必要です。"})
+    heard = case.third_parties.standing().filter(Q(document=None) | Q(document__in=documents), basis=given.basis)
+    if not given.unheard and not heard.exists():
+        message = (
+            "この根拠で開示する前に、同じ根拠を示して第三者に意見照会をしてください（法第86条第2項）。"
+            "第三者の所在が判明しないときなどは、「意見照会をしない理由」を選択してください。"
+        )
+        raise ValidationError({"basis": message})
+
+
+def _check_hearings(case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], day: date) -> None:
+    """法第86条第2項: a disclosure is dated after the 意見書 or the time given for it. Raises ValidationError."""
+    if kind not in SHOWING:
+        return
+    hearings = case.third_parties.standing().filter(Q(document=None) | Q(document__in=documents)).exclude(basis="")
+    ends = [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
+    if ends and day < max(ends):
+        message = (
+            "開示の決定は、第三者の意見書が届いた後、またはその提出期限の後に行います（法第86条第2項）。"
+            f"{format_date(max(ends), 'weekday')}以降の日を入力してください。"
+        )
+        raise ValidationError({"decided_on": message})
+
+
+def _check_transfer(case: DisclosureRequest, kind: OutcomeKind, decided_on: date, given: Particulars) -> None:
+    """法第85条第1項, 第96条第1項: the 協議 comes first. Raises ValidationError."""
+    if kind != OutcomeKind.TRANSFERRED and (given.transferred_to or given.conferred_on):
+        raise ValidationError({"transferred_to": "移送先と協議をした日は、移送の場合のみ入力します。"})
+    if given.conferred_on is not None and not case.received_on <= given.conferred_on <= decided_on:
+        raise ValidationError({"conferred_on": "協議をした日は、請求のあった日から移送を決定した日までの日です。"})
+
+
+def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:
+    """The documents that the result is about, those of `scope` or all that are left. Raises ValidationError."""
+    left = list(undecided(case))
+    if scope.leaves_rest and not scope.documents and not scope.part.strip():
+        raise ValidationError(
+            {"part": "一部のみを決定するときは、対象の文書を選択するか、対象の部分を入力してください。"}
+        )
+    if not scope.documents:
+        return [] if scope.part.strip() else left
+    if not set(scope.documents) <= set(left):
+        raise ValidationError({"documents": "選択した文書に、決定済みの文書が含まれています。"})
+    return [document for document in left if document in scope.documents]
+
+
+def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
+    """What is withheld has to fit the result. Raises ValidationError."""
+    withheld = withholds(documents)
+    if kind == OutcomeKind.ABSENT and documents:
+        raise ValidationError({"kind": "対象の文書があります。対象の部分を入力するか、対象文書を削除してください。"})
+    if kind == OutcomeKind.FULL and withheld:
+        raise ValidationError({"kind": "開示しない部分のある文書は、全部開示にできません。"})
+    if kind == OutcomeKind.PARTIAL and not withheld:
+        raise ValidationError({"kind": PARTIAL_NEEDS_PARTS})
+
+
+def _refuse_used(outcome: Outcome, **used: str) -> None:
+    """`used`: related rows that must not be there, with what people call them."""
+    for name, words in used.items():
+        if getattr(outcome, name).standing().exists():
+            raise OutcomeInUse(words)

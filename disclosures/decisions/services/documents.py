@@ -1,0 +1,158 @@
+"""対象文書: what a department or the office found, and which parts of it are withheld, on which ground and why."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field
+from itertools import zip_longest
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Max, QuerySet
+
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import locked
+from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind, Referral, RequestStatus, Withholding
+from history.errors import DomainError
+from history.writing import Actor
+
+PARTIAL_NEEDS_PARTS = "部分開示には、対象文書と、その開示しない部分および理由の入力が必要です。"
+
+
+class NoSuchGround(DomainError):
+    """ない条文: a ground of the other regime, one that did not hold on the day, or one that a ward does not have."""
+
+    def __init__(self, ground: Ground) -> None:
+        super().__init__(
+            f"「{ground.article}」は、この請求に応じない理由にできません。一覧の条文から選択してください。"
+        )
+
+
+@dataclass(frozen=True)
+class Held:
+    """不開示部分: which part, on which ground (None: the ordinance, whose heads no source says), and why."""
+
+    part: str
+    reason: str
+    ground: Ground | None = None
+
+
+@dataclass(frozen=True)
+class Found:
+    """対象文書 as it was typed, with what of it is withheld."""
+
+    title: str
+    pages: int | None = None
+    withheld: Sequence[Held] = field(default_factory=tuple)
+
+
+def grounds_of(case: DisclosureRequest) -> QuerySet:
+    """応じない理由 for the kind, the regime and the day of the request; none under the ordinance."""
+    return Ground.objects.as_of(case.received_on).filter(regime=case.regime, kind=case.kind)
+
+
+def undecided(case: DisclosureRequest) -> QuerySet:
+    """対象文書 about which nothing is decided yet."""
+    return case.documents.standing().filter(outcome=None)
+
+
+def withholds(documents: Iterable[Document]) -> bool:
+    """Whether any of them has a part that is withheld, as a 部分開示 needs."""
+    return Withholding.objects.standing().filter(document__in=documents).exists()
+
+
+@transaction.atomic
+def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int, actor: Actor) -> DisclosureRequest:
+    """対象文書の編集 by the office: exactly these, beside what is decided already; none left means decided.
+
+    Raises StaleEdit, NoSuchGround, ValidationError.
+    """
+    case = locked(case, actor, "edit_documents")
+    case.check_lock(lock)
+    had_some = undecided(case).exists()
+    write_documents(case, found, undecided(case), actor, "edit_documents")
+    if had_some and not undecided(case).exists() and _is_decided_by_documents(case):
+        case.status = RequestStatus.DECIDED  # what was left is not part of the request after all
+    case.full_clean()
+    return case.save_as(actor, action="edit_documents")
+
+
+def write_documents(
+    case: DisclosureRequest,
+    found: Sequence[Found],
+    among: QuerySet,
+    actor: Actor,
+    action: str,
+    referral: Referral | None = None,
+) -> None:
+    """Exactly `found` in place of the documents `among`; `referral`: the answer to which new ones belong.
+
+    A document keeps its row by its title, else by its place. Raises NoSuchGround, ValidationError.
+    """
+    known = set(grounds_of(case))
+    pairs = _paired(list(among), found)
+    for row, one in pairs:
+        answer = referral if row is None else row.referral
+        is_outside = answer is not None and is_outside_the_act(case, answer.department)
+        for held in one.withheld if one else ():
+            if held.ground is not None or not is_outside:  # the assembly's grounds are those of its own ordinance
+                _check_ground(held, known)
+    last = case.documents.standing().aggregate(last=Max("position"))["last"]
+    following = 0 if last is None else last + 1
+    for row, one in pairs:
+        if one is None:
+            _drop(row, actor, action)
+            continue
+        values = {"pages": one.pages}
+        if row is None:
+            row, following = Document(case=case, referral=referral, position=following), following + 1
+        row = write(row, actor, action, values, {"title": one.title})
+        _write_withheld(row, one.withheld, actor, action)
+
+
+def _is_decided_by_documents(case: DisclosureRequest) -> bool:
+    """Whether there are results, each about documents: of a part in words nobody knows what is left."""
+    shown = case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN)
+    about_documents = case.documents.standing().exclude(outcome=None).values("outcome")
+    return shown.exists() and not case.outcomes.standing().exclude(pk__in=about_documents).exists()
+
+
+def _check_ground(one: Held, known: Collection[Ground]) -> None:
+    if one.ground is not None and one.ground not in known:
+        raise NoSuchGround(one.ground)
+    if one.ground is None and known:
+        raise ValidationError(f"「{one.part}」を開示しない条文を選択してください。")
+
+
+def _paired(rows: list[Document], found: Sequence[Found]) -> list[tuple[Document | None, Found | None]]:
+    """Each typed document with its row, or without one; then the rows that nobody typed again."""
+    pairs: list[tuple[Document | None, Found | None]] = []
+    rest, others = list(rows), []
+    for one in found:
+        same = next((row for row in rest if row.opened("title") == one.title.strip()), None)
+        if same is None:
+            others.append(one)
+        else:
+            rest.remove(same)
+            pairs.append((same, one))
+    return pairs + list(zip_longest(rest, others))
+
+
+def _write_withheld(document: Document, withheld: Sequence[Held], actor: Actor, action: str) -> None:
+    rows = list(document.withholdings.standing()) if document.pk else []
+    for place, (row, one) in enumerate(zip_longest(rows, withheld)):
+        if one is None:
+            row.is_removed = True
+            row.save_as(actor, action=action)
+            continue
+        row = row or Withholding(case=document.case, document=document)
+        row.case = document.case
+        values = {"ground": one.ground, "position": place}
+        write(row, actor, action, values, {"part": one.part, "reason": one.reason})
+
+
+def _drop(document: Document, actor: Actor, action: str) -> None:
+    if document.originals.standing().exists():
+        raise ValidationError(f"「{document.opened('title')}」には原本があります。先に原本を取り消してください。")
+    for row in (*document.withholdings.standing(), document):
+        row.is_removed = True
+        row.save_as(actor, action=action)

@@ -1,0 +1,188 @@
+"""所管課への照会: departments are asked, each answers for itself, and an answer may go back to it."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+
+from common.municipality import localize
+from common.wareki import format_date
+from disclosures.cases.services.entries import enter, take_back, write
+from disclosures.cases.services.rows import RowTakenBack, locked, require
+from disclosures.decisions.services.documents import Found, write_documents
+from disclosures.models import DisclosureRequest, Referral, Withholding
+from disclosures.requesters.services.people import read_data_subject
+from history.errors import DomainError
+from history.writing import Actor
+from notices.services import tell
+from organization.charge_holders import holders
+from organization.models import Department, Role
+from records.services.campaigns import require_due, tell_department
+
+
+class AlreadyAnswered(DomainError):
+    """回答ずみ: an answer changes only after the office has given it back."""
+
+    def __init__(self) -> None:
+        super().__init__(localize("この照会は回答済みです。修正するときは、情報公開課に差戻しを依頼してください。"))
+
+
+class NotAnswered(DomainError):
+    """回答のない照会: there is nothing to give back."""
+
+    def __init__(self) -> None:
+        super().__init__("この照会は未回答です。")
+
+
+class NoLongerAsked(DomainError):
+    """A department that has answered has no need to know whose records they are."""
+
+    def __init__(self) -> None:
+        super().__init__("回答済みの照会では、対象者を表示できません。")
+
+
+class DocumentsDecided(DomainError):
+    """決定ずみの文書: what has been decided upon is not taken from under the decision."""
+
+    def __init__(self) -> None:
+        super().__init__("この課の文書は決定済みです。先に決定を取り消してください。")
+
+
+@transaction.atomic
+def refer_request(
+    case: DisclosureRequest, *, departments: Sequence[Department], question: str, due_on: date, on: date, actor: Actor
+) -> DisclosureRequest:
+    """所管課への照会: each of `departments` is asked, and told by the number alone that something waits.
+
+    Raises DuePassed, ValidationError (nobody chosen, a department asked before).
+    """
+    case = locked(case, actor, "refer_request")
+    require_due(due_on, on)
+    if not departments:
+        raise ValidationError({"departments": "照会する課を選択してください。"})
+    for department in departments:
+        row = Referral(case=case, department=department)
+        values = {"department": department, "asked_on": on, "due_on": due_on}
+        row, is_new = enter(row, actor, "refer_request", values, {"question": question})
+        if is_new:
+            tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on)
+    return case
+
+
+def may_identify(referral: Referral) -> bool:
+    """Whether the department is still looking for the records."""
+    return referral.answered_on is None
+
+
+@transaction.atomic
+def identify_person(referral: Referral, *, purpose: str, actor: Actor) -> dict[str, str]:
+    """照会の対象者の閲覧 by the department that is asked; logged with its purpose. Raises NoLongerAsked."""
+    referral = _locked(referral, actor, "identify_person")
+    if not may_identify(referral):
+        raise NoLongerAsked
+    return read_data_subject(referral.case, purpose=purpose, actor=actor, action="identify_person")
+
+
+@transaction.atomic
+def answer_referral(
+    referral: Referral, *, is_held: bool, found: Sequence[Found], opinion: str, lock: int, on: date, actor: Actor
+) -> Referral:
+    """照会への回答: whether the department holds it, the documents with what to withhold, and its opinion.
+
+    The office is told. Raises AlreadyAnswered, StaleEdit, NoSuchGround, ValidationError.
+    """
+    referral = _locked(referral, actor, "answer_referral")
+    if referral.answered_on is not None:
+        raise AlreadyAnswered
+    referral.check_lock(lock)
+    if found and not is_held:
+        raise ValidationError({"documents": "保有していないときは、対象文書を空欄にしてください。"})
+    if is_held and not found:
+        raise ValidationError({"documents": "保有している文書を、1件以上入力してください。"})
+    case = referral.case
+    decided = _decided_documents(referral)
+    write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
+    if _decided_documents(referral) != decided:
+        message = (
+            "決定済みまたは取下げ済みの文書は、変更も削除もできません。その文書は、元の内容のまま回答してください。"
+        )
+        raise ValidationError({"documents": message})
+    values = {"is_held": is_held, "answered_on": on}
+    write(referral, actor, "answer_referral", values, {"opinion": opinion, "return_reason": ""})
+    for user in holders([Role.OFFICE], on):
+        tell(user, f"{_named(case)}の照会に、{referral.department.name}が回答しました。", case.get_absolute_url())
+    return referral
+
+
+@transaction.atomic
+def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, actor: Actor) -> Referral:
+    """回答の差戻し with a reason that only the department reads; what it answered stays in its boxes.
+
+    Raises NotAnswered, DocumentsDecided, DuePassed, ValidationError.
+    """
+    referral = _locked(referral, actor, "return_referral")
+    if referral.answered_on is None:
+        raise NotAnswered
+    _refuse_decided(referral)
+    require_due(due_on, on)
+    if not reason.strip():
+        raise ValidationError({"reason": "差戻しの理由を入力してください。"})
+    values = {"answered_on": None, "is_held": None, "due_on": due_on}
+    write(referral, actor, "return_referral", values, {"return_reason": reason})
+    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on)
+    return referral
+
+
+@transaction.atomic
+def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) -> Referral:
+    """照会の取消し: the department no longer sees the request; what it found stays with the office.
+
+    Raises DocumentsDecided, ReasonRequired.
+    """
+    referral = _locked(referral, actor, "remove_referral")
+    _refuse_decided(referral)
+    if referral.answered_on is None:
+        _spare(referral, f"{_named(referral.case)}の照会は取り消されました。", on)
+    return take_back(referral, actor, "remove_referral", reason)
+
+
+def spare_departments(case: DisclosureRequest, on: date) -> None:
+    """回答の不要の知らせ, once the request is over, to the departments that had still to answer."""
+    for referral in case.referrals.standing().filter(answered_on=None).select_related("department"):
+        _spare(referral, f"{_named(case)}の処理は終了しました（{case.get_status_display()}）。", on)
+
+
+def _spare(referral: Referral, words: str, on: date) -> None:
+    """The notice leads to the first page: the referral is out of sight, or can no longer be answered."""
+    for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
+        tell(user, f"{words}照会への回答は不要です。", reverse("home"))
+
+
+def _locked(referral: Referral, actor: Actor, action: str) -> Referral:
+    """The referral as it stands, its request under lock: a department is asked about its own row, not the request."""
+    case = DisclosureRequest.objects.select_for_update(of=("self",)).select_related("key").get(pk=referral.case_id)
+    found = Referral.objects.standing().select_related("department").filter(pk=referral.pk).first()
+    if found is None:
+        raise RowTakenBack
+    require(actor, action, found, case)
+    found.case = case
+    return found
+
+
+def _refuse_decided(referral: Referral) -> None:
+    if referral.documents.standing().exclude(outcome=None).exists():
+        raise DocumentsDecided
+
+
+def _decided_documents(referral: Referral) -> list[tuple[object, ...]]:
+    """What they say. 却下 and 取下げ wait for no answer, so one that was returned may have such documents."""
+    documents = referral.documents.standing().exclude(outcome=None)
+    parts = Withholding.objects.standing().filter(document__in=documents)
+    return [*documents.values_list("pk", "title", "pages"), *parts.values_list("pk", "part", "ground", "reason")]
+
+
+def _named(case: DisclosureRequest) -> str:
+    """A notice names a request by nothing but its number."""
+    return f"開示等請求（{case.number}）"

@@ -1,0 +1,129 @@
+"""対象文書と決定のページ."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.urls import reverse
+
+from common.wareki import format_date
+from disclosures.cases import special_rules
+from disclosures.cases.forms.parts import DayForm, RemovalForm
+from disclosures.cases.holders import Holders
+from disclosures.cases.steps.progress import TO_DECISION, TO_ISSUE, TO_LETTER
+from disclosures.cases.views.answering import RequestFormView
+from disclosures.cases.views.rows import DayFormView, RowFormView
+from disclosures.decisions.forms.deciding import DecideRequestForm, WithdrawRequestForm
+from disclosures.decisions.forms.documents import EditDocumentsForm
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.services import deciding as services
+from disclosures.decisions.services import documents
+from disclosures.kinds import RequestKind
+from disclosures.letters import services as letters
+from disclosures.models import RequestStatus
+from disclosures.requesters.services import representation
+from disclosures.requesters.views.reading import documents_shown
+from web.refusals import refusals_as_message
+
+NOTHING_HELD = "照会した課は全て、保有していないと回答しています。"
+
+
+class EditDocumentsView(RequestFormView):
+    form_class = EditDocumentsForm
+    form_takes = {"case": "object"}
+    service = documents.edit_documents
+    heading = "対象文書"
+    template_name = "disclosures/edit_documents.html"
+    context_object_name = "case"
+
+    def get_back_url(self) -> str:
+        if self.then != TO_DECISION:
+            return super().get_back_url()
+        return f"{reverse('decide_request', args=[self.object.pk])}?then={TO_LETTER}"
+
+    def get_next_url(self, result: Any) -> Any:
+        """Deleting the last undecided document can leave nothing to decide."""
+        return self.get_back_url() if result.status == RequestStatus.OPEN else result
+
+
+class DecideRequestView(RequestFormView):
+    form_class = DecideRequestForm
+    form_takes = {"case": "object", "on": "today"}
+    service = services.decide_request
+    heading = "決定"
+    template_name = "disclosures/decide_request.html"
+    context_object_name = "case"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "決定して通知書を作成" if self.then == TO_LETTER else "決定"
+
+    def get_next_url(self, result: Any) -> Any:
+        """The decision is saved also where its letter cannot be drafted."""
+        if self.then == TO_LETTER:
+            with refusals_as_message(self.request):
+                letter = letters.draft_first_notice(result, on=self.today, actor=self.user)
+                return f"{reverse('edit_letter', args=[letter.case_id, letter.pk])}?then={TO_ISSUE}"
+        return super().get_next_url(result)
+
+    def perform(self, form: Any) -> Any:
+        outcome, due_on = super().perform(form), self.object.due_on
+        if due_on is not None and outcome.decided_on > due_on:
+            messages.warning(self.request, f"決定の期限（{format_date(due_on)}）を経過した後の決定です。")
+        if outcome.kind in SHOWING and self._nothing_held():
+            messages.warning(self.request, f"{NOTHING_HELD}開示の決定が誤りのときは、決定を取り消してください。")
+        return outcome
+
+    def _nothing_held(self) -> bool:
+        return self.object.kind == RequestKind.DISCLOSURE and services.is_held_by_nobody(self.object)
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if self._nothing_held() else []
+        return {
+            "documents_url": f"{reverse('edit_documents', args=[self.object.pk])}?then={TO_DECISION}",
+            "waits": services.waits(self.object, self.today),
+            "special_notes": [*absent, *special_rules.notes(self.object, Holders(self.object).bodies())],
+            "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
+        }
+
+
+class WithdrawRequestView(RequestFormView):
+    form_class = WithdrawRequestForm
+    form_takes = {"case": "object", "on": "today"}
+    service = services.withdraw_request
+    heading = "取下げ"
+    submit_label = "取下げを登録"
+
+
+class ReportAuthorityLossView(RequestFormView):
+    form_class = DayForm
+    service = representation.report_authority_loss
+    heading = "代理人の資格喪失の届出"
+    explanation = (
+        "開示を受ける前に書面で届出があると、開示請求は取り下げられたものとみなされます（令第22条第4項、第5項）。"
+    )
+    submit_label = "登録"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"name": "reported_on", "label": "届出のあった日", "on": self.today}
+
+
+class RevokeAuthorityLossView(RequestFormView):
+    form_class = RemovalForm
+    service = representation.revoke_authority_loss
+    heading = "代理人の資格喪失の届出の取消し"
+    submit_label = "取消しを確定"
+
+
+class NotifyOutcomeView(DayFormView):
+    service = services.notify_outcome
+    heading = "決定の通知"
+    rows = "outcomes"
+    day_field = ("notified_on", "通知した日")
+
+
+class RemoveOutcomeView(RowFormView):
+    form_class = RemovalForm
+    service = services.remove_outcome
+    heading = "決定の取消し"
+    submit_label = "取消しを確定"
+    rows = "outcomes"

@@ -1,0 +1,135 @@
+"""所管課への照会のページ: the office asks, each department answers on a page of its own."""
+
+from typing import Any
+
+from django.db.models import F
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_GET
+
+from disclosures.cases.forms.parts import RemovalForm
+from disclosures.cases.views.answering import AsksByDayView, RequestFormView, find_open
+from disclosures.cases.views.number_columns import number_options
+from disclosures.decisions.forms.documents import AnswerReferralForm
+from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
+from disclosures.decisions.services import referring as services
+from disclosures.models import Referral
+from disclosures.requesters.forms import LookForm
+from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
+from disclosures.requesters.views.reading import documents_shown, opened
+from organization import rules
+from web.columns import Column
+from web.lists import ListView
+from web.routes import link_to
+
+
+class ReferralListView(ConfidentialMixin, ListView):
+    title = "開示等請求の照会"
+    caption = "自課への開示等請求の照会。回答待ちの照会から表示します。"
+    queryset = Referral.objects.select_related("case", "department")
+    ordering = [F("answered_on").desc(nulls_first=True), "due_on", "pk"]
+    only = ["case__fiscal_year", "case__serial", "case__kind", "department__name", "asked_on", "due_on", "answered_on"]
+    columns = [
+        Column("受付番号", "case.number", link=link_to("view_referral"), **number_options("case")),
+        Column("請求の種類", "case.get_kind_display"),
+        Column("照会先", "department.name"),
+        Column("照会した日", "asked_on", "num"),
+        Column("回答期限", "due_on", "num"),
+        Column("回答した日", "answered_on", "num"),
+    ]
+
+
+@confidential
+@require_GET
+def view_referral(request: HttpRequest, pk: int) -> HttpResponse:
+    """照会と回答: what is asked for, the question and one department's answer; nothing of who asks."""
+    return _page(request, _find(request, "view_referral", pk))
+
+
+def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: Any) -> HttpResponse:
+    may = rules.allowed(request.user, ["answer_referral", "return_referral", "remove_referral"], referral)
+    may.discard("answer_referral" if referral.answered_on else "return_referral")
+    context = _context(request, referral) | {"may": may} | shown
+    return render(request, "disclosures/referral.html", context, status=status)
+
+
+class ReferRequestView(AsksByDayView):
+    form_class = ReferRequestForm
+    form_takes = {"on": "today", "decide_by": "object.due_on"}
+    service = services.refer_request
+    heading = "所管課への照会"
+    submit_label = "照会"
+
+
+class ReferralFormView(RequestFormView):
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+    @property
+    def subject(self) -> Any:
+        return self.object.case
+
+
+class AnswerReferralView(ReferralFormView):
+    form_class = AnswerReferralForm
+    form_takes = {"case": "object.case"}
+    service = services.answer_referral
+    heading = "照会への回答"
+    submit_label = "回答"
+    template_name = "disclosures/answer_referral.html"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return _context(self.request, self.object)
+
+    def get_back_url(self) -> str:
+        return self.object.get_absolute_url()
+
+
+class IdentifyPersonView(ReferralFormView):
+    form_class = LookForm
+    service = services.identify_person
+    http_method_names = ["post"]  # the form is on the page of the referral
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """The response itself shows the person; no URL does."""
+        return _page(self.request, self.object, person=result)
+
+    def form_invalid(self, form: Any) -> HttpResponse:
+        """The same page, of which the answer's page takes the part with the form."""
+        return _page(self.request, self.object, 422, look_form=form)
+
+
+class ReturnReferralView(AsksByDayView, ReferralFormView):
+    form_class = ReturnReferralForm
+    form_takes = {"on": "today", "decide_by": "object.case.due_on"}
+    service = services.return_referral
+    heading = "回答の差戻し（{object.department.name}）"
+    submit_label = "差戻し"
+    opens_result = True
+
+
+class RemoveReferralView(ReferralFormView):
+    form_class = RemovalForm
+    service = services.remove_referral
+    heading = "照会の取消し（{object.department.name}）"
+    submit_label = "取消しを確定"
+
+
+def _find(request: HttpRequest, action: str, pk: int) -> Referral:
+    rows = Referral.objects.standing().select_related("case__key", "department__parent")
+    return find_open(request, rows, action, pk)
+
+
+def _context(request: HttpRequest, referral: Referral) -> dict:
+    """What both sides read of a referral; an auditor reads the days alone."""
+    reads = rules.may(request.user, "answer_referral") or rules.may(request.user, "return_referral")
+    texts = {name: opened(referral, name, reads=reads) for name in ("question", "opinion", "return_reason")}
+    identifies = services.may_identify(referral) and rules.may_on(request.user, "identify_person", referral)
+    return {
+        "look_form": LookForm(auto_id="id_look_%s", initial={"purpose": "対象文書の検索"}) if identifies else None,
+        "referral": referral,
+        "subject": opened(referral.case, "subject", reads=reads),
+        "texts": texts,
+        "documents": documents_shown(referral.case, referral.documents.standing(), reads=reads),
+        "may_see_course": rules.may(request.user, "view_request_outcome"),
+    }

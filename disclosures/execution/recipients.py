@@ -1,0 +1,79 @@
+"""訂正した情報の提供先: who was being given the data of the departments concerned (旧条例第26条第3項, 法第97条)."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Exists, OuterRef, Q
+
+from disclosures.appeals.decisions import decision_after
+from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects, is_won
+from disclosures.cases import related_rows
+from disclosures.cases.holders import Holders
+from disclosures.decisions.outcomes import ACCEPTING
+from disclosures.kinds import RequestKind
+from disclosures.models import Appeal, DisclosureRequest
+from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
+from registry.impact_subjects import of_departments
+
+
+@dataclass(frozen=True)
+class Recipient:
+    """提供先 as a record in force names it; typed by hand it has none."""
+
+    name: str
+    provision: Provision | None = None
+    linkage: Linkage | None = None
+    business: str = ""
+
+    @property
+    def key(self) -> str:
+        """What a box of the form carries."""
+        record = self.provision or self.linkage
+        return f"{record._meta.model_name}-{record.pk}" if record else ""
+
+    @property
+    def words(self) -> str:
+        """「東京都（外部提供、保育に関する業務）」."""
+        record = self.provision or self.linkage
+        return f"{self.name}（{record._meta.verbose_name}、{self.business}）" if record else self.name
+
+
+def corrected_on(case: DisclosureRequest) -> date | None:
+    """The day of the last decision or ruling to correct; None where nothing is corrected."""
+    if case.kind != RequestKind.CORRECTION:
+        return None
+    decided = [one.decided_on for one in related_rows.standing(case, "outcomes") if one.kind in ACCEPTING]
+    # Not the last decision alone: what an earlier one has corrected stays corrected.
+    won = filter(is_won, related_rows.standing(case, "appeals"))
+    ruled = [one.ruled_on for one in won if one.ruled_on and decision_after(one).corrects]
+    return max([*decided, *ruled], default=None)
+
+
+def untold() -> Q:
+    """The recipients who are owed a notice: the first, or another because a ruling corrected more since."""
+    since = Appeal.objects.standing().filter(case=OuterRef("case"), ruled_on__gt=OuterRef("notified_on"))
+    return Q(notified_on=None, needless_reason="") | Q(Exists(since.filter(corrects(), NOT_CLOSED_SINCE)))
+
+
+def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
+    """Whoever a 外部提供 or 電算結合 in force on `day` names, for the businesses of the departments that hold the data.
+
+    Those that stand on the request already are left out.
+    """
+    referrals = related_rows.standing(case, "referrals")
+    # Where nobody was asked, those who disclosed the data hold it.
+    departments = [row.department for row in referrals if row.is_held] if referrals else Holders(case).departments()
+    if not departments:
+        return []
+    concerned = of_departments(departments, day)
+    wanted = Q(activity__in=concerned.activities) | Q(proposal__department__in=concerned.departments)
+    found = []
+    for model, name in ((ProvisionVersion, "provision"), (LinkageVersion, "linkage")):
+        listed = case.recipient_notices.standing().exclude(**{name: None})
+        rows = model.objects.as_of(day).filter(wanted).exclude(**{f"{name}__in": listed.values(name)})
+        found += [
+            Recipient(row.partner_name, business=row.activity_name, **{name: getattr(row, name)})
+            for row in rows.select_related(name).order_by("pk")
+        ]
+    return found

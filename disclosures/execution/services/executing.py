@@ -1,0 +1,169 @@
+"""開示の実施: when and how what was decided is shown or handed out, and what the copies cost."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.appeals.notices import Wait, wait_of
+from disclosures.appeals.rules import parties_of, rulings_on
+from disclosures.cases.services.entries import enter, write
+from disclosures.cases.services.rows import locked_row, require_day
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.terms import application_deadline, execution_earliest
+from disclosures.execution.services.third_parties import is_told, opponents
+from disclosures.letters.days import announced_days
+from disclosures.models import AppealParty, Execution, Method, Outcome
+from disclosures.redaction.copies import FitCopy
+from disclosures.redaction.handover import hand_over
+from history.errors import DomainError
+from history.writing import Actor
+
+EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived", "paid_on")
+# What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
+EXAMINED = frozenset({Method.ONLINE})
+
+
+class NotExecutable(DomainError):
+    """実施できない決定: nothing is shown, nobody was told, or a third party still has time."""
+
+
+class LateApplication(DomainError):
+    """期限後の申出: taken where there was a good reason for it (法第87条第4項)."""
+
+    def __init__(self, last: date) -> None:
+        super().__init__(
+            f"申出の期限（{format_date(last, 'weekday')}）を経過しています。"
+            "正当な理由があるときは、チェックを入れてください。"
+        )
+
+
+@transaction.atomic
+def execute_disclosure(
+    outcome: Outcome,
+    *,
+    values: Mapping[str, Any],
+    copy: FitCopy | None,
+    on: date,
+    actor: Actor,
+    is_late_excused: bool = False,
+) -> Execution:
+    """開示の実施: `values` of EXECUTION_FIELDS; `copy`: what was sent or given as a file, examined before.
+
+    Raises NotExecutable, LateApplication, WrongDay, ValidationError.
+    """
+    outcome = locked_row(outcome, actor, "execute_disclosure")
+    _check_decision(outcome, values["executed_on"], on)
+    _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
+    if values["method"] in EXAMINED and copy is None:
+        raise ValidationError({"copy": "提供するPDFを選択してください。墨塗りを検査します。"})
+    _check_payment(outcome, values["fee"], values["paid_on"], on)
+    given = {**values, "outcome": outcome, "copy_digest": copy.digest if copy else ""}
+    row, _is_new = enter(Execution(case=outcome.case), actor, "execute_disclosure", given, {})
+    if copy is not None:
+        hand_over(row, copy, actor)
+    return row
+
+
+@transaction.atomic
+def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> Execution:
+    """費用の受取り. Raises WrongDay, ValidationError."""
+    row = locked_row(execution, actor, "pay_fee")
+    _check_payment(row, row.fee, paid_on, on)
+    return write(row, actor, "pay_fee", {"paid_on": paid_on}, {})
+
+
+def earliest(outcome: Outcome) -> date | None:
+    """実施できる最初の日 where a third party objects (法第86条第3項, 第107条第1項); None where nobody does."""
+    days = [wait.since for _, wait in _overruled(outcome)]
+    if opponents(outcome):
+        days.append(outcome.decided_on)
+    return execution_earliest(policy_of(outcome.case), max(days)) if days else None
+
+
+def why_not_executable(outcome: Outcome, on: date) -> str:
+    """What `execute_disclosure` would refuse for today, as a sentence; else empty."""
+    try:
+        _check_decision(outcome, on, on)
+    except DomainError as refusal:
+        return str(refusal)
+    except ValidationError as refusal:
+        return "".join(refusal.messages)
+    return ""
+
+
+def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
+    """The third parties against whom a ruling on this decision discloses, or the decision after it."""
+    parties = [party for appeal in rulings_on(outcome) for party in parties_of(appeal)]
+    return [(party, wait) for party in parties if (wait := wait_of(party))]
+
+
+def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
+    lost_on = outcome.case.authority_lost_on
+    if lost_on is not None and executed_on >= lost_on:
+        raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
+    decision = in_force(outcome, executed_on)
+    if decision.is_suspended:
+        raise NotExecutable(
+            "この開示決定は、裁決により取り消され、または変更されたため、実施できません（行政不服審査法第52条第1項）。"
+            "先に、裁決に基づく決定をして通知してください。"
+        )
+    if not decision.discloses:
+        raise NotExecutable("開示しない決定には、実施はありません。")
+    if (told_on := first_told_on(outcome)) is None:
+        raise NotExecutable("決定を通知した日が未登録です。通知の後に実施してください。")
+    require_day(outcome.case, "実施した日", executed_on, on)
+    if executed_on < told_on:
+        raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
+    _check_objectors(outcome, executed_on)
+    for party, wait in _overruled(outcome):
+        if wait.since <= executed_on:
+            _require_wait(outcome, wait.since, executed_on, wait.article)
+            if not wait.since <= (party.disclosure_told_on or date.max) <= executed_on:
+                raise NotExecutable(f"裁決により開示する旨を、第三者に通知していません（{wait.article}）。")
+
+
+def _check_objectors(outcome: Outcome, executed_on: date) -> None:
+    """法第86条第3項: whoever objected is told first, and has two weeks."""
+    objectors = opponents(outcome)
+    if not objectors:
+        return
+    if not all(is_told(row, outcome) for row in objectors):
+        raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
+    _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
+    if executed_on < (told_on := max(row.told_on for row in objectors)):
+        message = f"実施した日が、反対した第三者に通知した日（{format_date(told_on)}）より前です（法第86条第3項）。"
+        raise ValidationError({"executed_on": message})
+
+
+def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:
+    first = max([execution_earliest(policy_of(outcome.case), since), *announced_days(outcome, since, executed_on)])
+    if executed_on < first:
+        raise NotExecutable(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
+
+
+def _check_application(outcome: Outcome, applied_on: date | None, executed_on: date, *, is_late_excused: bool) -> None:
+    if applied_on is None:
+        return
+    if applied_on > executed_on:
+        raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
+    decision = in_force(outcome, executed_on)
+    told_on = decision.told_on or (decision.appeal.ruled_on if decision.appeal else outcome.notified_on)
+    last = application_deadline(policy_of(outcome.case), told_on)
+    if last is not None and applied_on > last and not is_late_excused:
+        raise LateApplication(last)
+
+
+def _check_payment(row: Outcome | Execution, fee: int, paid_on: date | None, on: date) -> None:
+    if paid_on is None:
+        return
+    if not fee:
+        raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
+    require_day(row.case, "費用の受領日", paid_on, on)
+    outcome = row if isinstance(row, Outcome) else row.outcome
+    if paid_on < outcome.decided_on:
+        raise ValidationError({"paid_on": "費用の受領日が、開示を決定した日より前です。"})

@@ -1,0 +1,85 @@
+"""決定の前後のページ: third parties, the execution with its fee, and who is told of a correction."""
+
+from typing import Any
+
+from disclosures.cases.views.answering import AsksByDayView, RequestFormView
+from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
+from disclosures.execution.forms import afterwards as forms
+from disclosures.execution.recipients import corrected_on
+from disclosures.execution.services import executing, recipients, third_parties
+
+
+class AskThirdPartyView(AsksByDayView):
+    form_class = forms.AskThirdPartyForm
+    form_takes = {"case": "object", "on": "today"}
+    service = third_parties.ask_third_party
+    heading = "第三者への意見照会"
+
+
+class AnswerThirdPartyView(RowFormView):
+    form_class = forms.AnswerThirdPartyForm
+    service = third_parties.answer_third_party
+    heading = "第三者の意見"
+    rows = "third_parties"
+
+
+class TellThirdPartyView(DayFormView):
+    service = third_parties.tell_third_party
+    heading = "第三者への開示決定の通知"
+    rows = "third_parties"
+    day_field = ("told_on", "通知した日")
+
+
+class RemoveThirdPartyView(RemovalView):
+    heading = "第三者への意見照会の取消し"
+    rows = "third_parties"
+
+
+class ExecuteDisclosureView(RowFormView):
+    """What a copy still hides is shown with its places, and nothing is saved."""
+
+    form_class = forms.ExecuteDisclosureForm
+    form_takes = {"outcome": "object", "on": "today", "actor": "user"}
+    service = executing.execute_disclosure
+    heading = "開示の実施"
+    rows = "outcomes"
+    template_name = "disclosures/execute_disclosure.html"
+    error_fields = {executing.LateApplication: "is_late_excused"}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"earliest": executing.earliest(self.object)}
+
+
+class PayFeeView(DayFormView):
+    service = executing.pay_fee
+    heading = "費用の受領"
+    rows = "executions"
+    day_field = ("paid_on", "費用の受領日")
+
+
+class RemoveExecutionView(RemovalView):
+    heading = "開示の実施の取消し"
+    rows = "executions"
+
+
+class ListRecipientsView(RequestFormView):
+    form_class = forms.ListRecipientsForm
+    service = recipients.list_recipients
+    heading = "訂正した情報の提供先"
+    submit_label = "追加"
+
+    def form_options(self) -> dict[str, Any]:
+        """Those in force on the day of the decision are proposed."""
+        return {"case": self.object, "day": corrected_on(self.object) or self.today}
+
+
+class TellRecipientView(RowFormView):
+    form_class = forms.TellRecipientForm
+    service = recipients.tell_recipient
+    heading = "提供先への通知（{object.name}）"
+    rows = "recipient_notices"
+
+
+class RemoveRecipientView(RemovalView):
+    heading = "提供先の取消し"
+    rows = "recipient_notices"

@@ -1,0 +1,11 @@
+"""The page of a request's fee."""
+
+from disclosures.cases.views.answering import RequestFormView
+from disclosures.execution.forms.fees import RequestFeeForm
+from disclosures.execution.services import fees
+
+
+class RecordRequestFeeView(RequestFormView):
+    form_class = RequestFeeForm
+    service = fees.record_request_fee
+    heading = "手数料と減免"

@@ -1,0 +1,156 @@
+"""通知書等の入力らん."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.formfields import WholeDateField
+from common.validators import long_text, reason_text
+from common.wareki import format_date
+from disclosures.cases.forms.conditional import ConditionalForm
+from disclosures.letters import blanks
+from disclosures.letters.carrying import has_own_title
+from disclosures.letters.drafting import Words
+from disclosures.letters.services import HEAD, words_of
+from disclosures.letters.subjects import Subject
+from disclosures.models import Letter
+from printing.letterhead import SEALS
+from printing.prose.cleaning import BAR, clean
+from printing.prose.filling import TO_FILL
+from web.forms import ECHO, CaseForm, area
+
+_EXECUTION = "text_execution"
+
+
+class DraftLetterForm(CaseForm):
+    """通知書等の作成."""
+
+    about = forms.ChoiceField(label="種類")
+    paper_day = WholeDateField(
+        label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。後で変更できます。"
+    )
+
+    def __init__(self, *args: Any, subjects: Sequence[Subject], **kwargs: Any) -> None:
+        """`subjects`: what the request as it stands has to tell."""
+        super().__init__(*args, **kwargs)
+        self.fields["about"].choices = [(subject.key, subject.label) for subject in subjects]
+        self.fields["paper_day"].initial = format_date(timezone.localdate())
+
+
+class LetterForm(ConditionalForm):
+    """通知書等の編集: number, day, addressee, and the text of each section."""
+
+    number = forms.CharField(
+        label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
+    )
+    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。")
+    title = forms.CharField(
+        label="標題", max_length=120, required=False, help_text="様式から標題を作成できなかったため、入力します。"
+    )
+    to_name = forms.CharField(label="宛名", max_length=200, help_text="敬称も入力します。")
+    to_postcode = forms.CharField(label="郵便番号", max_length=10, required=False)
+    to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
+    issuer = forms.CharField(label="発出者", max_length=100, help_text="決定をした実施機関です。")
+    seal = forms.ChoiceField(label="公印", required=False, choices=SEALS)
+    lead = forms.CharField(label="前文", widget=area(3), validators=[long_text])
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, words: Words, to_fill: Sequence[str] = (), **kwargs: Any) -> None:
+        """`to_fill`: the fields with gaps; where there are some, the others are folded away."""
+        super().__init__(*args, **kwargs)
+        if not has_own_title(words):
+            del self.fields["title"]
+        if words["seal"] not in dict(SEALS):  # the layout's own
+            self.fields["seal"].choices = [(words["seal"], words["seal"] or "表示しない"), *SEALS]
+        required = [f"text_{section['key']}" for section in words["sections"] if section["is_required"]]
+        self.needed = frozenset({"number", "title", "seal", *required})
+        self.keys = [section["key"] for section in words["sections"]]
+        for section in words["sections"]:
+            columns = section["columns"]
+            self.fields[f"text_{section['key']}"] = forms.CharField(
+                label=section["heading"],
+                required=False,
+                widget=area(min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14)),
+                validators=[long_text],
+                help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
+            )
+        self.blanks = self._add_blanks(words) if _EXECUTION in to_fill else []
+        if to_fill:
+            shown = {*to_fill, *self.blanks, "number", "paper_day", "lock"} - ({_EXECUTION} if self.blanks else set())
+            self.SECTIONS = (("宛先、発出者および本文", tuple(name for name in self.fields if name not in shown)),)
+
+    def _add_blanks(self, words: Words) -> list[str]:
+        """A field for each blank of 開示の実施, unless the whole text is one."""
+        section = next(one for one in words["sections"] if f"text_{one['key']}" == _EXECUTION)
+        found = [] if section["text"] == TO_FILL else blanks.blanks_of(section["text"], section["heading"])
+        added = {
+            f"blank_{number}": forms.CharField(label=one.label, required=False, max_length=200, help_text=one.help_text)
+            for number, one in enumerate(found, 1)
+        }
+        self.fields |= added
+        self.needed |= set(added)
+        return list(added)
+
+    def clean(self) -> dict[str, Any]:
+        """Put what was typed for the blanks into their text."""
+        given = self.cleaned_data
+        values = [given.get(name, "") for name in self.blanks]
+        if not (any(values) and _EXECUTION in given and "paper_day" in given):
+            return given
+        if given[_EXECUTION].count(TO_FILL) != len(values):
+            self.add_error(_EXECUTION, "本文の未記入の箇所を直接編集したときは、上の個別の欄を空欄にしてください。")
+            return given
+        values, errors = blanks.read(given[_EXECUTION], values, given["paper_day"])
+        for place, error in sorted(errors.items()):
+            self.add_error(self.blanks[place], error)
+        given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
+        return given
+
+    @classmethod
+    def of(cls, letter: Letter) -> dict[str, Any]:
+        """What the boxes show; whoever sees them has been written down."""
+        words = words_of(letter)
+        shown = {name: words[name] for name in (*HEAD, "title", "seal")}
+        shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
+        return shown | {
+            "number": letter.number, "paper_day": format_date(letter.paper_day), "lock": letter.lock,
+        }  # fmt: skip
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = self.cleaned_data
+        optional = {name: given[name] for name in ("title", "seal") if given.get(name)}
+        return {name: given[name] for name in ("number", "paper_day", "lock")} | {
+            "head": {name: given[name] for name in HEAD} | optional,
+            "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
+        }
+
+
+class IssueLetterForm(CaseForm):
+    """通知書等の発出: and why words that a third party reads do not tell who asks, if there are such."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+    is_harmless = forms.BooleanField(label="上記の語句は、請求者を示すものではない")
+    harmless = forms.CharField(
+        label="判断の理由",
+        widget=area(2),
+        validators=[reason_text],
+        help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。",
+    )
+
+    def __init__(self, *args: Any, asks: bool, **kwargs: Any) -> None:
+        """`asks`: whether such words were found."""
+        super().__init__(*args, **kwargs)
+        if not asks:
+            del self.fields["is_harmless"], self.fields["harmless"]
+
+    @classmethod
+    def of(cls, letter: Letter) -> dict[str, Any]:
+        """What the page carries."""
+        return {"lock": letter.lock}
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {name: value for name, value in self.cleaned_data.items() if name != "is_harmless"}

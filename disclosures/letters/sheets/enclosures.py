@@ -1,0 +1,41 @@
+"""The form that goes out with a letter and comes back filled in: the 申出書 of a disclosure, a third party's 意見書."""
+
+from common.regime import Regime
+from common.wareki import format_date
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.sheets.request_form import APPLICATION, OPINION, blank_form
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
+from disclosures.letters.facts import apply_by
+from disclosures.models import Letter, LetterKind, OutcomeKind
+from organization.municipality import organ_name
+from printing.prose.cleaning import BAR
+
+
+def enclosure_of(letter: Letter) -> str:
+    """Which form goes with the letter; empty for none. The forms cite the Act, so the assembly has none."""
+    if letter.case.regime != Regime.ACT or is_outside_the_act(letter.case, letter.organ):
+        return ""
+    if letter.kind == LetterKind.THIRD_PARTY:
+        return OPINION
+    if letter.follows_ruling:
+        return APPLICATION if tells_disclosure(letter) else ""
+    if letter.kind != LetterKind.DECISION or letter.outcome is None:
+        return ""
+    return APPLICATION if OutcomeKind(letter.outcome.kind) in SHOWING and not letter.outcome.is_as_wished else ""
+
+
+def enclosure_html(letter: Letter, words: Words) -> str:
+    """The form with what the letter says of the case. Raises NoLayout."""
+    kind = enclosure_of(letter)
+    texts = {section["key"]: section["text"] for section in words["sections"]}
+    rows = [line.split(BAR) for line in texts.get("documents", "").splitlines()]
+    given = {
+        "organ": organ_name(letter.organ),
+        "notice": f"{format_date(letter.paper_day)}付け　{letter.number}",
+        "information": texts.get("information") or "\n".join(cells[min(1, len(cells) - 1)] for cells in rows),
+        "reply_by": texts.get("answer_by", "") if kind == OPINION else apply_by(letter.case, letter.paper_day),
+        "reply_to": texts.get(CONTACT, ""),
+        "number": letter.case.number,
+    }
+    return blank_form(kind, letter.paper_day, given)

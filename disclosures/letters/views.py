@@ -1,0 +1,289 @@
+"""通知書等のページ: drafted, read, edited, issued, printed; and their panel on the page of the request."""
+
+from datetime import date
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.views.decorators.http import require_GET
+
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
+from disclosures.cases.special_rules import ASSEMBLY_NOTE
+from disclosures.cases.steps.progress import TO_EDITOR, TO_ISSUE
+from disclosures.cases.views.answering import RequestFormView, admit, find_request
+from disclosures.deadlines.services.deadlines import deadline_of
+from disclosures.execution.services.fees import schedule_on
+from disclosures.letters import cautions, services
+from disclosures.letters.drafting import Words, tells_disclosure
+from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
+from disclosures.letters.gaps import Gap, gaps_of, why_barred, why_outdated
+from disclosures.letters.naming import Telling
+from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
+from disclosures.letters.sheets.letters import ADDRESS, LETTER
+from disclosures.letters.subjects import ABOUT, subjects_of
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
+from dispatches.models import Mode, approval_mode
+from dispatches.steps import SUBMIT
+from dispatches.views.mixins import IssueMixin, SubmitMixin
+from organization import rules
+from organization.municipality import organ_name
+from printing import glyphs, output, pdf
+from printing.answering import answer_pdf
+from printing.letterhead import unset_contact
+from web.editing import ActionView
+from web.sheets import sheet_html, sheet_pdf
+from web.word import word_response
+
+_ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
+
+
+def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
+    """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
+    may = rules.allowed(request.user, ["view_letter", "draft_letter", "print_request_form"], case)
+    letters = list(case.letters.with_dispatch().select_related("organ").order_by("paper_day", "pk"))
+    marks = LETTERS.marks([letter.pk for letter in letters])
+    for letter in letters:
+        letter.mark = marks.get(letter.pk, "")
+    is_running = "draft_letter" in may and case.status != RequestStatus.CLOSED
+    return {
+        "letters": letters,
+        "letters_unsent": list(cautions.unsent(case, letters)) if is_running else [],
+        "letters_may": may,
+        "blank_forms": blank_forms(timezone.localdate()).items() if "print_request_form" in may else (),
+    }
+
+
+class DraftLetterView(RequestFormView):
+    form_class = DraftLetterForm
+    service = services.draft_letter
+    heading = "通知書等の作成"
+    submit_label = "下書き作成"
+    success_message = "下書きを作成しました。"
+    opens_result = True
+
+    def form_options(self) -> dict[str, Any]:
+        return {"subjects": subjects_of(self.object)}
+
+    def get_initial(self) -> dict[str, Any]:
+        """The latest thing to tell."""
+        told = [one.key for one in subjects_of(self.object) if one.kind != LetterKind.OWN]
+        return {"about": told[-1]} if told else {}
+
+    def get_next_url(self, result: Any) -> Any:
+        if self.then != TO_EDITOR:
+            return result
+        return f"{reverse('edit_letter', args=[result.case_id, result.pk])}?then={TO_ISSUE}"
+
+
+@confidential
+@require_GET
+def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """通知書等: the sheet as it prints, and what keeps a draft from going out."""
+    letter = _find(request, "view_letter", pk, number)
+    letter.opened_words, telling = services.check_letter(letter, purpose="表示", actor=request.user)
+    is_draft = letter.status == LetterStatus.DRAFT
+    context = {
+        "case": letter.case,
+        "letter": letter,
+        "mark": LETTERS.marks([letter.pk]).get(letter.pk, ""),
+        "fragment": sheet_html(LETTER, letter),
+        "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
+        "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
+        **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),
+    }
+    return render(request, "disclosures/letter.html", context)
+
+
+def _gaps(letter: Letter, words: Words) -> list[Gap]:
+    """A letter may be approved ahead of the day that it bears."""
+    today = timezone.localdate()
+    is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
+    why = services.why_wrong_day(letter, letter.paper_day if is_ahead else today)
+    return [*gaps_of(letter, words), *([Gap("paper_day", "書類の日付", why)] if why else [])]
+
+
+def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:
+    """What keeps a draft from going out, and what its signer should know."""
+    if barred := why_barred(letter.case, letter.kind):
+        return {"barred": barred}
+    notes = []
+    if is_outside_the_act(letter.case, letter.organ):
+        notes.append(ASSEMBLY_NOTE)
+    elif letter.kind in (LetterKind.EXTENSION, LetterKind.MASS):
+        notes += deadline_of(letter.case).notes
+    elif tells_disclosure(letter) and schedule_on(letter.paper_day) is None:
+        notes.append("写しの費用の額と納付方法は、マスタ管理の「手数料と費用」に登録すると、下書きに入ります。")
+    if words["issuer"] == organ_name(letter.organ):
+        notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
+    return {
+        "gaps": _gaps(letter, words),
+        "outdated": why_outdated(letter, words),
+        "telling": telling,
+        "notes": notes,
+        "warnings": list(cautions.warnings_of(letter, words)),
+        "unset": unset_contact(),
+    }
+
+
+@confidential
+@require_GET
+def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """通知書等の印刷: word for word as it stands, or as it went out."""
+    # Without the other joins of `_find`: a kept PDF needs none of them.
+    letter = Letter.objects.filter(case=pk, pk=number).select_related("case__key").first()
+    if letter is None or not rules.may_on(request.user, "view_disclosurerequest", letter.case):
+        raise Http404
+    admit(request, "print_letter", letter.case)
+    return _print(request, letter, LETTER, "印刷")
+
+
+@confidential
+@require_GET
+def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """宛名の印刷 for a window envelope."""
+    return _print(request, _find(request, "print_address", pk, number), ADDRESS, "宛名の印刷")
+
+
+@confidential
+@require_GET
+def export_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """通知書等 as a Word file."""
+    letter = _find(request, "export_letter", pk, number)
+    letter.opened_words = services.open_letter(letter, purpose="Word出力", actor=request.user)
+    about = {"author": organ_name(letter.organ), "day": letter.paper_day, "number": letter.number}
+    return word_response(sheet_html(LETTER, letter), _file_name(letter), **about)
+
+
+@confidential
+@require_GET
+def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """The 申出書 or 意見書 that goes out with a letter."""
+    letter = _find(request, "print_enclosure", pk, number)
+    if not (kind := enclosure_of(letter)):
+        raise Http404
+    words = services.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
+
+    def printed(allow_missing: bool) -> bytes:
+        fragments = output.checked([enclosure_html(letter, words)], allow_missing=allow_missing)
+        return pdf.render(fragments, title=OTHER_FORMS[kind])
+
+    name = f"{_file_name(letter)}-{kind}"
+    return answer_pdf(request, printed, name=name, record=letter, back=letter.get_absolute_url())
+
+
+class LetterFormView(RequestFormView):
+    context_object_name = "letter"
+    opens_result = True
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+    @property
+    def subject(self) -> Any:
+        return self.object.case
+
+
+class EditLetterView(SubmitMixin, LetterFormView):
+    paper_kind = Letter.PAPER_KIND
+    form_class = LetterForm
+    service = services.edit_letter
+    heading = "通知書等の編集"
+    template_name = "disclosures/edit_letter.html"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "保存して確認" if self.then == TO_ISSUE else "保存"
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("issue_letter", args=[result.case_id, result.pk]) if self.then == TO_ISSUE else result
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        letter = self.object
+        if letter.status != LetterStatus.DRAFT:
+            return {}
+        outdated = why_outdated(letter, services.words_of(letter))
+        return {"barred": why_barred(letter.case, letter.kind), "outdated": outdated}
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        """The look is written down before the boxes are filled."""
+        words = services.open_letter(self.object, purpose="編集", actor=self.user)
+        needed = [gap.field for gap in _gaps(self.object, words)] if self.then == TO_ISSUE else []
+        return super().get_form_kwargs() | {"words": words, "to_fill": needed}
+
+
+class IssueLetterView(IssueMixin, LetterFormView):
+    paper_kind = Letter.PAPER_KIND
+    form_class = IssueLetterForm
+    service = services.issue_letter
+    heading = "通知書等の発出"
+    submit_label = "発出"
+    success_message = "発出しました。PDFを印刷して送付してください。"
+    template_name = "disclosures/issue_letter.html"
+
+    @cached_property
+    def checked(self) -> tuple[Words, list[Telling]]:
+        """The words, and those that may tell a third party who asks; reading them is one look."""
+        return services.check_letter(self.object, purpose="発出", actor=self.user)
+
+    def sending_day(self) -> date:
+        return self.today
+
+    def form_options(self) -> dict[str, Any]:
+        return {"asks": self.object.is_to_third_party and bool(self.checked[1])}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        letter, (_, telling) = self.object, self.checked
+        fragment = LETTERS.page(letter, {})
+        context = _before_issuing(letter, letter.opened_words, telling)
+        if "notes" in context and (missing := glyphs.blocking(glyphs.missing(fragment))):
+            names = "、".join(one.name for one in missing)
+            context["notes"].append(f"外字・未対応文字があります（{names}）。このまま発出すると、PDFでは〓になります。")
+        return context | {"fragment": fragment}
+
+    def get_back_url(self) -> str:
+        """After 決裁依頼 there may be other steps to take."""
+        return (self.subject if SUBMIT in self.request.POST else self.object).get_absolute_url()
+
+
+class RedraftLetterView(ConfidentialMixin, ActionView):
+    service = services.redraft_letter
+    success_message = (
+        "下書きを再作成しました。入力した内容は、登録内容や様式が変わった項目を除き、引き継いでいます。"
+        "前の下書きは「取りやめ」として残っています。"
+    )
+    opens_result = True
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+
+class DropLetterView(ConfidentialMixin, ActionView):
+    service = services.drop_letter
+    success_message = "通知書を取りやめました。"
+
+    def get_object(self) -> Any:
+        return _find(self.request, self.url_name, **self.kwargs)
+
+
+def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
+    case = find_request(request, action, pk)
+    rows = Letter.objects.with_dispatch().select_related(*ABOUT, "organ")
+    letter = get_object_or_404(rows, pk=number, case=case)
+    letter.case = case
+    return letter
+
+
+def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
+    letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
+    return sheet_pdf(request, code, letter, _file_name(letter))
+
+
+def _file_name(letter: Letter) -> str:
+    """The request's number alone."""
+    return f"{letter.case.fiscal_year}-{letter.case.serial}"

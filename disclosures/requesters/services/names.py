@@ -1,0 +1,195 @@
+"""氏名のない記録: what stands in clear beside a request must not name anybody, for it outlasts the request's key.
+
+`guard` is asked before every row of a request is saved, about each of its texts that is not encrypted and about the
+reason that goes into the trail. A new column or step is covered without a line here.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache, lru_cache
+from itertools import filterfalse
+from typing import Any
+
+from django.apps import apps
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.db.models.signals import pre_save
+
+from disclosures.letters.naming import key_of
+from disclosures.models import AppealParty, DisclosureRequest, RequesterIdentity, ThirdParty
+from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
+from disclosures.requesters.services import spellings
+from disclosures.requesters.services.spellings import Parts
+from disposal.models import DisposalItem
+from history import actions
+from history.casekeys import CaseKeyErased
+from history.errors import DomainError
+from history.links import Link
+from history.sealed import STAND_IN, SealedField
+from history.writing import current_write
+
+REASON = "reason"
+_NO_TEXT = ("", STAND_IN)
+# Texts that nobody types. A digest may well spell a name: Abe.
+GENERATED = frozenset(
+    {
+        "Erasure.digest", "Erasure.items", "Erasure.remains", "Execution.copy_digest", "Letter.layout_code",
+        "Copy.digest",
+        "DisposalItem.kind", "DisposalItem.number", "DisposalItem.title", "DisposalItem.remains",
+    }
+)  # fmt: skip
+_NAMED = (
+    "「{label}」に、請求者や第三者の氏名（姓や名だけの場合を含む）、住所、電話番号、生年月日は入力しないでください。"
+    "この欄の内容は、履歴に記録され、他の職員にも表示されます。「請求者」「第三者」などと言い換えてください。"
+    "姓や名と同じ語を別の意味で使う場合は、「○○区」「○○地域」のように語を続けるか、別の語にしてください。"
+)
+
+
+class TextAfterErasure(DomainError):
+    """Without the key no name is known, so no text can be checked."""
+
+    def __init__(self, label: str) -> None:
+        super().__init__(f"この請求の内容は消去済みで、氏名の有無を確認できないため、「{label}」は保存できません。")
+
+
+def tables() -> list[Any]:
+    """The tables with rows of a request."""
+    return [model for model in apps.get_models() if issubclass(model, DisclosureRequest | AboutRequest | DisposalItem)]
+
+
+@cache
+def clear_columns(model: Any) -> dict[str, str]:
+    """The labels, by name, of the columns in which a typed text stands in clear."""
+    return {
+        field.name: str(field.verbose_name)
+        for field in model._meta.concrete_fields
+        if isinstance(field, models.CharField | models.TextField)
+        and not (isinstance(field, SealedField) or field.choices or f"{model.__name__}.{field.name}" in GENERATED)
+    }
+
+
+def register_guard() -> None:
+    """Called once, while the application starts."""
+    for model in tables():
+        pre_save.connect(guard, sender=model)
+
+
+def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
+    """Raise ValidationError, at its field, for each new text of the row that names somebody.
+
+    A text that stands there already is in the trail, and hinders no later step: `left_in_clear` tells of it.
+    After the erasure a person's new text raises TextAfterErasure.
+    """
+    write = current_write()
+    texts = {name: text for name in clear_columns(sender) if (text := getattr(instance, name).strip()) not in _NO_TEXT}
+    reason = write.reason if write and write.reason not in (actions.label(write.action), STAND_IN) else ""
+    if write is None or not (texts or reason) or (case := _case_of(instance)) is None:
+        return
+    is_erased = case.key.erased_at is not None
+    if is_erased and write.actor.pk is None:
+        return
+    pattern = re.compile("") if is_erased else pattern_of(case)
+    named = {name: text for name, text in texts.items() if names_somebody(pattern, text) and text != reason}
+    if named and (stored := sender.objects.filter(pk=instance.pk).values(*named).first()):
+        named = {name: text for name, text in named.items() if text != stored[name].strip()}
+    labels = {name: clear_columns(sender)[name] for name in named}
+    if reason and names_somebody(pattern, reason):
+        labels[REASON] = "理由"
+    if labels and is_erased:
+        raise TextAfterErasure("」「".join(labels.values()))
+    _refuse(labels)
+
+
+def refuse_names(case: DisclosureRequest, **texts: str) -> None:
+    """Raise ValidationError, at its field, for each text that names somebody; for what `guard` cannot see."""
+    if (told := {name: text for name, text in texts.items() if text.strip()}) and case.key.erased_at is None:
+        pattern, labels = pattern_of(case), clear_columns(DisclosureRequest)
+        found = [name for name, text in told.items() if names_somebody(pattern, text)]
+        _refuse({name: labels.get(name, "この欄") for name in found})
+
+
+def refuse_in_purpose(case: DisclosureRequest, field: str, purpose: str) -> None:
+    """A look's purpose is encrypted, but an auditor reads it without a look of their own. Raises ValidationError.
+
+    A part of a name passes: many purposes are the program's, which nobody can reword.
+    """
+    if names_somebody(pattern_of(case, Parts.TITLED), purpose):
+        _refuse({field: "理由" if field == REASON else "目的"})
+
+
+def left_in_clear(case: DisclosureRequest, pattern: re.Pattern[str] | None) -> list[str]:
+    """The columns of the request whose trail has a text that `pattern` finds."""
+    found = []
+    for model in tables():
+        labels = clear_columns(model) | {"history_change_reason": "操作の理由"}
+        for row in model.history.filter(**_rows_of(model, case)).order_by().values(*labels, "action_label").distinct():
+            typed = {name: row[name] for name in labels if row[name] not in (None, *_NO_TEXT, row["action_label"])}
+            found += [labels[name] for name, text in typed.items() if names_somebody(pattern, text)]
+    return sorted(set(found))
+
+
+def left_in_trail(case: DisclosureRequest) -> list[str]:
+    """Which of 氏名, 住所 and 電話番号 of the request's people stand whole and in clear anywhere in the trail."""
+    texts = _trail_texts(Link.objects.order_by("-sequence").values_list("digest", flat=True).first())
+    return sorted({what for person in _people(case) for what, key in spellings.whole_keys(person) if key in texts})
+
+
+@lru_cache(maxsize=1)
+def _trail_texts(last_digest: str | None) -> str:
+    """The key of each Japanese text of the trail, a line each.
+
+    Links are added at the commit, so the hundreds of erasures of a year's disposal read the trail once.
+    """
+    texts: set[str] = set()
+    for content in Link.objects.values_list("content", flat=True).iterator(2000):
+        texts.update(filterfalse(str.isascii, content.split('"')))
+    return "\n".join(key_of(text.replace("\\n", "").replace("\\r", "")) for text in texts)
+
+
+def names_somebody(pattern: re.Pattern[str] | None, text: str) -> bool:
+    """Whatever its width, its kana, the forms of its kanji, and what stands between its letters."""
+    return pattern is not None and pattern.search(spellings.searchable(text)) is not None
+
+
+def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Pattern[str] | None:
+    """What names the requester, the person represented, a third party or a participant, now or before a correction.
+
+    None without any, and once the request is erased. One statement.
+    """
+    try:
+        words = {word for person in _people(case) for word in spellings.patterns(person, level)}
+    except CaseKeyErased:
+        return None
+    return re.compile("|".join(sorted(words))) if words else None
+
+
+def _people(case: DisclosureRequest) -> Iterator[dict[str, str]]:
+    columns = (*spellings.NAMES, *spellings.ADDRESSES, "birth_date")
+    first, *others = (
+        model.history.filter(case=case.pk)
+        .order_by()
+        .values_list(*(name if hasattr(model, name) else models.Value("", models.TextField()) for name in columns))
+        for model in (RequesterIdentity, ThirdParty, AppealParty)
+    )
+    for row in first.union(*others):
+        yield {name: case.key.decrypt(token) for name, token in zip(columns, row, strict=True) if token}
+
+
+def _case_of(row: Any) -> DisclosureRequest | None:
+    """None for a request that has no person yet, and for the line of another kind of document."""
+    if isinstance(row, DisposalItem):
+        cases = DisclosureRequest.objects.select_related("key")
+        return cases.filter(pk=row.document).first() if row.kind == DISPOSAL_KIND else None
+    case: DisclosureRequest = row if isinstance(row, DisclosureRequest) else row.case
+    return case if case.pk else None
+
+
+def _rows_of(model: Any, case: DisclosureRequest) -> dict[str, Any]:
+    if model is DisposalItem:
+        return {"kind": DISPOSAL_KIND, "document": case.pk}
+    return {"id" if model is DisclosureRequest else "case": case.pk}
+
+
+def _refuse(labels: Mapping[str, str]) -> None:
+    if labels:
+        raise ValidationError({name: _NAMED.format(label=label) for name, label in labels.items()})

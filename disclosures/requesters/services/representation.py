@@ -1,0 +1,65 @@
+"""A representative loses that status before the disclosure: the request counts as withdrawn (令第22条第4項, 第5項)."""
+
+from datetime import date
+
+from django.db import transaction
+
+from common.regime import Regime
+from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import locked, require_day
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.services.deciding import remove_outcome, withdraw_request
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from history.errors import DomainError
+from history.writing import Actor
+
+_REASON = "代理人の資格喪失の届出によるみなし取下げ（令第22条第5項）"
+
+
+class NoAuthorityToLose(DomainError):
+    """The rule holds only for a representative's request for disclosure, until it is carried out."""
+
+
+def may_lose_authority(case: DisclosureRequest) -> bool:
+    """Whether the rule can apply: 令第29条 leaves it out for 訂正 and 利用停止."""
+    is_disclosure = case.kind == RequestKind.DISCLOSURE and case.regime == Regime.ACT
+    return is_disclosure and case.requester_kind.is_representative and case.authority_lost_on is None
+
+
+@transaction.atomic
+def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: date, actor: Actor) -> DisclosureRequest:
+    """代理人の資格喪失の届出: what is undecided is withdrawn, and nothing more is disclosed.
+
+    Raises NoAuthorityToLose, WrongDay.
+    """
+    case = locked(case, actor, "report_authority_loss")
+    if not may_lose_authority(case):
+        raise NoAuthorityToLose("資格喪失の届出は、代理人による開示請求について、一度だけ登録できます。")
+    require_day(case, "届出のあった日", reported_on, on)
+    shown = case.outcomes.standing().filter(kind__in=SHOWING)
+    if case.status == RequestStatus.OPEN:
+        withdrawal = withdraw_request(case, withdrawn_on=reported_on, on=on, actor=actor)
+        write(withdrawal, actor, "report_authority_loss", {}, {"reason": _REASON})
+        case = withdrawal.case
+    elif not shown.exclude(executions__in=case.executions.standing()).exists():
+        raise NoAuthorityToLose("これから実施する開示がないため、取り下げたものとはみなされません。")
+    case.authority_lost_on = reported_on
+    case.lock += 1
+    case.full_clean()
+    return case.save_as(actor, action="report_authority_loss")
+
+
+@transaction.atomic
+def revoke_authority_loss(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
+    """資格喪失の届出の取消し, with the withdrawal that it caused. Raises NoAuthorityToLose, ReasonRequired."""
+    case = locked(case, actor, "revoke_authority_loss")
+    if case.authority_lost_on is None:
+        raise NoAuthorityToLose("資格喪失の届出は、登録されていません。")
+    case.authority_lost_on = None
+    case.lock += 1
+    case.save_as(actor, action="revoke_authority_loss", reason=reason)
+    for outcome in case.outcomes.standing().filter(kind=OutcomeKind.WITHDRAWN):
+        if outcome.opened("reason") == _REASON:
+            case = remove_outcome(outcome, reason=reason, actor=actor).case
+    return case

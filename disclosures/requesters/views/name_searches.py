@@ -1,0 +1,47 @@
+"""The page that finds requests by a name. The name travels in a POST and is kept nowhere."""
+
+from typing import Any
+
+from django import forms
+from django.http import HttpResponse
+
+from common.views import answer_form
+from disclosures.requesters.services import name_searches
+from disclosures.requesters.views.guarding import ConfidentialMixin
+from web.editing import ServiceFormView
+from web.forms import StepForm
+
+
+class NameSearchForm(StepForm):
+    """The field's prefix keeps it out of an expired session (signin.keeping)."""
+
+    secret_name = forms.CharField(
+        label="氏名またはフリガナ",
+        max_length=200,
+        help_text="姓と名の両方を入力します。空白、異体字、かなとカナは区別しません。代理人の請求は、本人の氏名でも検索できます。",
+        widget=forms.TextInput(attrs={"autocomplete": "off"}),
+    )
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's."""
+        return {"name": self.cleaned_data["secret_name"]}
+
+
+class FindRequestsView(ConfidentialMixin, ServiceFormView):
+    """氏名で検索."""
+
+    template_name = "disclosures/find_requests.html"
+    form_class = NameSearchForm
+    service = name_searches.find_requests
+    heading = "請求者の氏名による検索"
+    explanation = "検索したことは変更履歴に、該当した請求は閲覧履歴に記録されます。入力した氏名は、保存されません。"
+    list_page = ("開示等請求", "request_list")
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """The result is the response itself: no URL shows it again."""
+        context = self.get_context_data(found=result, has_searched=True)
+        return answer_form(self.request, self.template_name, context, invalid=False)
+
+    def get_back_url(self) -> str:
+        """The list."""
+        return self.get_breadcrumbs()[1]

@@ -14,7 +14,7 @@ class AssessmentsConfig(AppConfig):
         from assessments.search import register_documents
         from assessments.services.activities import works_in_the_way
         from assessments.shares import register_shares
-        from records.demo import register_part
+        from records.demo.demo import register_part
         from registry.count_columns import register_count
         from registry.procedure import effects
 

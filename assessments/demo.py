@@ -19,7 +19,7 @@ from assessments.models import (
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Department
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 _TOKENS = UUID("5b6c2f0e-6a44-4a55-9d0b-0b7d2f1c8e21")
 

@@ -21,7 +21,7 @@ class AuditsConfig(AppConfig):
         from audits.upgrading import after_migrate
         from dispatches import kinds
         from notices import housekeeping, jobs, nightly
-        from records.demo import register_part
+        from records.demo.demo import register_part
 
         register_part(load_audits)
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")

@@ -17,7 +17,7 @@ from audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, Pa
 from audits.standard_items import standard_items
 from history.writing import SYSTEM
 from organization import rules
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 _DAYS = ("valid_from", "valid_to", "held_on", "paper_day", "issued_on")
 

@@ -27,11 +27,11 @@ from history.writing import Actor
 from incidents.models import ActorKind, Incident
 from organization import rules
 from organization.models import Department
-from records.inspections import overdue_inspections
-from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.contracts.inspections import overdue_inspections
 from records.models import LinkageVersion, OutsourcingVersion, ProvisionVersion, SheetStatus, SurveyRow, SurveySheet
-from records.regimes import is_under_act
-from records.services.endings import run_out
+from records.register.services.endings import run_out
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.sheets.regimes import is_under_act
 from records.states import WAITING, Status
 from registry.misfits import queries
 from registry.misfits.rules import Misfit

@@ -4,7 +4,7 @@ from typing import Any
 
 from audits.models import Register
 from common.municipality import localize
-from records.regimes import CRITERIA_CLOSED
+from records.sheets.regimes import CRITERIA_CLOSED
 
 _ACT = "個人情報の保護に関する法律"
 _MARKS = "アイウエオカキクケコサシスセソタ"

@@ -4,9 +4,9 @@ from typing import Any
 
 from django.forms import BaseForm, ModelForm, modelform_factory
 
-from records.forms import FORMS
-from records.kinds import kind_of
 from records.models import RecordVersion
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import kind_of
 
 
 def form_data(record: RecordVersion) -> dict[str, Any]:

@@ -17,9 +17,9 @@ from bench.timing import AT_ONCE, Line, counted, line, statements, timed
 from bench.visitors import Visitor, of_django
 from common.paging import PER_PAGE, page_of
 from printing.models import SheetLayout
-from records.kinds import LINKAGE
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Paper, Proposal
-from records.services import papers
+from records.papers.services import papers
+from records.sheets.kinds import LINKAGE
 from registry.models import ActivityVersion
 
 ROUNDS = 30

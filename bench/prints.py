@@ -34,8 +34,8 @@ from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
 from printing import glyphs, imprint, output, pdf, sheets
 from printing.batch import Entry, Volume, chunks
-from records.kinds import LINKAGE
 from records.models import LinkageVersion
+from records.sheets.kinds import LINKAGE
 from registry.models import ActivityStatus, ActivityVersion
 from registry.sheets import BATCH
 

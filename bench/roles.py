@@ -10,8 +10,8 @@ from bench.timing import Line, timed
 from bench.visitors import Visitor, of_django
 from councils.models import Meeting
 from organization.models import Role, User
-from records.kinds import LINKAGE
 from records.models import Proposal
+from records.sheets.kinds import LINKAGE
 from records.states import Status
 
 ROUNDS = 15

@@ -14,10 +14,10 @@ from django.db import transaction
 from history import bulk
 from history.writing import SYSTEM
 from organization.models import Role, User
-from records.demo import load_ward
-from records.kinds import LINKAGE, RecordKind
+from records.demo.demo import load_ward
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, RecordVersion
-from records.services import drafting
+from records.proposals.services import drafting
+from records.sheets.kinds import LINKAGE, RecordKind
 from records.states import Status
 from registry.models import Activity, ActivityStatus, ActivityVersion
 

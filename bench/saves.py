@@ -12,8 +12,8 @@ from bench.rows import ACTION, BenchWard
 from bench.timing import Line, counted, statements, timed
 from bench.visitors import Visitor, of_django
 from history.writing import SYSTEM
-from records.kinds import LINKAGE
 from records.models import LinkageVersion
+from records.sheets.kinds import LINKAGE
 
 ROUNDS = 50
 PAGE_ROUNDS = 20

@@ -33,9 +33,9 @@ class CouncilsConfig(AppConfig):
         from councils.upgrading import after_migrate
         from dispatches import kinds
         from organization.renaming import ward_renamed
-        from records.deadlines import register_schedule
-        from records.demo import register_part
-        from records.services.routes import register_meetings
+        from records.demo.demo import register_part
+        from records.planning.deadlines import register_schedule
+        from records.proposals.services.routes import register_meetings
 
         register_agenda()
         register_amendment()

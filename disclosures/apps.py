@@ -31,7 +31,7 @@ class DisclosuresConfig(AppConfig):
         from dispatches import kinds
         from history.signals import rows_written
         from notices import housekeeping
-        from records.demo import register_part
+        from records.demo.demo import register_part
 
         rows_written.connect(recount_all, sender=TermPolicy)
         rows_written.connect(recount_rolling, sender=ClosedDay)

@@ -15,8 +15,8 @@ class DisposalConfig(AppConfig):
         from disposal.sheets import register_record
         from history.casekeys import purge_erased
         from notices import nightly
-        from records import mentions
-        from records.demo import register_part
+        from records.demo.demo import register_part
+        from records.proposals import mentions
 
         register_part(load_retention)
         register_proposals()

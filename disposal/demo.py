@@ -3,7 +3,7 @@
 from disposal.models import KindRetention
 from history.writing import SYSTEM
 from organization.demo import SAMPLE
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 from records.models import RetentionPeriod
 
 

@@ -9,8 +9,8 @@ from django.utils import timezone
 
 from disposal import kinds
 from disposal.kinds import Finished, Holding
-from records.kinds import KINDS
 from records.models import Attachment, PaperAttachment, Proposal
+from records.sheets.kinds import KINDS
 from records.states import SETTLED, UNDECIDED, Status
 
 CODE = "proposal"

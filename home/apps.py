@@ -19,7 +19,7 @@ class HomeConfig(AppConfig):
         from notices import housekeeping
         from organization.models import Ward
         from printing import caching
-        from records.demo import register_part
+        from records.demo.demo import register_part
         from signin import services
 
         housekeeping.register(

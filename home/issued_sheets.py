@@ -16,8 +16,8 @@ from file_register.models import PersonalFileVersion
 from incidents.models import Statement, YearlyTable
 from printing import sheets
 from printing.sheets import Issued
-from records.kinds import KINDS
 from records.models import Proposal, SurveySheet
+from records.sheets.kinds import KINDS
 from registry.models import ActivityVersion
 from reports.models import AnnualReport
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from organization import rules
 from organization.models import User
-from records.kinds import KINDS, RecordKind
+from records.sheets.kinds import KINDS, RecordKind
 from records.states import Status
 from web.tasks import Task
 

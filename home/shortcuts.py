@@ -7,7 +7,7 @@ from common import fiscal_year
 from common.municipality import localize
 from organization import rules
 from organization.models import Role, User
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from reports.models import AnnualReport
 from web.routes import url_of
 

@@ -22,7 +22,7 @@ class IncidentsConfig(AppConfig):
         from incidents.statements.files import register_statement_files
         from incidents.statements.paper_kind import STATEMENTS
         from incidents.statements.sheets import register_statements
-        from records.demo import register_part
+        from records.demo.demo import register_part
         from registry.count_columns import register_count
 
         register_count("事故", Incident.objects.as_of, "view_incident")

@@ -11,7 +11,7 @@ class PublicConfig(AppConfig):
         from public import incidents
         from public.demo import load_policies
         from public.documents import register_documents
-        from records.demo import register_part
+        from records.demo.demo import register_part
 
         register_documents()
         incidents.register_documents()

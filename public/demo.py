@@ -4,7 +4,7 @@ from datetime import date
 
 from history.writing import SYSTEM
 from public.models import PublicPolicy
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 
 def load_policies(ward: DemoWard) -> None:

@@ -1,0 +1,6 @@
+"""案件と記録票: a proposal from its plan to the register, one package a subject.
+
+In the order of the work: `planning`, `proposals`, `sheets`, `papers`, `review`, `register`, `contracts`, `surveys`.
+"""
+
+import common.old_paths  # noqa: F401

@@ -11,23 +11,23 @@ class RecordsConfig(AppConfig):
         from django.utils import timezone
 
         from notices import housekeeping
-        from records.impact import register_impact
+        from records.contracts.services.supervision_files import register_purpose
         from records.importing.registration import register_resources
-        from records.kinds import KINDS
-        from records.links import register_links
         from records.models.proposals import register_kind
-        from records.offers import register_offers
         from records.papers.attaching import register_attachments
         from records.papers.sheets import register_papers
+        from records.planning.offers import register_offers
+        from records.planning.services.activity_undos import register_effects
+        from records.planning.services.linking import link_registered
+        from records.proposals.services.notifications import notify_of_business_name
+        from records.register.impact import register_impact
+        from records.register.links import register_links
+        from records.register.services.endings import send_reminders
         from records.search import register_documents
-        from records.services.activity_undos import register_effects
-        from records.services.endings import send_reminders
-        from records.services.linking import link_registered
-        from records.services.notifications import notify_of_business_name
-        from records.services.supervision_files import register_purpose
         from records.shares import register_shares
+        from records.sheets.kinds import KINDS
         from records.sheets.registration import register_sheets
-        from records.sheets.survey import register_survey_sheet
+        from records.surveys.sheets import register_survey_sheet
         from registry.signals import activity_registered
 
         for kind in KINDS.values():

@@ -12,14 +12,14 @@ from django.utils import timezone
 from common.wareki import format_date
 from file_register.models import FileActivity, PersonalFile
 from organization.models import Department
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.contracts.partner_names import PartnerBook, partner_key
 from records.models import Proposal
 from records.models.outsourcings import Renewal
 from records.models.record_versions import end_in_effect
-from records.partner_names import PartnerBook, partner_key
-from records.present_names import business_fields, names_of, with_successors
-from records.recipient_lists import is_listed
-from records.regimes import CRITERIA_CLOSED
+from records.planning.recipient_lists import is_listed
+from records.register.present_names import business_fields, names_of, with_successors
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import UNDECIDED, WAITING, Status
 from registry.misfits.leftovers import Leftovers
 from registry.misfits.rules import Misfit, Remedy, Rule, register, remedy

@@ -10,10 +10,10 @@ from django.db.models import CharField, Q, TextField
 from common.rows import RowsField
 from organization.models import Department, Succession
 from organization.names import named_by
-from records import present_names
-from records.hits import PROPOSAL, alone, other_side, read_number, shown, state_of
-from records.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
 from records.models import LinkageVersion, Paper, PaperSection, Partner, Proposal, RecordVersion
+from records.register import present_names
+from records.register.hits import PROPOSAL, alone, other_side, read_number, shown, state_of
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
 from records.sheets.values import written
 from records.states import Status
 from registry.models import Activity, ActivityVersion

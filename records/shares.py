@@ -9,7 +9,6 @@ from django.db.models import Q, QuerySet
 
 from organization import reassignment
 from organization.reassignment import OpenWork, Share, Way, WithActivity
-from records.kinds import KINDS
 from records.models import (
     EditBuffer,
     Inquiry,
@@ -21,7 +20,8 @@ from records.models import (
     SurveySheet,
 )
 from records.models.renewals import OPEN
-from records.services import activity_transfers as transfers
+from records.planning.services import activity_transfers as transfers
+from records.sheets.kinds import KINDS
 from records.states import SETTLED, UNDECIDED, Status
 
 

@@ -17,15 +17,16 @@ from common.wareki import format_date
 from organization import rules
 from organization.models import Department, Role
 from organization.models.departments import heir_for
-from records import models, yearly_contracts
-from records.inquiring import questions
-from records.inspections import Inspection, next_inspections
-from records.kinds import KINDS, OUTSOURCING, RecordKind
+from records import models
+from records.contracts import yearly_contracts
+from records.contracts.inspections import Inspection, next_inspections
+from records.importing.services.completing import incomplete_proposals
 from records.models import Confirmation, Inquiry, Proposal, SheetStatus, Survey, SurveySheet, SurveyStatus
 from records.models.renewals import BatchStatus, table_url
-from records.registrations import awaits_department
-from records.services.completing import incomplete_proposals
-from records.services.endings import ending, reminder_days
+from records.planning.registrations import awaits_department
+from records.register.services.endings import ending, reminder_days
+from records.review.inquiring import questions
+from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.states import Status
 from web.tasks import Calendar, Drafts, Due, Place, Task, TaskSource, department_names, register
 from web.tasks.sources import RETURNED_FIRST

@@ -2,42 +2,19 @@
 
 from django.urls import URLPattern, path, register_converter
 
-from records.converters import RecordKindConverter
-from records.kinds import KINDS, RecordKind
-from records.services.partners import PARTNER
-from records.views import (
-    checks,
-    clauses,
-    comments,
-    contracts,
-    criteria,
-    editor,
-    endings,
-    filing,
-    flows,
-    inquiries,
-    late_reasons,
-    lists,
-    migration,
-    paper_parts,
-    papers,
-    partners,
-    procedures,
-    proposals,
-    record_ends,
-    records,
-    registrations,
-    renewals,
-    reversals,
-    steps,
-    successions,
-    supervision,
-    supervision_files,
-    supplements,
-    survey_sheets,
-    surveys,
-)
-from records.views.data_categories import ConfirmDataCategoriesView
+from records.contracts.services.partners import PARTNER
+from records.contracts.views import contracts, partners, renewals, successions, supervision, supervision_files
+from records.importing import views as migration
+from records.papers.views import clauses, paper_parts, papers, supplements
+from records.planning.views import procedures, registrations
+from records.proposals.views import criteria, filing, late_reasons, lists, proposals, steps
+from records.register.views import endings, flows, record_ends, records, reversals
+from records.review.views import checks, comments, inquiries
+from records.sheets.converters import RecordKindConverter
+from records.sheets.kinds import KINDS, RecordKind
+from records.sheets.views import editor
+from records.sheets.views.data_categories import ConfirmDataCategoriesView
+from records.surveys.views import survey_sheets, surveys
 from web.menu import in_menu
 from web.strike_outs import StrikeOutView
 

@@ -17,7 +17,7 @@ from common import fiscal_year
 from common.leaks import Law
 from common.wareki import format_date
 from disclosures.statistics.behind import DAYS, OUTCOMES, Figure
-from records.kinds import OUT_OF_PURPOSE, PROVISION
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from reports.facts import Facts
 from reports.models import ReportedRegister
 from reports.provenance import PROVISIONAL, Provenance

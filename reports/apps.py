@@ -10,7 +10,7 @@ class ReportsConfig(AppConfig):
     def ready(self) -> None:
         from dispatches import kinds
         from organization import reassignment
-        from records.demo import register_part
+        from records.demo.demo import register_part
         from reports.demo import load_reports
         from reports.models import VisitedDepartment, VisitFinding
         from reports.paper_kind import AnnualReports

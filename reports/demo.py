@@ -1,7 +1,7 @@
 """見本の区の運用状況: the year that a source has, not issued here, since no source says on which day it went out."""
 
 from history.writing import SYSTEM
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 from reports.models import AnnualReport, PresumedCompletion, ReportedRegister
 
 

@@ -20,9 +20,9 @@ from file_register.kinds import PublicRegister
 from file_register.models import PersonalFileVersion, PublicEntry
 from incidents.models import Statement, YearlyTable
 from incidents.publication import sheets as yearly_table
-from records import surveys
 from records.models import LinkageVersion, OutsourcingVersion
-from records.surveys import Totals
+from records.surveys import surveys
+from records.surveys.surveys import Totals
 from registry.models import ActivityVersion
 from reports.provenance import Declarations, Provenance
 

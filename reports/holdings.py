@@ -12,8 +12,8 @@ from common import fiscal_year
 from file_register.models import PersonalFileVersion
 from history.versions import in_force_on
 from organization.models import Department
-from records.flows import division, with_sides
-from records.kinds import KINDS
+from records.register.flows import division, with_sides
+from records.sheets.kinds import KINDS
 from registry.models import ActivityVersion
 
 _NONE = Q(pk__in=[])

@@ -17,8 +17,8 @@ from disclosures.statistics.tables import Figures
 from incidents.models import Incident, YearlyTable
 from incidents.publication import counts
 from organization.models import Department, DepartmentKind
-from records import pace
-from records.kinds import KINDS
+from records.proposals import pace
+from records.sheets.kinds import KINDS
 from reports.holdings import REGISTERS, Holding, Register, holdings
 from reports.models import ReportedRegister
 from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations, Provenance, marked

@@ -12,7 +12,7 @@ from common.wareki import FIRST_DAY
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident, YearlyTable
 from incidents.publication import counts
-from records import surveys
+from records.surveys import surveys
 from reports.facts import stocks
 from reports.provenance import PROVISIONAL, Declarations, Provenance
 

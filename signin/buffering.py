@@ -1,7 +1,8 @@
 """画面の書きかけ: what is typed into any form with a long text, until the form is sent (static/js/buffer.js).
 
 Encrypted, since a form may hold who asks for a disclosure; given back to its writer alone.
-The editors of 記録票 and 資料 have buffers of their own, which draw the sheet and are handed over (records.buffering).
+The editors of 記録票 and 資料 have buffers of their own, which draw the sheet and are handed over
+(records.sheets.buffering).
 """
 
 import re

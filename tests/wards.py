@@ -1,6 +1,6 @@
 """見本の区 for tests: loaded by the services once, then copied row by row; a loading takes seconds, a copy a moment.
 
-What a test asks of the loading itself (refusals, the command) calls `records.demo` and `load_demo`.
+What a test asks of the loading itself (refusals, the command) calls `records.demo.demo` and `load_demo`.
 """
 
 import pickle
@@ -20,7 +20,7 @@ from pytest_django import DjangoDbBlocker
 
 from common import municipality
 from home.demo import loading, reports
-from records.demo import DatabaseFilled, database_is_empty, load_ward
+from records.demo.demo import DatabaseFilled, database_is_empty, load_ward
 from tests import rows
 from tests.ending import end_transaction
 from tests.kept import digest, kept

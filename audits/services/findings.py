@@ -16,7 +16,7 @@ from files.forms import Upload
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from organization import rules
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 
 
 class ResultStands(DomainError):

@@ -16,7 +16,7 @@ from files import services as files
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from organization import rules
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 
 
 class Said(NamedTuple):

@@ -22,9 +22,9 @@ from history.verifying import Fault
 from organization.models import Role
 from printing import catalog
 from printing.models import SheetLayout
-from records.checks import RULES
 from records.models import Checklist, Paper
 from records.papers.composing import heading_of
+from records.review.checks import RULES
 
 _ARTICLES = {head.code: head.article for head in HEADS}
 _OPTIONS = {

@@ -19,7 +19,7 @@ from history.links import Link
 from history.verifying import INSERTED, Fault, check
 from printing import sheets
 from printing.errors import NoLayout
-from records.kinds import KINDS
+from records.sheets.kinds import KINDS
 
 # The official sheets that print nothing but the columns of their own row, so that an old row prints as it was.
 _SHEETS = {kind.model: kind.sheet_code for kind in KINDS.values()}

@@ -12,9 +12,9 @@ from audits.models import IndexedChange, WatchPolicy
 from audits.trail.searching import begin_of, found
 from common.working_days import is_closed
 from organization.permissions import RULES
-from records import self_approvals
-from records.late_filings import was_filed_late
 from records.models import Proposal
+from records.proposals import self_approvals
+from records.proposals.late_filings import was_filed_late
 
 DAYS = 30  # of a period whose first day nobody chose
 # Lines of each list; a shorter period shows the others.

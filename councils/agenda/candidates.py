@@ -4,8 +4,8 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Subject
-from records.kinds import KINDS
 from records.models import Ground, Proposal
+from records.sheets.kinds import KINDS
 from records.states import Route
 
 ROUTES = {BlockKind.CONSULTATION: Route.CONSULTATION, BlockKind.REPORT: Route.REPORT}

@@ -6,8 +6,8 @@ from django.utils.safestring import SafeString, mark_safe
 from councils.models import AgendaItem, FollowUp, FollowUpStatus, MeetingStatus
 from organization import rules
 from organization.models import User
-from records import mentions
 from records.models import Proposal
+from records.proposals import mentions
 from records.states import Status
 
 # Not on its way to the council yet.

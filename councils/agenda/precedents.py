@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
 from councils.search import BEFORE_THE_COUNCIL, voted_together
-from records.kinds import kind_of
 from records.models import Proposal
+from records.sheets.kinds import kind_of
 
 MOST = 20
 SAME_BUSINESS, SAME_PARTNER, SAME_KIND = "同じ業務", "同じ相手方", "同じ種類の記録票"

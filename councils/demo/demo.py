@@ -18,7 +18,7 @@ from history.models import TrackedModel
 from history.writing import SYSTEM
 from organization import rules
 from organization.demo import field_labels, source_note
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 Row = TypeVar("Row", bound=TrackedModel)
 

@@ -11,8 +11,8 @@ from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of
 from councils.papers.readiness import UNDER_WAY
 from printing import sheets
-from records.kinds import KINDS
 from records.models import PaperAttachment
+from records.sheets.kinds import KINDS
 from records.states import Status
 
 OUTDATED = "作成後に次第、資料または記録票が変更されたため、資料一式が最新ではありません。"

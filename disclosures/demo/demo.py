@@ -9,7 +9,7 @@ from django.conf import settings
 
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
 from history.writing import SYSTEM
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 _DAYS = ("valid_from", "valid_to")
 

@@ -34,7 +34,7 @@ from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM
 from organization import rules
 from organization.demo import SAMPLE
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 ACTION = "load_demo"
 WITHDRAWN_AFTER = 5  # days

@@ -12,7 +12,7 @@ from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
 from organization import rules
 from organization.models import User
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 
 
 @transaction.atomic

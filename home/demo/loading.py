@@ -25,7 +25,7 @@ from notices.models import Notice
 from organization.demo import SAMPLE
 from organization.models import Ward
 from organization.services import save_ward
-from records.demo import load_ward
+from records.demo.demo import load_ward
 from records.models import LeadTime
 
 
@@ -49,7 +49,7 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
 
 @transaction.atomic
 def load_samples(ward: str, today: date) -> None:
-    """Add the samples to the demo ward `ward` as `records.demo.load_ward` has left it."""
+    """Add the samples to the demo ward `ward` as `records.demo.demo.load_ward` has left it."""
     scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
         _give_address(scenario)

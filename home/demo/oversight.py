@@ -6,8 +6,8 @@ from complaints import services as complaints
 from complaints.models import Channel, Result, Topic
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
-from records.contractor_checks import CLAUSES, check_items
-from records.inspections import INSPECTION
+from records.contracts.contractor_checks import CLAUSES, check_items
+from records.contracts.inspections import INSPECTION
 from records.models import SupervisionEntry
 from registry.demo import MARK
 from registry.models import CollectingForm, NoticeException

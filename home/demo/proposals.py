@@ -11,10 +11,11 @@ from home.demo.scenario import ACTION, Scenario, token
 from organization.charge_holders import holders
 from organization.demo import SAMPLE
 from organization.models import Role
-from records.inspections import INSPECTION, overdue_inspections
-from records.kinds import KINDS, LINKAGE, OUTSOURCING
+from records.contracts.inspections import INSPECTION, overdue_inspections
+from records.contracts.services import supervision
 from records.models import ActGround, OutsourcingVersion, Proposal
-from records.services import drafting, settling, steps, supervision
+from records.proposals.services import drafting, settling, steps
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.states import Route, Status
 from registry import services as registry
 from registry.demo import ALL_FIELDS_NOTE, MARK

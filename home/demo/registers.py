@@ -17,13 +17,13 @@ from file_register.services import bulk_publishing
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
-from records.businesses import Business
-from records.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
+from records.contracts.partner_names import PartnerBook
+from records.contracts.yearly_contracts import AHEAD
+from records.importing.businesses import Business
+from records.importing.services import migrating
 from records.models import ActGround, Confirmation, Renewal
-from records.partner_names import PartnerBook
-from records.services import migrating
-from records.yearly_contracts import AHEAD
+from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.demo import ALL_FIELDS_NOTE, MARK
 from registry.models import ActivityVersion
 

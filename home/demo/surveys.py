@@ -6,7 +6,7 @@ from history.writing import SYSTEM
 from home.demo.scenario import Scenario, token
 from organization.demo import SAMPLE
 from records.models import Survey, SurveySheet
-from records.services import answering, surveying
+from records.surveys.services import answering, surveying
 from registry.demo import MARK
 
 OF_THE_PAPERS = 200  # persons, for a use of the real papers that is still in force

@@ -23,7 +23,7 @@ from incidents.models import (
 )
 from organization import rules
 from organization.demo import SAMPLE
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 # Channel and recipient stand only where the source's own words say them.
 _AS_TOLD = ("occurred_on", "channel", "recipient", "actor", "actor_note", "summary", "cause")

@@ -9,7 +9,7 @@ from django.conf import settings
 from history.writing import SYSTEM
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.publication.sheets import as_it_stands
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 
 def load_publication(ward: DemoWard) -> None:

@@ -30,7 +30,7 @@ from incidents.models import (
     TimelineEvent,
 )
 from organization import rules
-from records.demo import DemoWard
+from records.demo.demo import DemoWard
 
 _DAYS = ("occurred_on", "noticed_on", "department_knew_on", "reported_on", "published_on")
 

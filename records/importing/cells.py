@@ -16,11 +16,11 @@ from common.wareki import BLANK, DateTextError, PartialDate
 from exchange.cells import SEPARATOR, Choices, Lines, Name, PartialDay, Text, UnknownValueError, plain, spelling_key
 from exchange.departments import DepartmentName
 from exchange.drafts import Remark
-from records.businesses import Business, BusinessBook
-from records.hits import read_number
+from records.contracts.partner_names import partner_key
+from records.importing.businesses import Business, BusinessBook
+from records.importing.services.migrating import bare_consultation_number
 from records.models import Ground
-from records.partner_names import partner_key
-from records.services.migrating import bare_consultation_number
+from records.register.hits import read_number
 
 _WITHOUT_YEAR = re.compile(r"(?:[同翌]年)?\d+月.*|\d\d?[/／]\d+|\d+(?:年|.月)間|年度末")
 _NONE = {"なし", "無", "無し"}

@@ -19,12 +19,12 @@ from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
+from records.contracts.partner_names import PartnerBook
+from records.contracts.services import partners
 from records.importing.cells import PartnerAddress, PartnerName
 from records.importing.record_resource import ANOTHER_ENTRY
 from records.importing.record_tables import field_column
 from records.models import Partner
-from records.partner_names import PartnerBook
-from records.services import partners
 
 _BATCH = 500
 

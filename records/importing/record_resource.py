@@ -18,13 +18,13 @@ from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.businesses import BusinessBook
-from records.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
+from records.contracts.partner_names import PartnerBook, count_legal_forms
+from records.importing.businesses import BusinessBook
 from records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
-from records.kinds import RecordKind
-from records.kinds.base import is_empty
-from records.partner_names import PartnerBook, count_legal_forms
-from records.services import completing, migrating
+from records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
+from records.importing.services import completing, migrating
+from records.sheets.kinds import RecordKind
+from records.sheets.kinds.base import is_empty
 from records.states import Status
 
 _BATCH = 500

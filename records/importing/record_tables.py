@@ -13,10 +13,10 @@ from exchange.departments import HEADINGS
 from exchange.versioned import ID
 from records.importing import cells
 from records.importing.record_resource import RecordResource
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.models import UseForm
 from records.models.grounds import NumberData, SensitiveData
 from records.models.parts import SUBCONTRACTS
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.kinds import ItemKind
 
 _HOLDING_DEPARTMENT, _HOLDING_BUSINESS = "目的外利用させる所管課", "目的外利用させる業務の名称"

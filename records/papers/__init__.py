@@ -1,1 +1,4 @@
-"""資料: from a layout and the texts of a paper to what is printed, exported and asked for."""
+"""資料: a proposal's papers with their attachments, checklists and 特記事項, from editing to PDF and Word.
+
+Start at `services/papers.py`; `composing.py` builds what is printed.
+"""

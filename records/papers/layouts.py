@@ -13,7 +13,7 @@ from printing.models import SheetLayout
 from printing.prose.cleaning import clean
 from records.models import Checklist, Proposal, Side
 from records.papers.sheets import PAPER_FAMILY
-from records.regimes import is_under_act
+from records.sheets.regimes import is_under_act
 
 Wording = Mapping[str, Any]
 _REPEALED = re.compile(r"(?:^|。)[^旧。\n]*個人情報保護条例", re.MULTILINE)

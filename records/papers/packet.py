@@ -15,10 +15,10 @@ from printing.pdf import PICTURE
 from printing.press import Order
 from printing.prose.cleaning import clean
 from printing.prose.setting import pieces
-from records.kinds import KINDS, kind_of
 from records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from records.papers.figures import for_print
 from records.papers.sheets import PAPER
+from records.sheets.kinds import KINDS, kind_of
 
 DISCARDED = "保存年限が経過したため、廃棄しました。"
 

@@ -11,9 +11,9 @@ from common.validators import MAX_TEXT
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.cleaning import clean
-from records.forms.papers import PaperForm
 from records.models import Paper
 from records.papers.figures import figures_on_screen
+from records.papers.forms.papers import PaperForm
 from records.papers.layouts import unfinished
 from records.papers.sheets import PAPER, paper_values
 

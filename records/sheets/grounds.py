@@ -6,10 +6,10 @@ from typing import Any
 from django.db.models import TextChoices
 
 from printing.cells import Values
-from records.grounds import open_families, ticked_families
 from records.models import ActGround
 from records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON, MedicalGround
 from records.sheets.brackets import shows_bracket
+from records.sheets.legal_grounds import open_families, ticked_families
 from records.states import Status
 
 GROUND_PLACES = (

@@ -7,9 +7,9 @@ from typing import Any
 from exchange import batches
 from exchange.batches import Batch
 from printing.sheets import Sheet, register
-from records.kinds import KINDS
 from records.models import RecordVersion
 from records.sheets import linkage, out_of_purpose, outsourcing, provision
+from records.sheets.kinds import KINDS
 from records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
 
 

@@ -6,12 +6,12 @@ from typing import Any
 
 from common.rows import Column, date_in
 from common.wareki import PartialDate, format_date
-from records.grounds import foreign_article
-from records.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion, RecordVersion
 from records.models.parts import WithPartner, WithPeriod
 from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act
+from records.sheets.legal_grounds import foreign_article
 
 OPEN_END = "以降継続"
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")

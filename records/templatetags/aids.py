@@ -6,7 +6,7 @@ from django import template
 from django.template.loader import render_to_string
 from django.utils.html import format_html
 
-from records.aids import Aids
+from records.review.aids import Aids
 
 register = template.Library()
 

@@ -11,7 +11,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from organization.models import Department
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 from reports.models import CommissionMatter, MatterKind, VisitedDepartment, VisitFinding
 
 

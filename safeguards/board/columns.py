@@ -12,7 +12,7 @@ from common import fiscal_year
 from common.countdown import Countdown
 from common.wareki import format_date
 from organization.models import Department
-from records.inspection_status import inspection_status
+from records.contracts.inspection_status import inspection_status
 from safeguards.board import evidence
 from safeguards.board.scopes import Scope
 from safeguards.models import CheckStatus, DesignationKind, Duty

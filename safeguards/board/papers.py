@@ -14,8 +14,8 @@ from common.batches import batched
 from common.wareki import format_date
 from organization.models import Department
 from printing import output, pdf
-from records.inspection_status import departments_of, state_in_year
-from records.inspections import INSPECTION, next_inspections
+from records.contracts.inspection_status import departments_of, state_in_year
+from records.contracts.inspections import INSPECTION, next_inspections
 from records.models import OutsourcingVersion, SupervisionEntry
 from records.models.supervision import CHECK_RESULTS, REPORT, UNMET
 from safeguards.board import evidence

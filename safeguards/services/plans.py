@@ -14,7 +14,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from organization.models import User
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 from safeguards.board.scopes import Scope
 from safeguards.models import Duty, SafeguardPlan, SelfCheck, SelfCheckItem
 from safeguards.services.rows import locked, require_open, write

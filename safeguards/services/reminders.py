@@ -12,7 +12,7 @@ from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Role
-from records.services.campaigns import Reminded
+from records.surveys.services.campaigns import Reminded
 from safeguards.board.rows import Row, board_of
 from safeguards.models import Duty, SafeguardPlan, SafeguardReminder
 from safeguards.services.plans import send_self_checks

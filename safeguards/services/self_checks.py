@@ -17,7 +17,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Role
-from records.services.campaigns import tell_department
+from records.surveys.services.campaigns import tell_department
 from safeguards.models import CheckReply, CheckStatus, Duty, SelfCheck, SelfCheckAnswer, SelfCheckItem
 from safeguards.services.rows import locked, require_open, require_past, write
 

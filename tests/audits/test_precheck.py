@@ -9,11 +9,13 @@ from audits.precheck import precheck
 from bench.timing import statements
 from history.writing import SYSTEM
 from organization.models import Department, Role, Succession
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Partner
 from records.models.record_versions import GROUND_DOCUMENTS
-from records.services import answering, endings, settling, surveying
+from records.proposals.services import settling
+from records.register.services import endings
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Route
+from records.surveys.services import answering, surveying
 from tests.audits.factories import AuditItemFactory, eight_items, trained
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import reported

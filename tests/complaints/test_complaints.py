@@ -17,7 +17,7 @@ from history.casekeys import CaseKeyErased
 from history.links import Link
 from history.writing import SYSTEM
 from organization.models import Role
-from records.services.documents import add_retention
+from records.proposals.services.documents import add_retention
 from tests.complaints.factories import DAY, PERSON, complaint
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person

@@ -9,7 +9,7 @@ from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
 from history.writing import SYSTEM
 from records.models import Proposal
-from records.services.scheduling import schedule_proposal
+from records.proposals.services.scheduling import schedule_proposal
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.records.factories import COUNCIL_DATE
 

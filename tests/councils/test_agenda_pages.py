@@ -15,8 +15,8 @@ from councils.papers.readiness import remarks, too_few_coming
 from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services import steps
+from records.proposals.services import steps
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.organization.factories import person

@@ -17,7 +17,7 @@ from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.councils.factories import BodyRuleFactory, TermFactory, meeting_of
 from tests.organization.factories import person

@@ -25,9 +25,9 @@ from councils.models import Extent, Method, Outcome, Result, Vote
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import OUTSOURCING
 from records.models import Proposal
-from records.services.steps import withdraw_proposal
+from records.proposals.services.steps import withdraw_proposal
+from records.sheets.kinds import OUTSOURCING
 from records.states import Status
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person

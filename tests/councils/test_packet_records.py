@@ -9,8 +9,8 @@ from councils.papers.packet_records import remaining_records
 from councils.papers.services import NotDistributable, add_paper, number_file_papers, require_distributable
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import OUTSOURCING
-from records.services import supplements
+from records.papers.services import supplements
+from records.sheets.kinds import OUTSOURCING
 from records.states import Status
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import person

@@ -13,7 +13,7 @@ from councils.minutes.services.minutes import begin_minutes, send_minutes, settl
 from councils.minutes.services.utterances import add_utterance
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from search import writing
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person

@@ -20,7 +20,7 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes, se
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person

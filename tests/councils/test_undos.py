@@ -29,11 +29,11 @@ from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
 from records.models import Proposal
-from records.services import steps
-from records.services.settling import decide_proposal
-from records.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
+from records.proposals.services import steps
+from records.proposals.services.settling import decide_proposal
+from records.proposals.services.undoing import undo_acceptance, undo_decision, undo_withdrawal
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.home.dashboards import groups

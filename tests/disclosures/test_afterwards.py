@@ -18,7 +18,7 @@ from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import PROVISION
+from records.sheets.kinds import PROVISION
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified
 from tests.organization.factories import DepartmentFactory, person

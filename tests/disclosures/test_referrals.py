@@ -21,7 +21,7 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.services.campaigns import DuePassed
+from records.surveys.services.campaigns import DuePassed
 from tests.disclosures.factories import PERSON, SUBJECT, ground, received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, name_withheld
 from tests.organization.factories import DepartmentFactory, person

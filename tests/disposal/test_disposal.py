@@ -27,10 +27,10 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from records.models import Attachment
-from records.services.copying import copy_proposal
-from records.services.documents import add_retention, number_proposal
-from records.services.paper_parts import edit_attachment
-from records.services.steps import withdraw_proposal
+from records.papers.services.paper_parts import edit_attachment
+from records.proposals.services.copying import copy_proposal
+from records.proposals.services.documents import add_retention, number_proposal
+from records.proposals.services.steps import withdraw_proposal
 from records.states import Status
 from tests.audits.factories import settled
 from tests.disclosures.standing import again, closed, row_of

@@ -26,7 +26,7 @@ from incidents.models import Statement, StatementKind
 from incidents.statements import services as statements
 from incidents.statements.notice_keys import IncidentDisposed
 from organization.models import Role, SavedList
-from records.services.documents import add_retention
+from records.proposals.services.documents import add_retention
 from signin import buffering
 from signin.models import FormBuffer
 from tests.disclosures.dump import whole_database

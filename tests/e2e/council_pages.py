@@ -29,8 +29,8 @@ from incidents.statements.services import draft_statement
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_timeline
 from organization.models import Department
-from records.services.conditions import fulfil_conditions
-from records.services.settling import decide_proposal
+from records.proposals.services.conditions import fulfil_conditions
+from records.proposals.services.settling import decide_proposal
 from tests.councils.factories import an_amendment, meeting_of
 from tests.councils.minutes import corrected, published_minutes
 from tests.councils.sittings import adjourned, sitting, told

@@ -6,9 +6,11 @@ from django.utils import timezone
 
 from organization.models import Department, User
 from printing.models import SheetLayout
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import OutsourcingVersion, Paper
-from records.services import amending, drafting, papers, settling, steps
+from records.papers.services import papers
+from records.proposals.services import drafting, settling, steps
+from records.register.services import amending
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Route
 from registry import services as registry
 from registry.models import ActivityVersion

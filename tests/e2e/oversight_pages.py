@@ -8,9 +8,9 @@ from audits.rotation.services import plan_rotation
 from common import fiscal_year
 from complaints import services as complaints
 from history.writing import SYSTEM
-from records.kinds import OUTSOURCING
+from records.contracts.services.supervision import add_supervision
 from records.models import OutsourcingVersion
-from records.services.supervision import add_supervision
+from records.sheets.kinds import OUTSOURCING
 from registry.models import CollectingForm
 from reports.models import MatterKind
 from reports.visits import services as visits

@@ -29,8 +29,9 @@ from organization.moves.services import move_staff
 from organization.reorganizing import NewDepartment, reorganize
 from organization.saved_lists import save_list
 from organization.services import add_department
-from records.businesses import Business
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.contracts.services.supervision import add_supervision
+from records.importing.businesses import Business
+from records.importing.services.completing import complete_record
 from records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
@@ -42,11 +43,12 @@ from records.models import (
     Proposal,
     Survey,
 )
-from records.services import record_ends, steps, surveying
-from records.services.completing import complete_record
-from records.services.drafting import remove_record
-from records.services.inquiries import Participant, answer_inquiry, ask_inquiry
-from records.services.supervision import add_supervision
+from records.proposals.services import steps
+from records.proposals.services.drafting import remove_record
+from records.register.services import record_ends
+from records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.surveys.services import surveying
 from registry.models import ActivityVersion
 from registry.scans import attach_activity_scan
 from registry.services import withdraw_activity

@@ -1,6 +1,6 @@
 """年度更新 in every state that a page shows."""
 
-from records.services.renewals import approve_renewal
+from records.contracts.services.renewals import approve_renewal
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
 from tests.records.contracts import contract, marked, requested

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from councils.agenda import agenda
 from history.writing import SYSTEM
-from records.kinds import LINKAGE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting
 from tests.records.factories import accepted
 

@@ -7,8 +7,8 @@ from django.db import transaction
 
 from bench.rows import add_sheets
 from organization.models import Department
-from records.kinds import LINKAGE
-from records.services import drafting
+from records.proposals.services import drafting
+from records.sheets.kinds import LINKAGE
 from tests.e2e.drafts import person
 
 TITLE = ("W" * 90 + "👩‍👩‍👧‍👦🏳️‍🌈" * 4 + "שלום עולם（第26号）" + "長" * 200)[:200]

@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 
 from common.wareki import PartialDate
 from history.writing import SYSTEM
-from records.services import steps
+from records.proposals.services import steps
 from tests.councils.sittings import told
 from tests.e2e import test_incident_case as incident
 from tests.e2e import test_request_case as request

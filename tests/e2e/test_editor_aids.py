@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from records.kinds import OUTSOURCING
+from records.sheets.kinds import OUTSOURCING
 from tests.e2e.drafts import sheet_draft
 from tests.e2e.filing import field, fill
 

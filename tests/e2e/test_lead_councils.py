@@ -7,7 +7,7 @@ from common.wareki import format_date
 from councils.models import Meeting
 from files.services import content_of
 from history.writing import SYSTEM
-from records.kinds import LINKAGE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
 from tests.e2e.leading import Walk

@@ -2,8 +2,8 @@
 
 from playwright.sync_api import expect
 
-from records.kinds import PROVISION
 from records.models import EditBuffer
+from records.sheets.kinds import PROVISION
 from tests.e2e.drafts import sheet_draft
 from tests.e2e.filing import unfolded
 

@@ -10,9 +10,9 @@ from common import fiscal_year
 from file_register.models import PersonalFileVersion, PublicEntry
 from incidents.models import IncidentKind
 from organization.models import Department
-from records.inspections import next_inspections
-from records.kinds import OUTSOURCING
+from records.contracts.inspections import next_inspections
 from records.models import OutsourcingVersion
+from records.sheets.kinds import OUTSOURCING
 from tests.e2e import access
 from tests.e2e.leading import Walk
 from tests.file_register.factories import counted, published, registered_file

@@ -27,9 +27,9 @@ from file_register.forms import EditPersonalFileForm
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import sheets
-from records.forms import FORMS
-from records.kinds import KINDS, OUTSOURCING
-from records.services import drafting
+from records.proposals.services import drafting
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import KINDS, OUTSOURCING
 from registry import services as activity_services
 from registry.forms import EditActivityForm
 from tests.file_register.factories import file_draft

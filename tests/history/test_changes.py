@@ -5,9 +5,9 @@ import pytest
 from history.changes import Change, entries
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
-from records.services.drafting import edit_record
-from records.services.steps import request_approval, return_proposal
+from records.proposals.services.drafting import edit_record
+from records.proposals.services.steps import request_approval, return_proposal
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.records.cast import REASON
 from tests.records.factories import draft, section, submitted, the_record

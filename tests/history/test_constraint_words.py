@@ -5,7 +5,7 @@ from django.db import IntegrityError
 
 from history.errors import in_words
 from history.writing import SYSTEM
-from records.kinds import OUT_OF_PURPOSE
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.records.factories import draft, the_record
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]

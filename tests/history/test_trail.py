@@ -48,7 +48,7 @@ ALLOWED_WRITES = {
     "home/demo/loading.py": {"update"},  # Notice, exempt above
     "bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
-    "records/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
+    "records/sheets/buffering.py": {"update_or_create"},  # EditBuffer, exempt above
     "signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
 }
 

@@ -23,11 +23,11 @@ from home.demo.loading import finish
 from incidents.models import Incident, IncidentStatus
 from organization.models import User
 from printing import sheets
-from records.kinds import KINDS
+from records.contracts.yearly_contracts import contracts_of
 from records.models import Proposal, Survey, SurveyStatus
 from records.papers.sheets import PAPER
+from records.sheets.kinds import KINDS
 from records.states import UNDECIDED
-from records.yearly_contracts import contracts_of
 from registry.demo import MARK
 from reports.annual import annual_report
 from reports.corrections import corrections

@@ -13,9 +13,9 @@ from audits.models import TrailCheck
 from common.wareki import format_date
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.services import steps
-from records.services.drafting import edit_proposal
+from records.proposals.services import steps
+from records.proposals.services.drafting import edit_proposal
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Status
 from registry.services import return_activity
 from tests.ending import end_transaction

@@ -16,9 +16,9 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from common.paging import PER_PAGE
 from organization.models import Role, User
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
-from records.services import steps
+from records.proposals.services import steps
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from search.writing import renew_waiting
 from tests.ending import end_transaction

@@ -14,8 +14,8 @@ from history.writing import SYSTEM
 from incidents.cases.steps import tab_url
 from incidents.models import CauseCode, Counted, Incident, Part
 from organization.models import Role
-from records.kinds import OUTSOURCING, PROVISION
 from records.models import Partner
+from records.sheets.kinds import OUTSOURCING, PROVISION
 from tests.councils.factories import ReferenceFactory
 from tests.file_register.factories import registered_file
 from tests.incidents.factories import reported

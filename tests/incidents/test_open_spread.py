@@ -28,9 +28,9 @@ from notices.models import Notice
 from organization.models import Department, Role
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
-from records.kinds import OUTSOURCING
-from records.services.campaigns import DuePassed, NobodyToRemind
-from records.services.partners import create_partner
+from records.contracts.services.partners import create_partner
+from records.sheets.kinds import OUTSOURCING
+from records.surveys.services.campaigns import DuePassed, NobodyToRemind
 from tests.incidents.factories import IncidentKindFactory, known, reported, spread
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person

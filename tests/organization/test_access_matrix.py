@@ -22,7 +22,7 @@ from notices.models import Job
 from organization import rules
 from organization.models import Role, User
 from organization.permissions import PUBLIC_PAGES, SIGN_IN
-from records.kinds import KINDS
+from records.sheets.kinds import KINDS
 from tests.e2e import pages
 from tests.organization.addresses import row_of, status_for
 from tests.wards import standing_ward

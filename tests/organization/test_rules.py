@@ -17,7 +17,7 @@ from organization.models import AccessChangeStatus, Role, User
 from organization.permissions import PARTS, PUBLIC_PAGES, RULES, Scope
 from organization.services import succeed
 from records.models import Party, Proposal, SurveyStatus
-from records.services import steps
+from records.proposals.services import steps
 from records.states import Status
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.factories import awaiting_head, draft, submitted

@@ -30,9 +30,9 @@ from organization.rules import NotPermitted
 from organization.strike_outs import strike_out
 from printing.models import SheetLayout
 from printing.parts import PRINTED
+from records.contracts.services.partners import PARTNER, create_partner
 from records.models import Partner, Party
-from records.services.inquiries import Participant, ask_inquiry, close_inquiry, reopen_inquiry
-from records.services.partners import PARTNER, create_partner
+from records.review.services.inquiries import Participant, ask_inquiry, close_inquiry, reopen_inquiry
 from reports.models import MatterKind
 from reports.strike_outs import MATTER
 from reports.visits.services import add_visit_finding

@@ -5,9 +5,9 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.wareki import PartialDate
-from records.kinds import OUTSOURCING
-from records.services import renewals
-from records.yearly_contracts import contracts_of, open_batch
+from records.contracts.services import renewals
+from records.contracts.yearly_contracts import contracts_of, open_batch
+from records.sheets.kinds import OUTSOURCING
 from tests.records.factories import migrated, the_record
 
 TODAY = timezone.localdate()

@@ -9,10 +9,12 @@ from typing import Any
 from common.fields import typed_date
 from history.writing import SYSTEM
 from organization.models import Department, Role
-from records.businesses import Business
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
+from records.importing.businesses import Business
+from records.importing.services import migrating
 from records.models import Criterion, CriterionScope, Proposal, RecordVersion
-from records.services import amending, criteria, drafting, migrating, scheduling, settling, steps
+from records.proposals.services import criteria, drafting, scheduling, settling, steps
+from records.register.services import amending
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from records.states import Route, Status
 from tests.organization.factories import DepartmentFactory, person
 from tests.writes import rolled_back

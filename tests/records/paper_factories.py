@@ -4,8 +4,8 @@ from datetime import date
 
 from history.writing import SYSTEM
 from printing.models import SheetLayout
-from records.services import papers
-from records.services.papers import PaperEntry
+from records.papers.services import papers
+from records.papers.services.papers import PaperEntry
 from tests.records.factories import draft, token
 from tests.seeds import seed_layouts
 

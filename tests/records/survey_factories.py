@@ -5,11 +5,11 @@ from typing import Any
 
 from history.writing import SYSTEM
 from organization.models import Department, Role, User
-from records.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
 from records.models import Survey, SurveyPolicy, SurveyRow, SurveySheet
-from records.services import answering, surveying
-from records.services.answering import Answer
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
 from records.states import Status
+from records.surveys.services import answering, surveying
+from records.surveys.services.answering import Answer
 from tests.organization.factories import person
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, section, submitted, token
 

@@ -6,11 +6,11 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
-from records.services.errors import ProviderNotAsked, RouteDoesNotFit
-from records.services.settling import accept_proposal
-from records.services.steps import approve_proposal, confirm_provision, object_to_provision
+from records.proposals.services.errors import ProviderNotAsked, RouteDoesNotFit
+from records.proposals.services.settling import accept_proposal
+from records.proposals.services.steps import approve_proposal, confirm_provision, object_to_provision
+from records.sheets.kinds import OUT_OF_PURPOSE
 from records.states import Route
 from tests.organization.factories import person
 from tests.records.cast import REASON

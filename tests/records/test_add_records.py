@@ -5,10 +5,10 @@ from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import Linkage
-from records.presenting import sheet_fragment
-from records.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, section, token
 from tests.registry.factories import registered_activity

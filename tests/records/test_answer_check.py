@@ -9,12 +9,14 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing import output, sheets
-from records.checks.running import check_file
 from records.models import CheckAnswer
-from records.services import checks, drafting, papers, steps
-from records.services.authorship import others_wrote
-from records.services.locks import StaleStep, file_version, require_version
-from records.services.papers import PaperEntry
+from records.papers.services import papers
+from records.papers.services.papers import PaperEntry
+from records.proposals.services import drafting, steps
+from records.proposals.services.authorship import others_wrote
+from records.proposals.services.locks import StaleStep, file_version, require_version
+from records.review.checks.running import check_file
+from records.review.services import checks
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.cast import all_but, somebody

@@ -10,10 +10,10 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role, User
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUTSOURCING
 from records.models import LinkageVersion, OutsourcingVersion, Proposal
-from records.services.drafting import add_records, create_proposal, edit_record
-from records.services.settling import accept_proposal, decide_proposal
+from records.proposals.services.drafting import add_records, create_proposal, edit_record
+from records.proposals.services.settling import accept_proposal, decide_proposal
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from registry.models import Activity, ActivityVersion
 from registry.services import create_activity
 from tests.organization.factories import person

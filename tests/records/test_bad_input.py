@@ -14,13 +14,13 @@ from files.models import StoredFile
 from files.storage import place_of
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from records.papers.attaching import LIMIT
-from records.services import steps
-from records.services.completeness import missing_fields
-from records.services.contradictions import contradictions
-from records.services.errors import RecordContradictory, RecordIncomplete
-from records.services.locks import file_version
+from records.proposals.services import steps
+from records.proposals.services.errors import RecordContradictory, RecordIncomplete
+from records.proposals.services.locks import file_version
+from records.review.services.completeness import missing_fields
+from records.review.services.contradictions import contradictions
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from registry import services as registry
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import person

@@ -10,12 +10,13 @@ from lxml import html
 from common.wareki import PartialDate, format_date
 from history.writing import SYSTEM
 from organization.models import Role
-from records import narrowing
-from records.kinds import LINKAGE, OUTSOURCING, PROVISION
 from records.misfits import MissingCertificates
-from records.services import amending, undoing
-from records.services.contradictions import contradictions
-from records.services.errors import ChangeTooEarly
+from records.proposals.services import undoing
+from records.proposals.services.errors import ChangeTooEarly
+from records.register import narrowing
+from records.register.services import amending
+from records.review.services.contradictions import contradictions
+from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record, token

@@ -6,10 +6,11 @@ from django.urls import reverse
 from bench.timing import statements
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUTSOURCING
 from records.models import CheckAnswer
-from records.services import drafting, papers, steps
-from records.services.papers import PaperEntry
+from records.papers.services import papers
+from records.papers.services.papers import PaperEntry
+from records.proposals.services import drafting, steps
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, submitted, token

@@ -8,11 +8,13 @@ from bench.timing import statements
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
-from records.commenting import parts_of, places_of
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Proposal, ReviewComment
-from records.services import comments, drafting, record_ends, settling, steps
-from records.services.locks import file_version
+from records.proposals.services import drafting, settling, steps
+from records.proposals.services.locks import file_version
+from records.register.services import record_ends
+from records.review.commenting import parts_of, places_of
+from records.review.services import comments
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

@@ -3,8 +3,8 @@
 import pytest
 
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
-from records.services.steps import confirm_provision
+from records.proposals.services.steps import confirm_provision
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import proposal_in, provider_of, submitted, the_record
 from tests.writes import trail_breaks

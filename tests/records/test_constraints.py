@@ -5,9 +5,9 @@ from django.db import IntegrityError, connection, transaction
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services import steps
-from records.services.drafting import create_proposal
+from records.proposals.services import steps
+from records.proposals.services.drafting import create_proposal
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     FOR_COUNCIL,

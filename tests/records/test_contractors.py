@@ -11,13 +11,13 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from printing import sheets
-from records.forms import ChecklistForm
-from records.inspection_status import inspection_status
-from records.kinds import OUTSOURCING
+from records.contracts.inspection_status import inspection_status
+from records.contracts.services.supervision import add_supervision
 from records.models import ChecklistAnswer, SupervisionEntry
+from records.papers.forms.paper_parts import ChecklistForm
+from records.papers.services.paper_parts import Answer, edit_checklist
 from records.papers.sheets import CHECKLIST, checklist_context, checklist_values
-from records.services.paper_parts import Answer, edit_checklist
-from records.services.supervision import add_supervision
+from records.sheets.kinds import OUTSOURCING
 from tests.audits.factories import picture
 from tests.organization.factories import person
 from tests.records.factories import decided, section, the_record, token

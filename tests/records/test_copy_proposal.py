@@ -10,12 +10,12 @@ from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Attachment, Confirmation, Paper, Proposal
-from records.services import copying
-from records.services.copying import NothingToChange
-from records.services.drafting import remove_record
-from records.services.errors import ChangeUnderWay
+from records.proposals.services import copying
+from records.proposals.services.copying import NothingToChange
+from records.proposals.services.drafting import remove_record
+from records.proposals.services.errors import ChangeUnderWay
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody

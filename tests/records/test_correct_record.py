@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 
 from history.errors import ReasonRequired, StaleEdit
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE, PROVISION
 from records.models import LinkageVersion, OutOfPurposeUseVersion
-from records.services.amending import correct_record
-from records.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
+from records.proposals.services.errors import NotInForceYet, RecordIncomplete, RouteDoesNotFit
+from records.register.services.amending import correct_record
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, carry_on, change_of, decided, proposal_in, reported, the_record

@@ -6,7 +6,7 @@ from history.once import AlreadySent
 from organization.models import Role
 from organization.rules import NotPermitted
 from records.models import Proposal
-from records.services.drafting import create_proposal, edit_proposal
+from records.proposals.services.drafting import create_proposal, edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import section, token

@@ -9,12 +9,12 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import OUT_OF_PURPOSE, PROVISION
 from records.models import Precedent, Proposal
-from records.precedents import tables
-from records.services.criteria import CriteriaClosed, add_criterion
-from records.services.errors import RecordContradictory
-from records.services.steps import request_approval
+from records.proposals.precedents import tables
+from records.proposals.services.criteria import CriteriaClosed, add_criterion
+from records.proposals.services.errors import RecordContradictory
+from records.proposals.services.steps import request_approval
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.records.factories import (
     COUNCIL_DATE,

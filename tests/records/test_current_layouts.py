@@ -9,11 +9,11 @@ from history.writing import SYSTEM
 from printing import sheets
 from printing.layouts import read_seeds
 from printing.models import SheetLayout
-from records.kinds import LINKAGE, OUTSOURCING
 from records.papers.layouts import citing_repealed
+from records.papers.services.papers import create_paper
 from records.papers.sheets import PAPER, paper_values
-from records.presenting import sheet_fragment
-from records.services.papers import create_paper
+from records.proposals.presenting import sheet_fragment
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
 from tests.organization.factories import DepartmentFactory
 from tests.records.factories import accepted, accepted_under_the_act, draft, the_record, token

@@ -9,13 +9,13 @@ from django.urls import reverse
 from audits.trail import indexing, searching
 from history.writing import SYSTEM
 from organization.models import Role
-from records.businesses import Business
-from records.data_categories import suggestions
-from records.forms import FORMS
+from records.importing.businesses import Business
 from records.importing.record_tables import LinkageResource
-from records.kinds import KINDS, OUTSOURCING, PROVISION
 from records.models import LinkageVersion
-from records.services.data_categories import confirm_data_categories
+from records.sheets.data_categories import suggestions
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
+from records.sheets.services.data_categories import confirm_data_categories
 from tests.ending import end_transaction
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in

@@ -6,10 +6,10 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services.drafting import add_records, edit_record
-from records.services.errors import ConsultationNumberMissing, NothingToDecide
-from records.services.settling import decide_proposal, report_proposal
+from records.proposals.services.drafting import add_records, edit_record
+from records.proposals.services.errors import ConsultationNumberMissing, NothingToDecide
+from records.proposals.services.settling import decide_proposal, report_proposal
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     COUNCIL_DATE,

@@ -12,10 +12,11 @@ from organization import rules
 from organization.models import Department, Role, User
 from organization.reorganizing import NewDepartment, reorganize
 from organization.staffing import hand_over
-from records import buffering
 from records.models import EditBuffer
-from records.services import amending, drafting, steps
-from records.services.errors import WrittenByAnother
+from records.proposals.services import drafting, steps
+from records.proposals.services.errors import WrittenByAnother
+from records.register.services import amending
+from records.sheets import buffering
 from registry.services import register_activity
 from tests.organization.factories import DepartmentFactory, DivisionFactory, UserFactory, person
 from tests.records.factories import LINKAGE as KIND

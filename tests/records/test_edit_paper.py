@@ -8,11 +8,12 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from records.models import MeasureKind, Paper, PaperAttachment, PaperSection
-from records.services import drafting, paper_parts, papers
-from records.services.authorship import others_wrote
-from records.services.locks import StaleStep, file_version, require_version
-from records.services.paper_parts import Answer
-from records.services.papers import PaperEntry
+from records.papers.services import paper_parts, papers
+from records.papers.services.paper_parts import Answer
+from records.papers.services.papers import PaperEntry
+from records.proposals.services import drafting
+from records.proposals.services.authorship import others_wrote
+from records.proposals.services.locks import StaleStep, file_version, require_version
 from tests.organization.factories import person
 from tests.records.factories import draft, in_each_state, section, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of

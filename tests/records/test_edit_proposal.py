@@ -4,7 +4,7 @@ import pytest
 
 from history.errors import StaleEdit
 from organization.models import Role
-from records.services.drafting import edit_proposal
+from records.proposals.services.drafting import edit_proposal
 from tests.organization.factories import person
 from tests.records.cast import somebody
 from tests.records.factories import draft

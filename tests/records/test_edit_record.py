@@ -7,8 +7,8 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services.drafting import add_records, edit_record
+from records.proposals.services.drafting import add_records, edit_record
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import add_sheet, draft, section, the_record, token
 from tests.registry.factories import registered_activity

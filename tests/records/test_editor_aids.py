@@ -7,12 +7,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from organization.models import Role
-from records.checks.places import notes
-from records.checks.running import check_file
-from records.forms import FORMS
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from records.models import Attachment, EditBuffer
-from records.services import checks, steps
+from records.proposals.services import steps
+from records.review.checks.places import notes
+from records.review.checks.running import check_file
+from records.review.services import checks
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.files.conftest import pdf
 from tests.organization.factories import person
 from tests.records.factories import (

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import EditBuffer, LinkageVersion
-from records.services import drafting, steps
+from records.proposals.services import drafting, steps
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, USE_VALUES, add_sheet, draft, submitted, the_record
 from tests.wards import shared

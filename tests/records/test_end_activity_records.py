@@ -11,10 +11,11 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Proposal
-from records.services import record_ends, settling, steps
-from records.services.errors import ChangeUnderWay, NotInForce
+from records.proposals.services import settling, steps
+from records.proposals.services.errors import ChangeUnderWay, NotInForce
+from records.register.services import record_ends
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Route
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody

@@ -10,18 +10,19 @@ from django.urls import reverse
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import Precedent, Proposal
-from records.presenting import sheet_fragment
-from records.services import amending, drafting, record_ends, settling, steps
-from records.services.drafting import remove_record
-from records.services.errors import (
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services import drafting, settling, steps
+from records.proposals.services.drafting import remove_record
+from records.proposals.services.errors import (
     ChangeUnderWay,
     Ended,
     EndHasNoSheet,
     NotInForce,
     RecordContradictory,
 )
+from records.register.services import amending, record_ends
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cast import REASON

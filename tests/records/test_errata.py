@@ -8,14 +8,14 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing import sheets
-from records.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.models import Paper, PaperSection, ProtectiveMeasure
 from records.papers.composing import compose
+from records.papers.services import papers
+from records.papers.services.paper_errata import correct_paper
 from records.papers.sheets import paper_values
-from records.services import papers
-from records.services.amending import correct_record
-from records.services.errata import NotASlip, NothingToCorrect, merged
-from records.services.paper_errata import correct_paper
+from records.register.services.amending import correct_record
+from records.register.services.errata import NotASlip, NothingToCorrect, merged
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody
 from tests.records.factories import (

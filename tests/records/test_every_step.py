@@ -18,38 +18,24 @@ from history.writing import SYSTEM
 from organization.models import Department, Role
 from organization.permissions import RECORDS, Scope
 from organization.rules import NotPermitted
-from records.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from records.contracts.services import contracts, supervision
+from records.importing.services import completing
 from records.models import Checklist, Proposal
-from records.services import (
-    amending,
-    checks,
-    clauses,
-    comments,
-    completing,
+from records.papers.services import clauses, paper_errata, paper_parts, papers, policies, supplements
+from records.papers.services.papers import PaperEntry
+from records.planning.services import linking
+from records.proposals.services import (
     conditions,
-    contracts,
     copying,
-    data_categories,
     documents,
     drafting,
-    endings,
     late_reasons,
-    linking,
-    paper_errata,
-    paper_parts,
-    papers,
-    policies,
-    record_ends,
-    reversals,
     scheduling,
     settling,
     steps,
-    supervision,
-    supplements,
-    templates,
     undoing,
 )
-from records.services.errors import (
+from records.proposals.services.errors import (
     ChangeUnderWay,
     InForce,
     NothingToDecide,
@@ -60,7 +46,10 @@ from records.services.errors import (
     ProviderNotAsked,
     WrittenByAnother,
 )
-from records.services.papers import PaperEntry
+from records.register.services import amending, endings, record_ends, reversals
+from records.review.services import checks, comments
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
+from records.sheets.services import data_categories, templates
 from records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

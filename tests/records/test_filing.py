@@ -12,11 +12,11 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.filing import filing
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import Proposal, RetentionPeriod
-from records.services.documents import add_retention, number_proposal
-from records.services.drafting import edit_proposal
+from records.proposals.filing import filing
+from records.proposals.services.documents import add_retention, number_proposal
+from records.proposals.services.drafting import edit_proposal
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import (

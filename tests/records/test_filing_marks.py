@@ -7,12 +7,13 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Assignment, Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.late_filings import late_filing, was_filed_late
 from records.models import Proposal
-from records.self_approvals import self_approver_of
-from records.services import amending, late_reasons, record_ends, steps
-from records.services.locks import file_version
+from records.proposals.late_filings import late_filing, was_filed_late
+from records.proposals.self_approvals import self_approver_of
+from records.proposals.services import late_reasons, steps
+from records.proposals.services.locks import file_version
+from records.register.services import amending, record_ends
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON

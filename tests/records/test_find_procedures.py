@@ -14,11 +14,11 @@ from councils.meetings.services.meetings import cancel_meeting
 from file_register.models import FileActivity
 from history.writing import SYSTEM
 from organization.models import Role
-from records.deadlines import submission_deadline
-from records.kinds import LINKAGE, OUTSOURCING
+from records.contracts.services.partners import create_partner
 from records.models import LeadTime, Partner, Proposal
-from records.procedures import PERSONS, Plan, further_procedures
-from records.services.partners import create_partner
+from records.planning.deadlines import submission_deadline
+from records.planning.procedures import PERSONS, Plan, further_procedures
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.assessments.factories import work
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.file_register.factories import file_draft

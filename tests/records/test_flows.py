@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 
 from organization.models import Department, DepartmentKind, Role
-from records import flows
-from records.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
-from records.flows import Flow
-from records.kinds import KINDS, LINKAGE, OUTSOURCING
+from records.register import flows
+from records.register.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
+from records.register.flows import Flow
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import decided, reported, section, the_record
 from tests.registry.factories import registered_activity

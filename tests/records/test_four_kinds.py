@@ -9,15 +9,15 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import sheets
-from records.forms.parts import OutsourcingField
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import OutsourcingVersion, ProvisionVersion
-from records.presenting import sheet_fragment
-from records.services import drafting, settling, steps
-from records.services.completeness import missing_fields
-from records.services.contradictions import contradictions
-from records.services.errors import RecordContradictory, SamePairInForce
-from records.services.remarks import remarks
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services import drafting, settling, steps
+from records.proposals.services.errors import RecordContradictory, SamePairInForce
+from records.review.services.completeness import missing_fields
+from records.review.services.contradictions import contradictions
+from records.review.services.remarks import remarks
+from records.sheets.forms.parts import OutsourcingField
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry import services as registry
 from tests.organization.factories import person
 from tests.records.factories import (

@@ -8,16 +8,16 @@ from django.urls import reverse
 from bench.forms import form_data
 from history.writing import SYSTEM
 from organization.models import Role
-from records.checks.words import is_public_body
 from records.importing.record_tables import ProvisionResource
-from records.kinds import OUT_OF_PURPOSE, PROVISION
-from records.presenting import sheet_fragment
-from records.services.amending import correct_record
-from records.services.completeness import missing_fields
-from records.services.contradictions import contradictions
-from records.services.errors import RecordContradictory
-from records.services.remarks import remarks
-from records.services.steps import request_approval
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services.errors import RecordContradictory
+from records.proposals.services.steps import request_approval
+from records.register.services.amending import correct_record
+from records.review.checks.words import is_public_body
+from records.review.services.completeness import missing_fields
+from records.review.services.contradictions import contradictions
+from records.review.services.remarks import remarks
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record
 

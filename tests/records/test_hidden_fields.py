@@ -6,7 +6,8 @@ import re
 import pytest
 from django import forms
 
-from records.forms import proposals, records, steps
+from records.proposals.forms import proposals, steps
+from records.sheets.forms import records
 
 HIDDEN = [
     (form, name)

@@ -18,10 +18,11 @@ from exchange.drafts import Draft
 from exchange.options import Options
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUTSOURCING
+from records.importing.services import completing
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Partner, ProvisionVersion
+from records.register.services import amending
 from records.search import VERSIONS
-from records.services import amending, completing
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import carry_on, change_of, proposal_in
 from tests.registry.factories import registered_activity

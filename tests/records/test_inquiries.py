@@ -9,11 +9,12 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import Inquiry, InquiryEntry, Party, Proposal
-from records.services import inquiries, settling, steps
-from records.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
-from records.services.locks import file_version
+from records.proposals.services import settling, steps
+from records.proposals.services.locks import file_version
+from records.review.services import inquiries
+from records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

@@ -12,10 +12,10 @@ from django.utils import timezone
 from common.fields import typed_date
 from history.writing import SYSTEM
 from organization.models import Role
-from records.inspections import next_inspections, overdue_inspections
-from records.kinds import OUTSOURCING
+from records.contracts.inspections import next_inspections, overdue_inspections
+from records.contracts.services.supervision import add_supervision
 from records.models import OutsourcingVersion
-from records.services.supervision import add_supervision
+from records.sheets.kinds import OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import carry_on, change_of, decided, migrated, the_record, token
 from tests.wards import shared

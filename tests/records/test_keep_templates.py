@@ -4,8 +4,8 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
-from records.services.errors import NotATemplate
-from records.services.templates import keep_templates
+from records.proposals.services.errors import NotATemplate
+from records.sheets.services.templates import keep_templates
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, draft, in_each_state, the_record
 from tests.wards import shared

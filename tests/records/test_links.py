@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from organization.models import Role
-from records.kinds import LINKAGE
+from records.sheets.kinds import LINKAGE
 from registry import links
 from registry.models import Activity
 from tests.organization.factories import person

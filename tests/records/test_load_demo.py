@@ -15,13 +15,13 @@ from history.writing import SYSTEM
 from organization import demo
 from organization.models import Department, Role, User, Ward
 from organization.roles import Post
-from records import surveys
-from records.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, Survey, SurveyRow
-from records.services.remarks import remarks
-from records.services.settling import decide_proposal
+from records.proposals.services.settling import decide_proposal
+from records.review.services.remarks import remarks
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.sheets.values import linkage_values, out_of_purpose_values
 from records.states import Status
+from records.surveys import surveys
 from registry.models import Activity, ActivityVersion
 from registry.statistics import registration_status
 from tests.history.test_trail import models
@@ -31,7 +31,7 @@ from tests.printing.test_source_sheets import BOXES, expected
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
-# Files whose records were made for the figures of 令和3年度 (records.demo_surveys, records.demo_records).
+# Files whose records were made for the figures of 令和3年度 (records.demo.demo_surveys, records.demo.demo_records).
 MADE = "の(目的外利用・外部提供|外部委託・電算結合)$"
 SAMPLE_DECISION = "見本：決定した電算結合記録票"
 

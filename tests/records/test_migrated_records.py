@@ -15,11 +15,11 @@ from common.wareki import PartialDate
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from records.businesses import BusinessBook
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from records.pace import days_to_decision
-from records.services import endings, record_ends
-from records.supervising import without_review
+from records.contracts.supervising import without_review
+from records.importing.businesses import BusinessBook
+from records.proposals.pace import days_to_decision
+from records.register.services import endings, record_ends
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import LINKAGE_VALUES, carry_on, change_of, migrated, the_record
 from tests.registry.factories import registered_activity

@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role, Ward
-from records.kinds import LINKAGE
 from records.models import Side
 from records.papers.layouts import measure_side
+from records.sheets.kinds import LINKAGE
 from tests.file_register.factories import VALUES, counted, file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft, the_record

@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services import drafting
+from records.proposals.services import drafting
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from registry import services
 from registry.models import ActivityVersion
 from tests.home.dashboards import groups

@@ -15,14 +15,14 @@ from history.writing import SYSTEM
 from organization.models import Role
 from printing import output, pdf, sheets
 from printing.joining import Part, join
-from records.kinds import LINKAGE, OUTSOURCING
+from records.contracts.services.partners import create_partner, edit_partner
 from records.models import Attachment, PaperAttachment
 from records.papers.packet import print_packet
+from records.papers.services import paper_parts, papers
+from records.papers.services.papers import PaperEntry
+from records.papers.services.policies import attach_policies, offered_policies
 from records.papers.sheets import PAPER
-from records.services import paper_parts, papers
-from records.services.papers import PaperEntry
-from records.services.partners import create_partner, edit_partner
-from records.services.policies import attach_policies, offered_policies
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import SUBMITTED_ON, add_sheet, draft, section, token

@@ -11,9 +11,9 @@ from bench.timing import statements
 from history.writing import SYSTEM
 from organization.models import Role, Ward
 from records.models import EditBuffer, Paper
-from records.services import papers as services
-from records.services import steps
-from records.services.papers import PaperEntry
+from records.papers.services import papers as services
+from records.papers.services.papers import PaperEntry
+from records.proposals.services import steps
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.records.factories import draft, submitted

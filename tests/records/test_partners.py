@@ -10,9 +10,9 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUTSOURCING
+from records.contracts.services.partners import create_partner, edit_partner
 from records.models import Partner
-from records.services.partners import create_partner, edit_partner
+from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.factories import decided, draft, the_record, token
 

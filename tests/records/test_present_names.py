@@ -10,10 +10,10 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.contracts.services import partners, successions
 from records.models import Partner
-from records.presenting import sheet_fragment
-from records.services import partners, successions
+from records.proposals.presenting import sheet_fragment
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from registry.corrections import undo_activity_registration
 from registry.services import register_activity
 from tests.organization.factories import person

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE
+from records.sheets.kinds import KINDS, LINKAGE
 from records.states import Status
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of

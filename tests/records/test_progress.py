@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import ReviewComment
-from records.services import drafting, steps
+from records.proposals.services import drafting, steps
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record, token

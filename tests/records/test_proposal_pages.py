@@ -7,10 +7,10 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion, Proposal
-from records.services import drafting, steps
-from records.services.locks import file_version
+from records.proposals.services import drafting, steps
+from records.proposals.services.locks import file_version
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.records.factories import accepted, add_sheet, decided, draft, provider_of, section, submitted

@@ -5,8 +5,8 @@ from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import text_of
 from tests.records.factories import decided, draft, the_record

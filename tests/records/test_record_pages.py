@@ -10,8 +10,8 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.models import LinkageVersion, Proposal
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import (
     LINKAGE_VALUES,

@@ -8,17 +8,17 @@ from django.urls import reverse
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, is_judged_by_act
 from records.models import ActGround, Ground
-from records.presenting import sheet_fragment
-from records.regimes import rules_day, successors
-from records.services.contradictions import contradictions
-from records.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
-from records.services.remarks import remarks, successor_grounds
-from records.services.routes import offered_routes, suggested_route
-from records.services.settling import accept_proposal
-from records.services.steps import approve_proposal, confirm_provision, request_approval, withdraw_proposal
-from records.services.undoing import undo_decision
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
+from records.proposals.services.routes import offered_routes, suggested_route
+from records.proposals.services.settling import accept_proposal
+from records.proposals.services.steps import approve_proposal, confirm_provision, request_approval, withdraw_proposal
+from records.proposals.services.undoing import undo_decision
+from records.review.services.contradictions import contradictions
+from records.review.services.remarks import remarks, successor_grounds
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, is_judged_by_act
+from records.sheets.regimes import rules_day, successors
 from records.states import Route
 from tests.councils.factories import BodyFactory
 from tests.organization.factories import DepartmentFactory, OrganFactory, person

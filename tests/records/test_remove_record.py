@@ -4,9 +4,9 @@ import pytest
 
 from organization import rules
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion, Proposal
-from records.services.drafting import remove_record
+from records.proposals.services.drafting import remove_record
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import somebody

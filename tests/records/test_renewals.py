@@ -16,15 +16,17 @@ from notices.models import Notice
 from organization.models import Role, User
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
-from records.businesses import Business
-from records.forms.renewals import RenewalForm
-from records.late_filings import late_filing
+from records.contracts.forms.renewals import RenewalForm
+from records.contracts.services import renewals
+from records.contracts.yearly_contracts import _last_day, contracts_of
+from records.importing.businesses import Business
 from records.models import OutsourcingVersion, Proposal, RenewalBatch
-from records.services import amending, record_ends, renewals, undoing
-from records.services.data_categories import confirm_data_categories
-from records.services.endings import answer_of
-from records.services.revisions import is_untouched
-from records.yearly_contracts import _last_day, contracts_of
+from records.proposals.late_filings import late_filing
+from records.proposals.services import undoing
+from records.register.services import amending, record_ends
+from records.register.services.endings import answer_of
+from records.register.services.revisions import is_untouched
+from records.sheets.services.data_categories import confirm_data_categories
 from registry.transfers.services import transfer_activity
 from tests.home.dashboards import groups
 from tests.organization.factories import person

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
-from records.services.errors import NothingToDecide
-from records.services.settling import report_proposal
+from records.proposals.services.errors import NothingToDecide
+from records.proposals.services.settling import report_proposal
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import COUNCIL_DATE, accepted, the_record
 from tests.wards import shared

@@ -3,10 +3,10 @@
 import pytest
 
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services.drafting import remove_record
-from records.services.errors import NothingToSubmit, RecordIncomplete
-from records.services.steps import request_approval
+from records.proposals.services.drafting import remove_record
+from records.proposals.services.errors import NothingToSubmit, RecordIncomplete
+from records.proposals.services.steps import request_approval
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.factories import draft, edited, the_record
 from tests.wards import shared

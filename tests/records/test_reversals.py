@@ -14,10 +14,13 @@ from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
+from records.contracts.services import contracts, supervision
+from records.importing.services import completing
 from records.models import Confirmation, OutsourcingVersion
-from records.services import amending, completing, contracts, drafting, endings, reversals, settling, steps, supervision
-from records.services.errors import ChangeUnderWay, ProviderNotAsked
+from records.proposals.services import drafting, settling, steps
+from records.proposals.services.errors import ChangeUnderWay, ProviderNotAsked
+from records.register.services import amending, endings, reversals
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON

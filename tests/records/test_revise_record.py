@@ -6,13 +6,13 @@ import pytest
 
 from history.errors import ReasonRequired
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
-from records.services.amending import revise_record
-from records.services.drafting import edit_record
-from records.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
-from records.services.settling import decide_proposal
-from records.services.steps import request_approval, withdraw_proposal
+from records.proposals.services.drafting import edit_record
+from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, RecordIncomplete
+from records.proposals.services.settling import decide_proposal
+from records.proposals.services.steps import request_approval, withdraw_proposal
+from records.register.services.amending import revise_record
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import (

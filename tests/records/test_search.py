@@ -10,11 +10,12 @@ from bench.timing import statements
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.models import Proposal
-from records.presenting import facts
-from records.services import drafting, papers, steps
-from records.services.papers import PaperEntry
+from records.papers.services import papers
+from records.papers.services.papers import PaperEntry
+from records.proposals.presenting import facts
+from records.proposals.services import drafting, steps
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from search import queries
 from search.models import SearchDocument
 from tests.ending import written_documents

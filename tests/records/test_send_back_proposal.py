@@ -4,7 +4,7 @@ import pytest
 
 from history.errors import ReasonRequired
 from organization.models import Role
-from records.services.steps import send_back_proposal
+from records.proposals.services.steps import send_back_proposal
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import awaiting_head, the_record

@@ -16,12 +16,12 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from records.models import PeriodEnd, ReminderDay
-from records.services import steps
-from records.services.amending import correct_record
-from records.services.endings import NothingEnds, answer_ending, ending, reminder_days, send_reminders
-from records.services.record_ends import end_record
+from records.proposals.services import steps
+from records.register.services.amending import correct_record
+from records.register.services.endings import NothingEnds, answer_ending, ending, reminder_days, send_reminders
+from records.register.services.record_ends import end_record
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody

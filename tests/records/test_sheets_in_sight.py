@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.services import steps
+from records.proposals.services import steps
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
 from tests.organization.factories import person
 from tests.records import factories as files

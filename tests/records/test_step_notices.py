@@ -8,8 +8,8 @@ from django.utils import timezone
 
 from notices.models import Notice
 from organization.models import Role
-from records.kinds import OUT_OF_PURPOSE
-from records.services import settling, steps
+from records.proposals.services import settling, steps
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import accepted, draft, submitted, the_record

@@ -7,11 +7,11 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.comparing import compared
-from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.models import OutOfPurposeUseVersion, Proposal
-from records.services import drafting, steps
-from records.services.locks import file_version
+from records.proposals.services import drafting, steps
+from records.proposals.services.locks import file_version
+from records.review.comparing import compared
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.factories import (

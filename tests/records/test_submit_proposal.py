@@ -3,10 +3,10 @@
 import pytest
 
 from organization.models import Role
-from records.kinds import LINKAGE
-from records.services.drafting import add_records, create_proposal, edit_record
-from records.services.errors import RecordIncomplete, WrittenByAnother
-from records.services.steps import submit_proposal
+from records.proposals.services.drafting import add_records, create_proposal, edit_record
+from records.proposals.services.errors import RecordIncomplete, WrittenByAnother
+from records.proposals.services.steps import submit_proposal
+from records.sheets.kinds import LINKAGE
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, SUBMITTED_ON, section, the_record, token
 from tests.writes import refused, trail_breaks

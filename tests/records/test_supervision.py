@@ -13,11 +13,17 @@ from history.errors import ReasonRequired, StaleEdit
 from organization import rules
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.contracts.services import supervision
+from records.contracts.services.supervision import (
+    NotRunning,
+    NotSupervised,
+    NotYet,
+    add_supervision,
+    correct_supervision,
+)
+from records.contracts.supervising import earlier_parts, waiting_row
 from records.models import SUPERVISION_KINDS, SupervisionEntry
-from records.services import supervision
-from records.services.supervision import NotRunning, NotSupervised, NotYet, add_supervision, correct_supervision
-from records.supervising import earlier_parts, waiting_row
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, everybody, somebody
 from tests.records.factories import (

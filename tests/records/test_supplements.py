@@ -11,7 +11,7 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from records.models import Attachment, Paper
-from records.services import papers, supplements
+from records.papers.services import papers, supplements
 from records.states import Status
 from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on, token

@@ -3,10 +3,11 @@
 import pytest
 
 from organization.models import Role, User
-from records.kinds import OUT_OF_PURPOSE
 from records.models import Proposal, Survey, SurveyRow, SurveySheet
-from records.services import answering, copying, surveying
-from records.services.answering import StaleAnswers
+from records.proposals.services import copying
+from records.sheets.kinds import OUT_OF_PURPOSE
+from records.surveys.services import answering, surveying
+from records.surveys.services.answering import StaleAnswers
 from tests.organization.factories import person
 from tests.records.factories import add_sheet, carry_on, draft, section, token
 from tests.records.survey_factories import (

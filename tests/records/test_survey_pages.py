@@ -12,7 +12,7 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
-from records.services import answering, surveying
+from records.surveys.services import answering, surveying
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.printing.papers import text_of

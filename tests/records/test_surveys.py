@@ -12,14 +12,15 @@ from notices.models import Notice
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
-from records import surveys
-from records.kinds import OUT_OF_PURPOSE
 from records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
-from records.services import amending, answering, surveying
-from records.services.answering import AnswersMissing, AnswersRefused, RowNotHere, StaleAnswers, SurveyIsClosed
-from records.services.campaigns import DuePassed, NobodyToRemind
-from records.services.surveying import NothingToAsk, YearNotBegun
+from records.register.services import amending
+from records.sheets.kinds import OUT_OF_PURPOSE
 from records.states import Status
+from records.surveys import surveys
+from records.surveys.services import answering, surveying
+from records.surveys.services.answering import AnswersMissing, AnswersRefused, RowNotHere, StaleAnswers, SurveyIsClosed
+from records.surveys.services.campaigns import DuePassed, NobodyToRemind
+from records.surveys.services.surveying import NothingToAsk, YearNotBegun
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import carry_on, change_of, section, submitted, token

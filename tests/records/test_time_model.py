@@ -9,12 +9,12 @@ from history.versions import believed
 from history.writing import SYSTEM
 from organization.models import Role, User
 from organization.services import succeed
-from records.kinds import OUT_OF_PURPOSE
 from records.models import LinkageVersion, OutOfPurposeUseVersion
-from records.services.amending import correct_record, revise_record
-from records.services.drafting import create_proposal, edit_record
-from records.services.settling import decide_proposal
-from records.services.steps import return_proposal
+from records.proposals.services.drafting import create_proposal, edit_record
+from records.proposals.services.settling import decide_proposal
+from records.proposals.services.steps import return_proposal
+from records.register.services.amending import correct_record, revise_record
+from records.sheets.kinds import OUT_OF_PURPOSE
 from records.sheets.values import linkage_values
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import REASON

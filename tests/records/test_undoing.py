@@ -11,18 +11,18 @@ from history.bulk import create_all_as
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
-from records.businesses import Business
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.importing.businesses import Business
 from records.models import Linkage, Proposal
-from records.services import steps
-from records.services.conditions import fulfil_conditions, undo_fulfilment
-from records.services.drafting import remove_record
-from records.services.errors import NotRevisable, SamePairInForce
-from records.services.locks import file_version
-from records.services.record_ends import end_record
-from records.services.reversals import NotReversible, undo_migration, undo_record_removal
-from records.services.settling import accept_proposal, decide_proposal, report_instead, report_proposal
-from records.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
+from records.proposals.services import steps
+from records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
+from records.proposals.services.drafting import remove_record
+from records.proposals.services.errors import NotRevisable, SamePairInForce
+from records.proposals.services.locks import file_version
+from records.proposals.services.settling import accept_proposal, decide_proposal, report_instead, report_proposal
+from records.proposals.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
+from records.register.services.record_ends import end_record
+from records.register.services.reversals import NotReversible, undo_migration, undo_record_removal
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Route
 from tests.organization.factories import person
 from tests.records import factories

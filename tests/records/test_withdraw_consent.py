@@ -11,11 +11,12 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion
-from records.presenting import sheet_fragment
-from records.services import amending, consents, endings, steps, undoing
-from records.services.errors import ChangeTooEarly, Ended
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services import steps, undoing
+from records.proposals.services.errors import ChangeTooEarly, Ended
+from records.register.services import amending, consents, endings
+from records.sheets.kinds import OUT_OF_PURPOSE
 from records.states import Route
 from tests.organization.factories import person
 from tests.records import factories as made

@@ -9,11 +9,11 @@ from history.errors import ReasonRequired
 from organization import rules
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.kinds import OUT_OF_PURPOSE
 from records.models import OutOfPurposeUseVersion, Proposal
-from records.services.errors import AlreadySettled, InForce
-from records.services.settling import decide_proposal
-from records.services.steps import withdraw_proposal
+from records.proposals.services.errors import AlreadySettled, InForce
+from records.proposals.services.settling import decide_proposal
+from records.proposals.services.steps import withdraw_proposal
+from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.organization.factories import person
 from tests.records.cast import REASON, somebody
 from tests.records.factories import (

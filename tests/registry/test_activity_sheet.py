@@ -10,7 +10,7 @@ from lxml import html
 from history.writing import SYSTEM
 from printing import output, sheets
 from printing.models import SheetLayout
-from records.kinds import LINKAGE
+from records.sheets.kinds import LINKAGE
 from registry.collecting import FormEntry, edit_collecting_forms
 from registry.kinds import ItemKind
 from registry.links import BOXES

@@ -10,7 +10,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
-from records.kinds import LINKAGE, OUTSOURCING, PROVISION
+from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from registry import impact, impact_paper
 from registry.impact import Entry, Group, Source
 from registry.models import ActivityVersion

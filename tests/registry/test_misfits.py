@@ -19,11 +19,13 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.businesses import Business
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from records.contracts.services import contracts
+from records.importing.businesses import Business
 from records.models import Partner
-from records.recipient_lists import is_listed
-from records.services import conditions, contracts, record_ends, settling, steps
+from records.planning.recipient_lists import is_listed
+from records.proposals.services import conditions, settling, steps
+from records.register.services import record_ends
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Route, Status
 from registry.corrections import (
     correct_activity,

@@ -15,8 +15,8 @@ from notices import housekeeping
 from organization import rules
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
-from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.services.amending import revise_record
+from records.register.services.amending import revise_record
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from registry import corrections, services, statistics
 from registry.corrections import correct_activity_abolition, undo_activity_registration
 from registry.models import ActivityTransfer

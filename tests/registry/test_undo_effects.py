@@ -10,9 +10,9 @@ from django.utils import timezone
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
-from records.kinds import LINKAGE
-from records.services import linking
-from records.services.record_ends import end_activity_records
+from records.planning.services import linking
+from records.register.services.record_ends import end_activity_records
+from records.sheets.kinds import LINKAGE
 from records.states import Route, Status
 from registry import corrections, services
 from registry.collecting import FormEntry

@@ -7,7 +7,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from public.fields import ACTIVITY_CHOICES
 from public.models import PublicPolicy
-from records.businesses import Business
+from records.importing.businesses import Business
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts

@@ -18,7 +18,7 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization import reassignment
 from organization.reorganizing import NewDepartment, reorganize
-from records.services.supervision import add_supervision
+from records.contracts.services.supervision import add_supervision
 from reports.models import VisitFinding
 from safeguards.board.report import draft
 from safeguards.board.rows import read_board

@@ -14,7 +14,7 @@ from disclosures.models import LetterKind, Outcome, OutcomeKind
 from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, issue_statement
 from printing.prose.filling import TO_FILL
-from records.kinds import KINDS
+from records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received

@@ -13,7 +13,7 @@ from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, issue_statement
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
-from records.kinds import KINDS
+from records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters
 from tests.incidents.factories import answered, known

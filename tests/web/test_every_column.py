@@ -11,7 +11,7 @@ from lxml import html
 from administration.master_data.registry import all_masters
 from organization import rules
 from organization.models import Role, User
-from records.kinds import OUTSOURCING
+from records.sheets.kinds import OUTSOURCING
 from tests.wards import add_samples, standing_ward
 from web.facets import panels
 from web.facets.conditions import names_of

@@ -20,8 +20,8 @@ from history.writing import SYSTEM
 from organization import access_changes
 from organization.models import AccessChangeKind, Role
 from organization.permissions import PUBLIC_PAGES, RULES
-from records.kinds import PROVISION
-from records.services.partners import create_partner
+from records.contracts.services.partners import create_partner
+from records.sheets.kinds import PROVISION
 from registry.models import CollectingForm
 from reports.models import VisitFinding
 from tests.audits.factories import found as finding

@@ -15,7 +15,7 @@ from exchange.exports import whole
 from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, drop_statement
 from organization.models import Role
-from records.kinds import KINDS
+from records.sheets.kinds import KINDS
 from tests.councils.minutes import FIRST, published_minutes
 from tests.councils.sittings import sitting
 from tests.file_register.factories import published, registered_file

@@ -28,8 +28,8 @@ from history.errors import DomainError, ReasonRequired, StaleEdit
 from history.writing import Actor
 from organization import rules
 from records.models import Proposal
-from records.services.scheduling import schedule_proposal, unschedule_proposal
-from records.services.settling import report_instead
+from records.proposals.services.scheduling import schedule_proposal, unschedule_proposal
+from records.proposals.services.settling import report_instead
 from records.states import Status
 
 

@@ -14,10 +14,10 @@ from councils.agenda.precedents import similar_to
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from organization import rules
-from records.kinds import KINDS
 from records.models import Ground, Proposal
 from records.models.grounds import CURRENT_GROUNDS
 from records.models.parts import WithPartner
+from records.sheets.kinds import KINDS
 from search import marking
 from search.queries import documents_of, matches
 from search.words import understand

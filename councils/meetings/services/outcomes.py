@@ -17,11 +17,11 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.models import Proposal
-from records.services.conditions import conditions_of
-from records.services.locks import lock_proposal
-from records.services.settling import bracket_of, decide_proposal, reject_proposal, report_proposal
-from records.services.telling import tell_department
-from records.services.undoing import undo_decision
+from records.proposals.services.conditions import conditions_of
+from records.proposals.services.locks import lock_proposal
+from records.proposals.services.settling import bracket_of, decide_proposal, reject_proposal, report_proposal
+from records.proposals.services.telling import tell_department
+from records.proposals.services.undoing import undo_decision
 from records.states import RESULTS, WAITING, Route, Status
 
 CARRIED = "次回へ持越し"

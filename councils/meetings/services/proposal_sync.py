@@ -10,10 +10,10 @@ from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
 from councils.models.votes import NO_DECISION
 from history.writing import Actor
-from records import undo_signals
 from records.models import Proposal
-from records.services.locks import lock_proposal
-from records.services.scheduling import follow_agenda
+from records.proposals import undo_signals
+from records.proposals.services.locks import lock_proposal
+from records.proposals.services.scheduling import follow_agenda
 from records.states import Route
 
 _BLANK: dict[str, Any] = {

@@ -19,8 +19,8 @@ from councils.minutes.importing.source import read_source
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
 from files.kinds import MEGABYTE
 from history.errors import DomainError
-from records.kinds import KINDS
 from records.models import Paper, Proposal
+from records.sheets.kinds import KINDS
 
 
 class UnknownBody(DomainError):

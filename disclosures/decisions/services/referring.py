@@ -19,7 +19,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Department, Role
-from records.services.campaigns import require_due, tell_department
+from records.surveys.services.campaigns import require_due, tell_department
 
 
 class AlreadyAnswered(DomainError):

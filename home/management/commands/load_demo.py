@@ -8,7 +8,7 @@ from django.core.management.base import CommandError
 from common.commands import ProjectCommand
 from home.demo.loading import load_demo
 from organization import demo
-from records.demo import DatabaseFilled, load_ward
+from records.demo.demo import DatabaseFilled, load_ward
 
 
 class Command(ProjectCommand):

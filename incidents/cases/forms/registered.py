@@ -9,8 +9,8 @@ from django.db.models import Model
 
 from file_register.activity_lines import ActivityLinesField, as_lines
 from incidents.cases.links import REGISTERS
-from records.kinds.base import partner_named
 from records.models import Partner
+from records.sheets.kinds.base import partner_named
 from registry.models import Activity
 
 MOST = 5  # offered at once

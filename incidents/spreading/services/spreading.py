@@ -14,7 +14,7 @@ from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
-from records.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
+from records.surveys.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
 from web.tasks import open_rows
 
 

@@ -5,7 +5,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.commands import ProjectCommand
-from records.services.endings import send_reminders
+from records.register.services.endings import send_reminders
 
 
 class Command(ProjectCommand):

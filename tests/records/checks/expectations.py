@@ -4,8 +4,8 @@ What a rule that reads the text cannot say as the list does is named with its re
 """
 
 from organization import demo
-from records.checks.running import Checks, check_file
 from records.models import Proposal
+from records.review.checks.running import Checks, check_file
 
 # Key of the file → what is expected.
 EXPECTED = {

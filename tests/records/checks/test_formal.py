@@ -4,12 +4,12 @@ import pytest
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.checks import RULES, Level
-from records.checks.running import check_file
-from records.kinds import OUT_OF_PURPOSE, PROVISION
-from records.services import drafting
-from records.services.errors import RecordIncomplete
-from records.services.steps import request_approval
+from records.proposals.services import drafting
+from records.proposals.services.errors import RecordIncomplete
+from records.proposals.services.steps import request_approval
+from records.review.checks import RULES, Level
+from records.review.checks.running import check_file
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts

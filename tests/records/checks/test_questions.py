@@ -5,11 +5,11 @@ import time
 import pytest
 
 from history.writing import SYSTEM
-from records.checks import RULES, Level
-from records.checks.running import check_file
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.services import papers
-from records.services.papers import PaperEntry
+from records.papers.services import papers
+from records.papers.services.papers import PaperEntry
+from records.review.checks import RULES, Level
+from records.review.checks.running import check_file
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
 from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, migrated, the_record

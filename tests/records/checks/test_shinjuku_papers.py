@@ -8,7 +8,7 @@ from pytest_django import DjangoDbBlocker
 from history.writing import SYSTEM
 from printing.models import SheetLayout
 from records.models import Checklist
-from records.services.paper_parts import Answer, edit_checklist
+from records.papers.services.paper_parts import Answer, edit_checklist
 from tests.records.checks.expectations import (
     checks_of,
     is_asked_what_the_council_asked,

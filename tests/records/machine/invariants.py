@@ -6,7 +6,7 @@ from itertools import pairwise
 from councils.meetings.discrepancies import discrepancies
 from councils.models import Result
 from councils.models.votes import APPROVALS, NO_DECISION
-from records.kinds import kind_of
+from records.sheets.kinds import kind_of
 from records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
 from registry.misfits import queries
 from tests.home.dashboards import groups

@@ -7,7 +7,7 @@ from councils.agenda.services import agenda
 from councils.meetings.services import meetings, outcomes
 from councils.models import Result
 from file_register import services as files
-from records.services import settling, steps, undoing
+from records.proposals.services import settling, steps, undoing
 from records.states import UNDECIDED, Route, Status
 from registry import services as activities
 from tests.records.machine.meeting_steps import close, settle

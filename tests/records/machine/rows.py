@@ -8,8 +8,8 @@ from django.utils import timezone
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from history.writing import SYSTEM
-from records.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.models import Paper, Partner, Proposal
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import SETTLED, WAITING, Route, Status
 from registry.misfits import queries
 from registry.models import ActivityTransfer, ActivityVersion

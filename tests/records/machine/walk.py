@@ -18,7 +18,7 @@ from history.verifying import verify
 from history.writing import request_id
 from notices.models import Notice
 from organization import rules
-from records.services.endings import send_reminders
+from records.register.services.endings import send_reminders
 from registry.misfits.rules import Misfit
 from registry.models import ActivityTransfer
 from registry.transfers.services import complete_due_transfers

@@ -10,7 +10,7 @@ from common.fields import typed_date
 from common.wareki import format_date
 from history.writing import SYSTEM
 from organization.models import Role
-from records.services.partners import create_partner
+from records.contracts.services.partners import create_partner
 from tests.councils.factories import AppointmentFactory, TermFactory, internal_meeting
 from tests.file_register import factories as files
 from tests.organization.factories import DepartmentFactory, person

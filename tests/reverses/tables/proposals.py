@@ -2,23 +2,13 @@
 
 from datetime import date, timedelta
 
-from records.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from records.procedures import Plan
-from records.services import (
-    checks,
-    conditions,
-    copying,
-    drafting,
-    linking,
-    papers,
-    planning,
-    reversals,
-    scheduling,
-    settling,
-    steps,
-    supplements,
-    undoing,
-)
+from records.papers.services import papers, supplements
+from records.planning.procedures import Plan
+from records.planning.services import linking, planning
+from records.proposals.services import conditions, copying, drafting, scheduling, settling, steps, undoing
+from records.register.services import reversals
+from records.review.services import checks
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Route
 from registry.misfits import services as misfits
 from registry.services import withdraw_activity

@@ -5,27 +5,14 @@ from datetime import date, timedelta
 from common.fields import typed_date
 from files.forms import Upload
 from files.kinds import FileType
-from records.businesses import Business
-from records.kinds import OUT_OF_PURPOSE, OUTSOURCING
-from records.services import (
-    amending,
-    answering,
-    completing,
-    consents,
-    contracts,
-    endings,
-    migrating,
-    partners,
-    record_ends,
-    renewals,
-    reversals,
-    steps,
-    successions,
-    supervision,
-    supervision_files,
-    surveying,
-)
-from records.yearly_contracts import contracts_of, open_batch
+from records.contracts.services import contracts, partners, renewals, successions, supervision, supervision_files
+from records.contracts.yearly_contracts import contracts_of, open_batch
+from records.importing.businesses import Business
+from records.importing.services import completing, migrating
+from records.proposals.services import steps
+from records.register.services import amending, consents, endings, record_ends, reversals
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.surveys.services import answering, surveying
 from tests.files.conftest import SAMPLES
 from tests.records.factories import token
 from tests.records.survey_factories import answered

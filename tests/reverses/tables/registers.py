@@ -10,7 +10,7 @@ from file_register.scans import attach_file_scan, remove_file_scan
 from files.kinds import FileType
 from history.writing import SYSTEM
 from organization.reorganizing import reorganize
-from records.kinds import OUTSOURCING
+from records.sheets.kinds import OUTSOURCING
 from registry import corrections
 from registry import services as activities
 from registry.scans import attach_activity_scan, remove_activity_scan

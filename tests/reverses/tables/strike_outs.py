@@ -12,9 +12,9 @@ from councils.members.services import bodies, members
 from councils.minutes.services.importing import import_minutes
 from organization.strike_outs import strike_out
 from printing.models import SheetLayout
+from records.contracts.services.partners import PARTNER, create_partner
 from records.models import Party
-from records.services import inquiries
-from records.services.partners import PARTNER, create_partner
+from records.review.services import inquiries
 from reports.strike_outs import MATTER
 from tests.audits import factories as audits
 from tests.councils.factories import an_amendment

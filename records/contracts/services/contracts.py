@@ -1,0 +1,73 @@
+"""What is known of an outsourcing only after its acceptance: the signed contract, and the return of the data."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from records.importing.services.completing import NothingFilledIn
+from records.models import OutsourcingVersion, RecordVersion
+from records.proposals.services.locks import lock_record
+from records.register.services.errata import carry_into_change, columns_of
+from records.sheets.kinds.base import is_empty
+from records.sheets.kinds.outsourcing import CONTRACT_BACKWARDS, has_backward_contract
+
+ACTION = "record_contract"
+SIGNING = (
+    "contract_number",
+    "contract_from",
+    "contract_to",
+    "contract_renewal",
+    "contract_method",
+    "clauses_signed_on",
+)
+ENDING = ("return_certificate_on",)
+_PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
+
+
+class NoContract(DomainError):
+    """The record is no outsourcing that has taken effect."""
+
+    def __init__(self) -> None:
+        super().__init__("契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。")
+
+
+def has_contract(record: RecordVersion) -> bool:
+    """Whether the record is an outsourcing that has its period of validity."""
+    return isinstance(record, OutsourcingVersion) and record.valid_from is not None
+
+
+def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
+    """Those of `names` that are still empty. What was approved changes only by a 変更 or a 正誤."""
+    return [name for name in names if is_empty(getattr(record, name))]
+
+
+@transaction.atomic
+def record_contract(
+    record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
+) -> OutsourcingVersion:
+    """Fill in empty fields of the contract. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
+    record = lock_record(record)
+    rules.require(actor, ACTION, record)
+    if not has_contract(record):
+        raise NoContract
+    record.check_lock(lock)
+    before = columns_of(record)
+    filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
+    if not filled:
+        raise NothingFilledIn
+    for name in filled:
+        setattr(record, name, values[name])
+        if name in _PAST_DAYS and values[name].start > timezone.localdate():
+            raise ValidationError({name: "本日以前の日付を入力してください。"})
+    if has_backward_contract(record):
+        raise ValidationError(CONTRACT_BACKWARDS)
+    record.full_clean()
+    record.save_as(actor, action=ACTION)
+    carry_into_change(record, filled, before, actor=actor, reason=rules.RULES[ACTION].label)
+    return record

@@ -1,0 +1,51 @@
+"""The page for an outsourcing's contract: its signing, or with `?stage=end` the return of the data."""
+
+from typing import Any
+
+from django.http import Http404
+
+from history import conflicts
+from history.errors import StaleEdit
+from records.contracts.forms.contracts import ContractForm
+from records.contracts.services import contracts
+from records.proposals.views.base import RecordFormView
+
+
+class RecordContractView(RecordFormView):
+    form_class = ContractForm
+    service = contracts.record_contract
+    submit_label = "登録"
+    success_message = "記録票に登録しました。"
+
+    @property
+    def is_ending(self) -> bool:
+        return self.request.GET.get("stage") == "end"
+
+    @property
+    def title(self) -> str:
+        return "返還・廃棄の確認" if self.is_ending else "契約内容の登録"
+
+    @property
+    def names(self) -> list[str]:
+        return contracts.open_fields(self.object, contracts.ENDING if self.is_ending else contracts.SIGNING)
+
+    def get_object(self) -> Any:
+        record = super().get_object()
+        if not contracts.has_contract(record):
+            raise Http404
+        return record
+
+    def get_explanation(self) -> str:
+        state = "未入力の項目を登録します。" if self.names else "すべて登録済みです。"
+        return f"{state}登録済みの内容は、変更の案件または正誤で修正します。"
+
+    def get_back_url(self) -> str:
+        return str(self.object.proposal.get_absolute_url())
+
+    def form_options(self) -> dict[str, Any]:
+        return {"record": self.object, "names": self.names}
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
+        """No differences: a field that somebody filled in meanwhile has left the form."""
+        conflicts.refuse(form, conflict)
+        return []

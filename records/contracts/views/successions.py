@@ -1,0 +1,47 @@
+"""Pages for a partner's succession, and for undoing it or a renaming."""
+
+from records.contracts.services import successions
+from records.models import Partner
+from records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
+from web.editing import ServiceFormView
+
+
+class PartnerStepView(ServiceFormView):
+    template_name = "web/step.html"
+    queryset = Partner.objects.all()
+    list_page = ("相手方の台帳", "partner_list")
+
+
+class SucceedPartnerView(PartnerStepView):
+    form_class = SuccessionForm
+    form_takes = {"partner": "object"}
+    service = successions.succeed_partner
+    heading, submit_label = "合併・承継の登録", "登録"
+    explanation = (
+        "この相手方が、合併や事業譲渡により別の相手方に引き継がれたことを登録します。記録票の記載は変わりませんが、"
+        "承継先の名称でも検索できるようになります。記録票のある課に通知します。"
+    )
+    success_message = "合併・承継を登録しました。"
+
+
+class UndoPartnerSuccessionView(PartnerStepView):
+    form_class = UndoForm
+    service = successions.undo_partner_succession
+    submit_label = "合併・承継の取消し"
+    explanation = "誤って登録した合併・承継を取り消します。記録票のある課に通知します。"
+    success_message = "合併・承継を取り消しました。"
+    is_destructive = True
+
+
+class UndoPartnerRenameView(PartnerStepView):
+    form_class = UndoRenameForm
+    service = successions.undo_partner_rename
+    submit_label = "名称の変更の取消し"
+    success_message = "名称を「{result}」に戻しました。"
+    is_destructive = True
+
+    def get_explanation(self) -> str:
+        before = successions.name_before(self.object)
+        if not before:
+            return str(successions.NotRenamed())
+        return f"名称を「{before}」に戻します。現在の名称は、旧名称に残りません。記録票のある課に通知します。"

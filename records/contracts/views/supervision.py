@@ -1,0 +1,201 @@
+"""監督の記録のページ: the entries of one outsourcing or linkage, and the list of what has no review yet."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.db.models import Prefetch
+from django.http import Http404
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from common import fiscal_year
+from common.paging import ListPage
+from history import changes
+from history.errors import DomainError
+from history.once import AlreadySent
+from organization import rules
+from organization.lineage import Lineage
+from records.contracts.contractor_checks import check_items
+from records.contracts.forms.supervision import CorrectSupervisionForm, SupervisionForm
+from records.contracts.inspection_status import departments_of, state_in_year
+from records.contracts.inspections import INSPECTED, next_inspections
+from records.contracts.services import supervision as services
+from records.contracts.supervising import waiting_row, without_review
+from records.models import OutsourcingVersion, SupervisionEntry, SupervisionFile
+from records.proposals.views.base import RecordFormView, records_of
+from records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
+from web.columns import DATE, NUMBER, Column, Kind
+from web.editing import ServiceFormView
+from web.figures import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
+from web.lists import ListView
+
+
+def _released_kind(entry: SupervisionEntry) -> str:
+    return "立入調査" if entry.kind == "inspection" else entry.get_kind_display()  # released
+
+
+class SupervisionView(ListView):
+    """監督の記録 of one outsourcing or linkage, by the day asked for."""
+
+    template_name = "records/supervision.html"
+    title = "監督の記録"
+    caption = "{day}までの監督の記録。新しい順。"
+    columns = [
+        Column("実施日", "on", DATE, export_label="日"),
+        Column("種類", "get_kind_display", "nowrap", export_value=_released_kind),
+        Column("人数・件数", "amount", NUMBER, expression="count"),
+        Column("実施者", "by_whom", export_label="実施した人"),
+    ]
+    has_as_of = True
+
+    @cached_property
+    def may_add(self) -> bool:
+        return rules.may_on(self.user, "add_supervision", self.record)
+
+    def get_columns(self) -> list[Column]:
+        def cell(entry: SupervisionEntry) -> Any:
+            return render_to_string("records/_supervision_text.html", {"entry": entry, "may_add": self.may_add})
+
+        def in_full(entry: SupervisionEntry) -> str:
+            return "\n".join([entry.text, *entry.check_lines])
+
+        return [*self.columns, Column("内容・結果", "text", "sub-row", html=cell, export_value=in_full)]
+
+    def get_queryset(self) -> Any:
+        self.record = self.find(_records(self.kwargs["kind"]))
+        attached = Prefetch("files", SupervisionFile.objects.filter(is_removed=False), to_attr="attached")
+        return services.entries_of(self.record).as_of(self.day).prefetch_related(attached)
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return {
+            "record": self.record,
+            "kind": self.kwargs["kind"],
+            "since": services.last_decision(self.record),
+            "struck": services.entries_of(self.record).filter(is_struck=True),
+            "inspections": self._inspections(),
+            "may_add": self.may_add,
+        }
+
+    def _inspections(self) -> Any:
+        if self.kwargs["kind"] is not OUTSOURCING:
+            return []
+        return next_inspections(OutsourcingVersion.objects.filter(outsourcing=self.record.outsourcing_id), self.day)
+
+
+class AddSupervisionView(RecordFormView):
+    form_class = SupervisionForm
+    service = services.add_supervision
+    submit_label = "保存"
+    template_name = "records/supervision_form.html"
+    success_message = "監督の記録を追加しました。"
+    error_fields = {AlreadySent: "", DomainError: "on"}
+
+    def get_object(self) -> Any:
+        return self.find(_records(self.kwargs["kind"]))
+
+    def get_initial(self) -> dict[str, Any]:
+        asked = self.request.GET.get("kind")
+        return {"kind": asked} if asked else {}
+
+    def get_back_url(self) -> str:
+        return reverse("supervision", kwargs=self.kwargs)
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("token", "upload")}
+        return self.call_service(values=form.values(), **given)
+
+    def form_options(self) -> dict[str, Any]:
+        return {"items": check_items(self.today) if self.kwargs["kind"] is OUTSOURCING else None}
+
+
+class CorrectSupervisionView(ServiceFormView):
+    form_class = CorrectSupervisionForm
+    service = services.correct_supervision
+    submit_label = "保存"
+    template_name = "records/supervision_form.html"
+    success_message = "監督の記録を訂正しました。"
+    queryset = SupervisionEntry.objects.select_related("linkage", "outsourcing")
+
+    @cached_property
+    def subject(self) -> Any:
+        return services.newest_version(self.object)
+
+    def get_back_url(self) -> str:
+        return reverse("supervision", args=[kind_of(self.subject), self.subject.pk])
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("reason", "lock", "is_struck")}
+        return self.call_service(values=form.values(), **given)
+
+    def form_options(self) -> dict[str, Any]:
+        entry = self.object
+        return {"entry": entry, "items": check_items(self.today, entry.checks) if entry.outsourcing_id else None}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"record": self.subject, "kind": kind_of(self.subject), "entries": changes.entries([self.object])}
+
+
+class SupervisionListView(ListView):
+    """In force on the day, without a review in its 年度."""
+
+    template_name = "records/supervision_list.html"
+    title = "検証が未実施の委託・結合"
+    caption = "{view.year}の検証が未実施の委託・結合。所管課名、業務の順。"
+    columns = [
+        Column("業務の名称", "title", link="url"),
+        Column("種類", "kind"),
+        Column("所管課名", "department"),
+        Column("相手方", "partner"),
+        Column("効力発生日", "since", "num", export_label="効力の始まった日", plain="since_on", kind=Kind.DATE),
+        Column("前回の検証", "last_review", "num", plain="last_review_on", kind=Kind.DATE),
+    ]
+    has_as_of = True
+
+    @property
+    def year(self) -> str:
+        return fiscal_year.label(fiscal_year.of(self.day))
+
+    def get_rows(self) -> Any:
+        return without_review(self.day)
+
+    def present(self, rows: Iterable[Any]) -> Iterable[Any]:
+        return map(waiting_row, rows)
+
+
+class InspectionListView(ListView):
+    """The next inspection of each outsourcing in force, the overdue ones first."""
+
+    template_name = "records/inspection_list.html"
+    title = "外部委託の実地検査"
+    caption = "{day}に効力のある外部委託の実地検査。期限の順。"
+    filters = [STATE_FILTER, SECTION]
+    has_as_of = True
+
+    def get_columns(self) -> list[Column]:
+        return [
+            Column("件名", "title", link="url"),
+            Column("所管課", "department"),
+            Column("委託先", "partner"),
+            Column("前回の実地検査", "last_on", DATE),
+            Column("期限", "due_on", DATE),
+            Column("状態", lambda one: "期限超過" if one.due_on < overdue_before(self.day) else "期限内", "nowrap"),
+            Column("実地検査", lambda one: INSPECTED[one.last_on is not None], "nowrap"),
+            Column("年度内の確認", lambda one: STATE_LABELS[state_in_year(one, self.day)], "nowrap", kind=Kind.CHOICE),
+        ]
+
+    def filter_show(self, rows: Any, show: str) -> Any:
+        return [one for one in rows if state_in_year(one, self.day) in SHOWN[show]]
+
+    def filter_section(self, rows: Any, department: Any) -> Any:
+        lineage = Lineage(self.day)
+        return [one for one in rows if department.pk in departments_of(one, lineage)]
+
+    def get_queryset(self) -> Any:
+        return next_inspections(rules.permitted(OutsourcingVersion.objects.all(), self.user, "supervision"), self.day)
+
+
+def _records(kind: RecordKind) -> Any:
+    if kind not in services.SUPERVISED:
+        raise Http404
+    return records_of(kind)

@@ -1,0 +1,116 @@
+"""Completion (追加入力): a department fills in what a migrated record came without."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Exists, JSONField, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from records.importing.services.migrating import faults_of
+from records.models import Proposal, RecordVersion
+from records.proposals.services.locks import lock_record
+from records.register.services.errata import carry_into_change, columns_of
+from records.sheets.kinds import KINDS, RecordKind, kind_of
+from records.sheets.kinds.base import is_empty
+from records.sheets.regimes import derive_criterion
+from records.states import Status
+
+ACTION = "complete_record"
+# These say which record it is and when it is in force: filling one in would be a change or an end.
+_FIXED = frozenset(
+    {
+        "activity", "activity_number", "providing_activity", "providing_number", "period_from", "period_to",
+        "continues_from", "continuing_clause", "linked_until", "changed_on", "applied_on",
+    }
+)  # fmt: skip
+COUNCIL_FIELDS = ("council_date", "consultation_number")
+
+
+class NothingFilledIn(DomainError):
+    """A completion that would leave the record as it is."""
+
+    def __init__(self) -> None:
+        super().__init__("入力された項目がありません。")
+
+
+def missing_fields(record: RecordVersion) -> list[str]:
+    """The fields that a new record must have and this one lacks, in the order of the paper."""
+    kind = kind_of(record)
+    return [name for name in kind.editable if name in kind.required and _is_blank(record, name)]
+
+
+def missing_labels(record: RecordVersion) -> list[str]:
+    """The same, as the form calls them."""
+    return [kind_of(record).label_of(name) for name in missing_fields(record)]
+
+
+def open_fields(record: RecordVersion) -> list[str]:
+    """All fields that may still be filled in."""
+    names = [*kind_of(record).editable, *COUNCIL_FIELDS]
+    return [name for name in names if name not in _FIXED and _is_blank(record, name)]
+
+
+def _is_blank(record: RecordVersion, name: str) -> bool:
+    return is_empty(record.serializable_value(name))  # of a relation its key, which costs no query
+
+
+def incomplete_proposals(actor: Actor, today: date) -> QuerySet:
+    """The proposals whose migrated record is not over, lacks a required field, and is for `actor` to complete."""
+    lacking = (Exists(_incomplete(kind, today).filter(proposal=OuterRef("pk"))) for kind in KINDS.values())
+    return rules.permitted(Proposal.objects.filter(reduce(or_, lacking), status=Status.MIGRATED), actor, ACTION)
+
+
+def _incomplete(kind: RecordKind, today: date) -> QuerySet:
+    fields = [kind.model._meta.get_field(name) for name in kind.required]
+    empty = (
+        Q((field.name, None if field.is_relation else [] if isinstance(field, JSONField) else "")) for field in fields
+    )
+    return (
+        kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False).exclude(valid_to__lte=today).order_by()
+    )
+
+
+def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
+    """The one record of each migrated proposal, in their order; one query a kind."""
+    by_pk = {proposal.pk: proposal for proposal in proposals}
+    found = {row.proposal_id: row for kind in KINDS.values() for row in kind.model.objects.filter(proposal__in=by_pk)}
+    for pk, record in found.items():
+        record.proposal = by_pk[pk]
+    return [found[pk] for pk in by_pk]
+
+
+@transaction.atomic
+def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: int, actor: Actor) -> RecordVersion:
+    """Fill in empty fields of a migrated record, all or some; what it says already stays as it is.
+
+    Raises StaleEdit, NothingFilledIn, ValidationError.
+    """
+    record = lock_record(record)
+    rules.require(actor, ACTION, record)
+    record.check_lock(lock)
+    kind, before = kind_of(record), columns_of(record)
+    filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
+    if not filled:
+        raise NothingFilledIn
+    for name in filled:
+        setattr(record, name, values[name])
+    if faults := faults_of(record, timezone.localdate()):
+        raise ValidationError(faults)
+    if kind.has_grounds:
+        derive_criterion(record, kind.criterion_scope)
+    if kind.period(record)[0] != record.valid_from:
+        raise ValidationError(
+            {"grounds": "この根拠を選択すると、効力発生日が適用日に変わります。正誤で訂正してください。"}
+        )
+    record.save_as(actor, action=ACTION)
+    copied = [name for name in filled if name in before]
+    carry_into_change(record, copied, before, actor=actor, reason=rules.RULES[ACTION].label)
+    return record

@@ -1,0 +1,42 @@
+"""Attaching the 特記事項 to a draft, from one of its sheets."""
+
+from django.db import transaction
+
+from files.forms import Upload
+from files.services import store
+from history.writing import Actor
+from organization import rules
+from records.models import Attachment, RecordVersion
+from records.papers.attaching import PURPOSE
+from records.papers.clauses import NAME
+from records.proposals.services.locks import lock_record
+
+
+@transaction.atomic
+def attach_clauses(record: RecordVersion, *, upload: Upload, actor: Actor) -> Attachment:
+    """The file takes the place of an earlier one, which stays in the trail. Raises FileRefused."""
+    attachment = _attachment(record, "attach_clauses", actor)
+    attachment.file = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
+    return _save(attachment, "attach_clauses", actor)
+
+
+@transaction.atomic
+def remove_clauses(record: RecordVersion, *, actor: Actor) -> None:
+    """The attachment loses its content; a paper that lists it keeps its line."""
+    attachment = _attachment(record, "remove_clauses", actor)
+    if attachment.file_id or attachment.text:
+        attachment.file, attachment.text = None, ""
+        _save(attachment, "remove_clauses", actor)
+
+
+def _attachment(record: RecordVersion, action: str, actor: Actor) -> Attachment:
+    record = lock_record(record)
+    rules.require(actor, action, record)
+    stored = Attachment.objects.filter(proposal=record.proposal, name=NAME).order_by("-pk").first()
+    return stored or Attachment(proposal=record.proposal, name=NAME)
+
+
+def _save(attachment: Attachment, action: str, actor: Actor) -> Attachment:
+    attachment.lock += 1
+    attachment.full_clean()
+    return attachment.save_as(actor, action=action)

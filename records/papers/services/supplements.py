@@ -1,0 +1,111 @@
+"""Papers after the acceptance (受理後の資料): the secretariat requests one from the department, or adds it."""
+
+from datetime import date
+from uuid import UUID
+
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from history.errors import DomainError
+from history.writing import Actor
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role
+from printing import sheets
+from printing.models import SheetLayout
+from records.models import Paper, Proposal
+from records.papers.layouts import unfinished
+from records.papers.services.papers import begin_paper
+from records.papers.sheets import PAPER
+from records.proposals.services.locks import lock_proposal
+from records.proposals.services.telling import tell_department
+
+
+class DueInThePast(DomainError):
+    """A request whose deadline has passed already."""
+
+    def __init__(self) -> None:
+        super().__init__("提出期限は、本日以降の日にしてください。")
+
+
+class NoPaperToSubmit(DomainError):
+    """No paper was added since the acceptance."""
+
+    def __init__(self) -> None:
+        super().__init__("提出する資料がありません。「資料を追加」で作成してから提出してください。")
+
+
+class PaperUnfinished(DomainError):
+    """A paper with required sections still empty."""
+
+    def __init__(self, paper: Paper, headings: list[str]) -> None:
+        named = "」「".join(headings)
+        super().__init__(f"資料「{paper}」の「{named}」が未記入です。入力してから提出してください。")
+
+
+@transaction.atomic
+def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
+    """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "request_paper", proposal)
+    if due_on < timezone.localdate():
+        raise DueInThePast
+    if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
+        _save_request(proposal, due_on, text, actor, "request_paper")
+        tell_department(proposal, f"の資料の提出依頼があります（{format_date(due_on)}まで）。", actor=actor)
+    return proposal
+
+
+@transaction.atomic
+def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
+    """End the request without a submission; what the department has written stays."""
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "cancel_paper_request", proposal)
+    if proposal.paper_due_on is not None:
+        _save_request(proposal, None, "", actor, "cancel_paper_request")
+        tell_department(proposal, "の資料の提出依頼が取り消されました。", actor=actor)
+    return proposal
+
+
+@transaction.atomic
+def supplement_paper(
+    proposal: Proposal, *, layout: SheetLayout, token: UUID, actor: Actor, copy_of: Paper | None = None
+) -> Paper:
+    """Add a paper to an accepted proposal. It is dated today, whenever the proposal was submitted."""
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "supplement_paper", proposal)
+    paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=token, is_supplement=True)
+    return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="supplement_paper")
+
+
+@transaction.atomic
+def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
+    """Answer the request and notify the secretariat. Raises NoPaperToSubmit, PaperUnfinished."""
+    proposal, today = lock_proposal(proposal), timezone.localdate()
+    rules.require(actor, "submit_papers", proposal)
+    papers = list(proposal.papers.in_use().filter(is_supplement=True))
+    if not papers:
+        raise NoPaperToSubmit
+    for paper in papers:
+        _require_finished(paper, today)
+    _save_request(proposal, None, "", actor, "submit_papers")
+    url = reverse("view_proposal", args=[proposal.pk])
+    for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
+        tell(user, f"案件「{proposal.title}」の資料が提出されました。", url)
+    return proposal
+
+
+def _require_finished(paper: Paper, today: date) -> None:
+    wording = sheets.layout_for(sheets.get(PAPER), paper, today=today).wording
+    keys = unfinished(wording, dict(paper.sections.values_list("key", "text")))
+    if headings := [one["heading"].replace("\n", "") or "本文" for one in wording["sections"] if one["key"] in keys]:
+        raise PaperUnfinished(paper, headings)
+
+
+def _save_request(proposal: Proposal, due_on: date | None, text: str, actor: Actor, action: str) -> None:
+    proposal.paper_due_on, proposal.paper_request = due_on, text
+    proposal.full_clean()
+    proposal.save_as(actor, action=action)

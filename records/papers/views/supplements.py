@@ -1,0 +1,33 @@
+"""Pages for papers after the acceptance: request, add, submit."""
+
+from records.papers.forms.supplements import RequestPaperForm
+from records.papers.services import supplements as services
+from records.papers.views.papers import CreatePaperView
+from records.proposals.views.base import PROPOSALS, ProposalFormView
+from web.editing import ActionView
+
+
+class RequestPaperView(ProposalFormView):
+    form_class = RequestPaperForm
+    service = services.request_paper
+    heading = "資料の提出依頼"
+    explanation = "所管課に通知します。所管課は、提出するまでの間、資料を追加・編集できます。記録票は変更できません。"
+    submit_label = "依頼"
+    success_message = "所管課に資料の提出を依頼しました。"
+    error_fields = {services.DueInThePast: "due_on"}
+
+
+class CancelPaperRequestView(ActionView):
+    queryset = PROPOSALS
+    service = services.cancel_paper_request
+    success_message = "資料の提出依頼を取り消しました。"
+
+
+class SupplementPaperView(CreatePaperView):
+    service = services.supplement_paper  # type: ignore[assignment]
+
+
+class SubmitPapersView(ActionView):
+    queryset = PROPOSALS
+    service = services.submit_papers
+    success_message = "資料を提出しました。"

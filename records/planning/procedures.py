@@ -1,0 +1,208 @@
+"""必要な手続: what a planned activity needs beside its 記録票, by the rules of the registers concerned."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from django.urls import reverse
+
+from common import protection
+from common.municipality import localize
+from common.wareki import BLANK, PartialDate
+from file_register import publication
+from file_register.models import FilePolicy
+from organization.models import Department, User
+from records.models import Proposal, RecordVersion
+from records.planning import procedure_entries
+from records.planning.procedure_entries import Entry
+from records.planning.registrations import Unlinked, start_url
+from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
+from records.states import Status
+from registry.models import Activity, ActivityVersion
+
+
+class Persons(NamedTuple):
+    """対象人数 as a band, both ends included; None where there is no bound."""
+
+    lowest: int | None
+    highest: int | None
+
+    @property
+    def label(self) -> str:
+        """「1,000人以上10,000人未満」."""
+        since = f"{self.lowest:,}人以上" if self.lowest else ""
+        return since + (f"{self.highest + 1:,}人未満" if self.highest else "") or "未定"
+
+
+def _bands() -> dict[str, Persons]:
+    starts = sorted(band.persons for band in protection.BANDS)
+    ends = [*(start - 1 for start in starts[1:]), None]
+    return {str(start): Persons(start, end) for start, end in zip(starts, ends, strict=True)}
+
+
+UNKNOWN = Persons(None, None)
+PERSONS = _bands() | {"unknown": UNKNOWN}
+
+
+@dataclass(frozen=True)
+class Plan:
+    """A department's answers. `activity` is None for a business that is not registered; it has only its name."""
+
+    department: Department
+    kinds: list[RecordKind]
+    activity: ActivityVersion | None
+    activity_name: str
+    partner_name: str = ""
+    providing_activity: ActivityVersion | None = None
+    makes_file: bool = False
+    uses_numbers: bool = False
+    persons: Persons = UNKNOWN
+    # None: not known, or not answered.
+    uses_cloud: bool | None = False
+    connects: bool | None = False
+    start: PartialDate = BLANK
+
+    @property
+    def title(self) -> str:
+        """A suggestion for the 件名."""
+        return f"{self.activity_name[:150]}に係る{'・'.join(kind.short for kind in self.kinds)}"
+
+
+@dataclass(frozen=True)
+class Procedure:
+    """Another register's procedure, and why. `is_needed` is None where the answers do not tell."""
+
+    code: str
+    name: str
+    is_needed: bool | None
+    reason: str
+    link: str = ""
+    url: str = ""
+    entries: Sequence[Entry] = ()  # what that register holds for it by now
+
+
+# By code: the procedure's name, and the label and the route of the page where it starts.
+STARTS = {
+    "activity": ("業務登録", "業務登録を作成", "create_activity"),
+    "file": ("個人情報ファイルの登録", "個人情報ファイルを登録", "create_personal_file"),
+    "assessment": ("特定個人情報保護評価", "評価対象の事務を登録", "register_assessed_work"),
+}
+
+
+def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
+    """With the link to its first page, unless it is not needed."""
+    name, link, route = STARTS[code]
+    if is_needed is False:
+        return Procedure(code, name, is_needed, reason)
+    return Procedure(code, name, is_needed, reason, link, reverse(route))
+
+
+def _prefilled(one: Procedure, department_id: int, name: str, activity: Activity | None) -> Procedure:
+    """Its link with what the first page can be told: the department, and the business once that is registered."""
+    if one.is_needed is False:
+        return one
+    registered = (activity.number or name) if activity else ""
+    known = {
+        "activity": {"name": name},
+        "file": {"activities": registered},
+        "assessment": {"name": name, "activity": registered},
+    }[one.code]
+    return replace(one, url=f"{one.url}?{urlencode(known | {'department': department_id})}")
+
+
+def open_sheets(plan: Plan) -> list[tuple[str, str]]:
+    """The 記録票 that may be needed too, because a question was left open; each with what to find out."""
+    questions = [
+        (
+            OUTSOURCING,
+            plan.uses_cloud,
+            "クラウドサービスに個人情報を保存する場合は必要です。事業者に確認してください。",
+        ),
+        (LINKAGE, plan.connects, localize("回線でデータを送受信する場合は必要です。情報政策課に確認してください。")),
+    ]
+    return [(kind.label, words) for kind, answer, words in questions if answer is None and kind not in plan.kinds]
+
+
+def further_procedures(plan: Plan, day: date) -> list[Procedure]:
+    """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
+    activity = plan.activity.activity if plan.activity else None
+    found = [_registration(plan), _file(plan, day), _assessment(plan)]
+    return [_prefilled(one, plan.department.pk, plan.activity_name, activity) for one in found]
+
+
+def noted_for(
+    proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[Unlinked], user: User
+) -> list[Procedure]:
+    """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
+    if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
+        return []
+    unregistered = [one for one in records if one.activity_name and not (one.activity_id or one.is_change)]
+    asked = [("activity", one) for one in unregistered[:1]]
+    asked += [(code, one) for one in records[:1] for code in proposal.further_procedures]
+    candidates = {sheet: group.candidates for group in waiting for sheet in group.sheets}
+    return [_noted(code, one, candidates.get(one, []), user) for code, one in asked]
+
+
+def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
+    """`namesakes`: the businesses that an unlinked sheet may mean; of two, neither is taken."""
+    proposal = record.proposal
+    activity = namesakes[0].activity if len(namesakes) == 1 else record.activity
+    if code == "activity":
+        entries = procedure_entries.activity_entries(namesakes)
+    elif activity is None:
+        entries = []
+    elif code == "file":
+        entries = procedure_entries.file_entries(activity, proposal, user)
+    else:
+        entries = procedure_entries.work_entries(activity, user)
+    start = _prefilled(procedure(code, True), proposal.department_id, record.activity_name, activity)
+    url = start_url(proposal, record.activity_name) if code == "activity" else start.url
+    return replace(start, url=url, entries=entries)
+
+
+def _registration(plan: Plan) -> Procedure:
+    if plan.activity is None:
+        return procedure("activity", True, "未登録の業務です。業務登録番号は、記録票の効力が生じるまでに必要です。")
+    reason = "登録済みの業務です。目的や記録項目が変わる場合は、業務登録を変更してください。"
+    url = reverse("view_activity", args=[plan.activity.activity_id])
+    return Procedure("activity", STARTS["activity"][0], False, reason, "登録内容を確認", url)
+
+
+def _file(plan: Plan, day: date) -> Procedure:
+    if not plan.makes_file:
+        reason = (
+            "新たなファイルは作成しません。既存のファイルの記録項目や提供先が変わる場合は、登録を変更してください。"
+        )
+        return procedure("file", False, reason)
+    facts = publication.Facts(
+        day=day,
+        lowest=plan.persons.lowest,
+        highest=plan.persons.highest,
+        publishes_small=FilePolicy.objects.as_of(day).values_list("publishes_small", flat=True).first(),
+        body=plan.department.body,
+    )
+    decision = publication.decide(facts)
+    if decision.outcome is publication.Outcome.UNDECIDED:
+        return procedure("file", None, "個人情報ファイル簿への掲載の要否は、本人の数によって決まります。")
+    reasons = "、".join(f"{one.words.removesuffix('。')}（{one.citation}）" for one in decision.reasons)
+    if decision.is_public:
+        reason = (
+            f"{decision.outcome.label}する対象です。{reasons}。適用除外に該当するかどうかは、登録の際に確認します。"
+        )
+        return procedure("file", True, reason)
+    return procedure("file", False, f"個人情報ファイル簿への掲載は不要です。{reasons}。")
+
+
+def _assessment(plan: Plan) -> Procedure:
+    if not plan.uses_numbers:
+        return procedure("assessment", False, "個人番号（マイナンバー）を取り扱いません。")
+    if plan.persons.lowest is None:
+        return procedure("assessment", None, "評価の要否は、事務の対象人数によって決まります。")
+    least = protection.duty(plan.persons.lowest, 0, had_accident=False)
+    source = f"対象人数が{plan.persons.label}（特定個人情報保護評価に関する{least.article}）"
+    if least.level is protection.Level.NONE:
+        return procedure("assessment", False, f"{source}のため、評価の義務はありません。人数は事務全体で数えます。")
+    reason = f"{source}のため、少なくとも{least.level.label}が必要です。評価の種類は、しきい値判断で確定します。"
+    return procedure("assessment", True, f"{reason}評価済みの事務は、評価書の変更の要否を確認してください。")

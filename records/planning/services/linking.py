@@ -1,0 +1,109 @@
+"""A proposal's new business: its 業務登録 is started from the proposal, and its sheets are linked to it."""
+
+from contextlib import suppress
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.municipality import localize
+from common.text import name_key
+from history.errors import DomainError
+from history.writing import Actor
+from organization import rules
+from organization.models import Department
+from records.models import Proposal, RecordVersion
+from records.planning.registrations import Unlinked, unlinked
+from records.proposals.services.locks import lock_proposal
+from records.register.services.amending import correct_record
+from records.sheets.kinds import kind_of
+from registry.models import ActivityVersion
+from registry.services import create_activity
+
+ACTION = "link_activity"
+
+
+class NothingToLink(DomainError):
+    """The business is not one that the proposal's page offers now."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
+        )
+
+
+class NeedsCorrection(DomainError):
+    """A sheet that has taken effect changes only by the office's 正誤."""
+
+    def __init__(self) -> None:
+        super().__init__(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
+
+
+@transaction.atomic
+def start_registration(
+    proposal: Proposal, *, department: Department, values: dict[str, Any], token: UUID, actor: Actor
+) -> ActivityVersion:
+    """Draft a 業務登録, and remember that it is this proposal's."""
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "start_registration", proposal)
+    version = create_activity(department=department, values=values, token=token, actor=actor)
+    if proposal.new_activity_id != version.activity_id:
+        proposal.new_activity = version.activity
+        proposal.save_as(actor, action="start_registration")
+    return version
+
+
+@transaction.atomic
+def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
+    """Confirm a candidate for a group of `unlinked`; `sheet` is the group's `sheet_key`, `activity` a primary key.
+
+    Raises NothingToLink, NeedsCorrection, and what `correct_record` raises.
+    """
+    proposal = lock_proposal(proposal)
+    rules.require(actor, ACTION, proposal)
+    for group in unlinked(proposal, proposal.records(), actor):
+        for version in group.linkable:
+            if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
+                _link(group, version, actor)
+                return proposal
+    raise NothingToLink
+
+
+def sheet_key(group: Unlinked) -> str:
+    """Names the group's first sheet as it was saved, so that a click on an outdated page links nothing."""
+    sheet = group.sheets[0]
+    return f"{kind_of(sheet).code}:{sheet.pk}:{sheet.lock}"
+
+
+def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
+    """Receives `activity_registered`: link the sheets of its name in the proposal from which it was started."""
+    for proposal in map(lock_proposal, Proposal.objects.filter(new_activity=version.activity_id)):
+        for group in unlinked(proposal, proposal.records(), actor):
+            if version in group.linkable and name_key(group.name) == name_key(version.name):
+                # A refusal must not undo the registration: the step stays open, and its button gives the reason.
+                with suppress(DomainError, ValidationError), transaction.atomic():
+                    rules.require(actor, ACTION, proposal)
+                    _link(group, version, actor)
+
+
+def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
+    if group.has_taken_effect and not rules.may(actor, "correct_record"):
+        raise NeedsCorrection
+    for sheet in group.sheets:
+        number = sheet.activity_number.strip() or version.activity.number or ""
+        values = {"activity": version.activity, "activity_number": number}
+        if sheet.valid_from is None:
+            _fill_in(sheet, values, actor)
+        else:
+            correct_record(
+                sheet, values=values, reason=f"業務登録「{version.name}」との関連付け", lock=sheet.lock, actor=actor
+            )
+
+
+def _fill_in(sheet: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
+    for name, value in values.items():
+        setattr(sheet, name, value)
+    sheet.lock += 1
+    sheet.full_clean()
+    sheet.save_as(actor, action=ACTION)

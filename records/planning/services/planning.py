@@ -1,0 +1,92 @@
+"""A proposal from a department's answers to 必要な手続を調べる."""
+
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.db import transaction
+from django.utils import timezone
+
+from history.errors import DomainError
+from history.writing import Actor
+from organization.models import User
+from records.contracts.services.partners import create_partner
+from records.models import OutsourcingVersion, Proposal
+from records.planning.procedures import Plan, further_procedures
+from records.proposals.services import drafting
+from records.sheets.kinds import RecordKind
+from records.sheets.kinds.base import partner_named
+from records.states import Status
+
+
+class NoRecordNeeded(DomainError):
+    """The answers call for no 記録票."""
+
+    def __init__(self) -> None:
+        super().__init__("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
+
+
+def has_new_partner(plan: Plan) -> bool:
+    """Whether the plan names a partner that the register lacks; 未定 is no name."""
+    is_named = bool(plan.partner_name) and not OutsourcingVersion(partner_name=plan.partner_name).partner_is_open
+    return is_named and partner_named(plan.partner_name) is None
+
+
+def started_with(token: UUID, user: User) -> Proposal | None:
+    """The proposal that `user` has created with this token."""
+    return Proposal.objects.filter(token=token, written_by=user).first()
+
+
+def similar_drafts(plan: Plan) -> list[Proposal]:
+    """The department's drafts that have a sheet of the plan's first kind for the same business."""
+    if not plan.kinds:
+        return []
+    sheets = plan.kinds[0].model.objects.filter(status=Status.DRAFT, activity_name=plan.activity_name)
+    return list(
+        Proposal.objects.filter(department=plan.department, pk__in=sheets.values("proposal")).order_by("-pk")[:5]
+    )
+
+
+@transaction.atomic
+def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
+    """One draft with a sheet of each kind, filled in with what the answers and the registers say.
+
+    The same `token` again gives the first one back. Raises NoRecordNeeded, AlreadySent.
+    """
+    if not plan.kinds:
+        raise NoRecordNeeded
+    proposal = drafting.create_proposal(title=title, department=plan.department, token=token, actor=actor)
+    if proposal.records() or proposal.removed_records():
+        return proposal
+    found = [one.code for one in further_procedures(plan, timezone.localdate()) if one.is_needed is not False]
+    if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
+        proposal.further_procedures = codes
+        proposal.save_as(actor, action="create_proposal")
+    if registers_partner and has_new_partner(plan):
+        create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
+    known = _known(plan) | {"subject": title}
+    for kind in plan.kinds:
+        drafting.begin_record(proposal, kind, plan.activity, uuid5(token, kind.code), actor, _of_kind(kind, known))
+    return proposal
+
+
+def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in values.items() if name in kind.editable}
+
+
+def _known(plan: Plan) -> dict[str, Any]:
+    values: dict[str, Any] = {"activity_name": plan.activity_name, "partner_name": plan.partner_name}
+    if plan.start:
+        values |= {"linked_on": plan.start, "continues_from" if plan.start.is_open else "period_from": plan.start}
+    if plan.uses_cloud:
+        values["media"] = "クラウドサービス"  # the checks then ask what stays there, and about recovery
+    if (partner := partner_named(plan.partner_name)) is not None:
+        values |= {"partner_name": partner.name, "partner_address": partner.address}
+    if (provider := plan.providing_activity) is not None:
+        values |= {
+            "providing_activity": provider.activity,
+            "providing_number": provider.activity.number or "",
+            "providing_activity_name": provider.name,
+            "providing_department": provider.department,
+            "providing_department_name": provider.department.full_name.replace(" ", drafting.SHEET_SPACE),
+        }
+    return values

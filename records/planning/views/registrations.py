@@ -1,0 +1,32 @@
+"""The 業務登録 of a proposal's new business: its first page, and the button that links the sheets."""
+
+from typing import Any
+
+from records.planning.services import linking
+from records.proposals.views.base import PROPOSALS
+from registry.views import CreateActivityView
+from web.editing import ActionView
+
+
+class StartRegistrationView(CreateActivityView):
+    queryset = PROPOSALS
+    service = linking.start_registration  # type: ignore[assignment]
+    list_page = ("案件", "proposal_list")
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"department": self.object.department_id} | super().get_initial()
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.get_back_url()
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"proposal": self.object}
+
+
+class LinkActivityView(ActionView):
+    queryset = PROPOSALS
+    service = linking.link_activity
+    success_message = "記録票を業務登録に関連付けました。"
+
+    def perform(self) -> Any:
+        return self.call_service(**{name: self.request.POST.get(name, "") for name in ("sheet", "activity")})

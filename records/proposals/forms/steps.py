@@ -1,0 +1,168 @@
+"""案件の歩みの入力らん: what each step asks."""
+
+import uuid
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+
+from common.formfields import WholeDateField
+from common.forms import WardForm
+from common.validators import reason_text
+from records.models import Proposal, RecordVersion
+from records.proposals.late_filings import LateFiling
+from records.proposals.services.routes import offered_routes
+from records.states import Route
+from web.forms import ECHO, StepForm, area
+
+
+def _late_reason(**options: Any) -> forms.CharField:
+    return forms.CharField(
+        label="事後届出の理由",
+        widget=area(3),
+        validators=[reason_text],
+        help_text="提出より前に開始した事情を入力します。",
+        **options,
+    )
+
+
+class WithoutFieldsForm(WardForm):
+    """A step that asks nothing but the version of the file that the person has seen (records.services.locks)."""
+
+    version = forms.CharField(label="画面の版", widget=forms.HiddenInput)
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {name: value for name, value in self.cleaned_data.items() if name != "version"}
+
+
+class HandOnForm(WithoutFieldsForm):
+    """承認依頼, 提出 and 承認; of a 事後届出 with its reason, which may also be given later."""
+
+    def __init__(self, *args: Any, late: LateFiling | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if late is not None or "late_reason" in self.data:
+            self.fields["late_reason"] = _late_reason(required=False, initial=late and late.proposal.late_reason)
+
+
+class LateReasonForm(StepForm):
+    """事後届出の理由 by itself."""
+
+    late_reason = _late_reason()
+
+    @staticmethod
+    def of(proposal: Proposal) -> dict[str, Any]:
+        """The values that it opens with."""
+        return {"late_reason": proposal.late_reason}
+
+
+class ReasonForm(WithoutFieldsForm):
+    """A step that needs a reason."""
+
+    reason = forms.CharField(
+        label="理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}), validators=[reason_text]
+    )
+
+
+class ConfirmForm(WithoutFieldsForm):
+    """提供課の確認."""
+
+    note = forms.CharField(
+        label="意見",
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
+        validators=[reason_text],
+    )
+
+
+class ObjectForm(ReasonForm):
+    """提供課の異議."""
+
+
+class ReviseForm(ReasonForm):
+    """記録の変更の起案."""
+
+    version = None  # a new file begins; nobody else has changed it
+    title = forms.CharField(label="件名", max_length=200)
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
+
+    field_order = ["title", "reason"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["token"].initial = uuid.uuid4
+
+
+_ROUTE_WORDS = {
+    Route.CONSULTATION: "諮問する。",
+    Route.REPORT: "報告する。",
+    Route.NOTIFICATION: "届出とする。",
+}
+
+
+class AcceptForm(WithoutFieldsForm):
+    """受理: the route of each record, as the rules suggest it, with the reason; the office decides."""
+
+    def __init__(self, *args: Any, records: Iterable[RecordVersion] = (), **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.records = list(records)
+        for record in self.records:
+            offered = offered_routes(record, record.proposal.form_date)
+            if len(offered) == 1:
+                continue  # nothing to choose
+            self.fields[self._name(record)] = forms.ChoiceField(
+                label=f"{record._meta.verbose_name}「{record}」の手続区分",
+                choices=[(route.value, f"{_ROUTE_WORDS[route]} {reason}") for route, reason in offered.items()],
+                initial=next(iter(offered)),
+                widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
+            )
+
+    def arguments(self) -> dict[str, Any]:
+        """`routes` by record."""
+        return {"routes": self._routes()}
+
+    def _routes(self) -> dict[RecordVersion, Route]:
+        asked = {record: self.cleaned_data.get(self._name(record)) for record in self.records}
+        return {record: Route(route) for record, route in asked.items() if route}
+
+    @staticmethod
+    def _name(record: RecordVersion) -> str:
+        return f"route_{record._meta.model_name}_{record.pk}"
+
+
+class DecideForm(WithoutFieldsForm):
+    """審議会の決定の記入."""
+
+    council_date = WholeDateField(label="審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    consultation_number = forms.CharField(
+        label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
+    )
+    conditions = forms.CharField(
+        label="付された条件",
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
+        validators=[reason_text],
+    )
+
+
+class RejectForm(DecideForm):
+    """審議会の不承認の記入."""
+
+    conditions = None
+    reason = forms.CharField(
+        label="不承認の理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}), validators=[reason_text]
+    )
+
+
+class ReportForm(WithoutFieldsForm):
+    """審議会への報告の記入."""
+
+    on = WholeDateField(label="報告した審議会の日付", widget=forms.TextInput(attrs=ECHO))
+    conditions = forms.CharField(label="付された条件", required=False, widget=area(3), validators=[reason_text])
+
+
+class FulfilForm(WithoutFieldsForm):
+    """条件への対応の報告."""
+
+    met_on = WholeDateField(label="対応した日", widget=forms.TextInput(attrs=ECHO))
+    report = forms.CharField(label="対応の内容", widget=area(4), validators=[reason_text])

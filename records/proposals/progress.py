@@ -1,0 +1,333 @@
+"""The steps of a proposal (手順), from the permission table and the predicates of its services."""
+
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from typing import Any
+
+from django.urls import reverse
+from django.utils import timezone
+
+from common.municipality import localize
+from common.wareki import format_date
+from organization import rules
+from organization.models import User
+from records.contracts.services import contracts
+from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
+from records.proposals.presenting import Card
+from records.proposals.services.authorship import edited_since_return, is_own_work
+from records.proposals.services.settling import awaiting_provider, open_records
+from records.proposals.services.steps import is_revisable
+from records.register.services.revisions import UNTOUCHED, is_untouched
+from records.review.services.completeness import missing_fields
+from records.sheets.buffering import Unsaved
+from records.sheets.kinds import kind_of, sheet_name
+from records.states import FINAL, RESULTS, Route, Status
+from web.steps import Button, Link, Step
+
+HANDING_ON = {"request_approval": "承認依頼", "submit_proposal": "提出"}
+_ACTIONS = (
+    *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal", "comment_on_proposal",
+    "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
+    "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
+    "start_registration", "link_activity", "explain_late_filing",
+    "undo_acceptance", "undo_withdrawal", "reopen_proposal", "fulfil_conditions", "undo_fulfilment",
+)  # fmt: skip
+_ROUTES = {
+    "decide_proposal": Route.CONSULTATION,
+    "reject_proposal": Route.CONSULTATION,
+    "report_proposal": Route.REPORT,
+}
+_MOST_SHEETS = 4  # with a step each; more share one
+_RETURN_NOTICE = timedelta(days=30)  # before an outsourcing ends, its last step gets a button
+
+
+def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> set[str]:
+    """What `user` may do with `proposal` and the services would not refuse for its state."""
+    actions = rules.allowed(user, _ACTIONS, proposal)
+    if "submit_proposal" in actions and not is_own_work(proposal, user):
+        actions.remove("submit_proposal")
+    actions -= {action for action, route in _ROUTES.items() if not open_records(records, route)}
+    actions.discard("undo_acceptance" if any(record.status in RESULTS for record in records) else "undo_decision")
+    if proposal.is_waiting and not is_revisable(records):
+        actions -= {"reopen_proposal", "return_proposal"}
+    if not proposal.has_unmet_conditions:
+        actions.discard("fulfil_conditions")
+    if proposal.conditions_met_on is None:
+        actions.discard("undo_fulfilment")
+    if proposal.migrated_on or (proposal.form_date is None and proposal.department_id not in user.department_ids_today):
+        actions.discard("undo_withdrawal")
+    return actions
+
+
+def editor_url(part: RecordVersion | Paper | Proposal) -> str:
+    """Where a part of a draft is edited."""
+    if isinstance(part, RecordVersion):
+        return reverse("edit_end" if part.is_end else "edit_record", args=[kind_of(part), part.pk])
+    return reverse("edit_paper" if isinstance(part, Paper) else "edit_proposal", args=[part.pk])
+
+
+def after_saving(user: User, record: RecordVersion) -> str:
+    """The page after a finished sheet: the next sheet that needs work, else the one that hands the proposal on."""
+    proposal = record.proposal
+    records = proposal.records()
+    commented = {comment.record for comment in _open_comments(proposal)}
+    later = records[records.index(record) + 1 :]
+    unfinished = [one for one in later if one in commented or missing_fields(one) or is_untouched(one)]
+    if unfinished := unfinished or [one for one in records if missing_fields(one)]:
+        return editor_url(unfinished[0])
+    actions = open_actions(user, proposal, records)
+    return reverse(next((action for action in HANDING_ON if action in actions), "view_proposal"), args=[proposal.pk])
+
+
+def _open_comments(proposal: Proposal) -> list[ReviewComment]:
+    if not proposal.return_reason:
+        return []
+    return list(proposal.comments.filter(state=CommentState.OPEN).with_subjects())
+
+
+class Progress:
+    """The steps of one proposal as one user sees them; `actions` and `registrations` are that user's too."""
+
+    def __init__(
+        self,
+        proposal: Proposal,
+        cards: Sequence[Card],
+        papers: Sequence[Paper],
+        unsaved: Sequence[Unsaved],
+        actions: set[str],
+        registrations: Sequence[Step] = (),
+    ) -> None:
+        self.registrations = registrations
+        self.proposal, self.cards, self.papers, self.actions = proposal, cards, papers, actions
+        self.records = [card.record for card in cards]
+        self.unsaved = {one.row for one in unsaved}
+        self.status = proposal.status
+        self.is_draft = proposal.status == Status.DRAFT
+        self.may_edit = "edit_proposal" in actions
+
+    def steps(self) -> list[Step]:
+        """None for a withdrawn proposal; a migrated one has only those of its contract."""
+        if self.status == Status.WITHDRAWN:
+            return []
+        if self.status == Status.MIGRATED:
+            return list(self._contracts()) if "record_contract" in self.actions else []
+        return [
+            *self._sheets(),
+            *self._return(),
+            *self._papers(),
+            self._request(),
+            self._approval(),
+            *self._providers(),
+            *self.registrations,
+            self._acceptance(),
+            *self._requested_paper(),
+            *self._deferral(),
+            *self._council(),
+            *self._conditions(),
+            *self._contracts(),
+        ]
+
+    def _url(self, route: str) -> str:
+        return reverse(route, args=[self.proposal.pk])
+
+    def _button(self, action: str, label: str) -> Button | None:
+        return Button(label, self._url(action)) if action in self.actions else None
+
+    def _links(self, **labels: str) -> list[Link]:
+        return [Link(label, self._url(action)) for action, label in labels.items() if action in self.actions]
+
+    def _sheets(self) -> Iterator[Step]:
+        if not self.cards:
+            button = Button("記録票を追加", self._url("add_record")) if self.may_edit else None
+            yield Step("記録票の入力", note="記録票がありません。", button=button)
+        elif not self.is_draft:
+            yield Step("記録票の入力", done=True, note=f"{len(self.cards)}枚")
+        elif len(self.cards) <= _MOST_SHEETS:
+            yield from (self._sheet(card, f"{card.kind.label}の入力") for card in self.cards)
+        elif unfinished := [card for card in self.cards if not self._sheet(card, "").done]:
+            yield self._sheet(unfinished[0], f"記録票の入力（{len(self.cards)}枚中、残り{len(unfinished)}枚）")
+        else:
+            yield Step("記録票の入力", done=True, note=f"{len(self.cards)}枚")
+
+    def _sheet(self, card: Card, title: str) -> Step:
+        name = f"{card.number}枚目「{card.record}」"
+        if card.record in self.unsaved:
+            note = f"{name}に未保存の入力があります。"
+        elif card.missing:
+            note = f"{name}の未入力：{'、'.join(card.missing)}"
+        elif is_untouched(card.record):
+            note = f"{name}は、{UNTOUCHED}"
+        else:
+            return Step(title, done=True, note=name)
+        return Step(title, note=note, button=Button("記録票を入力", editor_url(card.record)) if self.may_edit else None)
+
+    def _return(self) -> Iterator[Step]:
+        if not (self.is_draft and self.proposal.return_reason):
+            return
+        comments = _open_comments(self.proposal)
+        parts = [one.record or one.paper or self.proposal for one in comments] or [*self.records, self.proposal]
+        is_edited = edited_since_return(self.proposal)
+        yield Step(
+            "差戻しへの対応",
+            done=is_edited,
+            note=f"未対応のコメントが{len(comments)}件あります。" if comments else "差戻しの理由を確認して修正します。",
+            button=Button("修正", editor_url(parts[0])) if self.may_edit else None,
+        )
+
+    def _papers(self) -> Iterator[Step]:
+        if not self.is_draft:
+            return
+        if unsaved := [paper for paper in self.papers if paper in self.unsaved]:
+            note = f"「{unsaved[0]}」に未保存の入力があります。"
+            yield Step("資料の作成", note=note, button=Button("資料を入力", editor_url(unsaved[0])))
+        elif self.papers:
+            yield Step("資料の作成", optional=True, done=True, note=f"{len(self.papers)}件")
+        elif self.may_edit:
+            button = Button("資料を作成", self._url("create_paper"))
+            yield Step(
+                "資料の作成（任意）", optional=True, note="審議会などで説明する場合に作成します。", button=button
+            )
+
+    def _request(self) -> Step:
+        if not self.is_draft:
+            return Step("承認依頼", done=True)
+        if not self.cards or any(card.missing for card in self.cards):
+            return Step("承認依頼", note="記録票の必須項目をすべて入力すると依頼できます。")
+        checks = [Link("提出前の点検", self._url("proposal_checks"))]
+        if button := self._button("request_approval", HANDING_ON["request_approval"]):
+            return Step("承認依頼", note="内容を確認して、課長に承認を依頼します。", links=checks, button=button)
+        if button := self._button("submit_proposal", HANDING_ON["submit_proposal"]):
+            return Step("提出", note="課長が自ら起案した案件は、直接提出できます。", links=checks, button=button)
+        return Step("承認依頼", note="所管課の担当が依頼します。", links=checks)
+
+    def _approval(self) -> Step:
+        if self.status in FINAL:
+            day = self.proposal.form_date
+            return Step("課長の承認", done=True, note=f"{format_date(day)}提出" if day else "")
+        return Step(
+            "課長の承認",
+            note=localize("課長が承認すると、情報公開課に提出されます。"),
+            links=self._links(send_back_proposal="差戻し"),
+            button=self._button("approve_proposal", "承認"),
+        )
+
+    def _providers(self) -> Iterator[Step]:
+        uses = [card for card in self.cards if card.kind.code == "out-of-purpose" and not card.record.is_end]
+        if not uses:
+            return
+        if self.status not in FINAL:
+            yield Step("提供課の確認", note="提出後に、個人情報を保有している課が確認します。")
+            return
+        waiting: list[Any] = awaiting_provider(self.records)
+        if not waiting:
+            yield Step("提供課の確認", done=True)
+            return
+        words = {Confirmation.OBJECTED: "から異議が出ています。", Confirmation.PENDING: "の確認待ちです。"}
+        notes = dict.fromkeys(use.providing_department_name + words[use.confirmation] for use in waiting)
+        own = next((card.record for card in uses if card.may_answer and card.record in waiting), None)
+        yield Step(
+            "提供課の確認",
+            note="".join(notes),
+            button=Button("確認", reverse("confirm_provision", args=[own.pk])) if own else None,
+        )
+
+    def _acceptance(self) -> Step:
+        title = localize("情報公開課の受理")
+        if self.status in FINAL and self.status != Status.SUBMITTED:
+            return Step(title, done=True)
+        links = self._links(return_proposal="差戻し")
+        if self.status == Status.SUBMITTED and awaiting_provider(self.records):
+            links += self._links(ask_inquiry="照会") if "accept_proposal" in self.actions else []
+            return Step(title, note="提供課の確認後に受理できます。", links=links)
+        note = localize("情報公開課が内容を審査し、届出、報告または諮問の扱いを決めます。")
+        return Step(title, note=note, links=links, button=self._button("accept_proposal", "受理"))
+
+    def _requested_paper(self) -> Iterator[Step]:
+        if not self.proposal.awaits_paper:
+            return
+        note, button = "所管課の提出待ちです。", None
+        if "submit_papers" in self.actions:
+            if any(paper.is_supplement for paper in self.papers):
+                note, button = "追加した資料を提出します。", Button("資料を提出", self._url("submit_papers"), post=True)
+            else:
+                note, button = "依頼された資料を作成します。", self._button("supplement_paper", "資料を作成")
+        yield Step("資料の提出", note=note, button=button, due=self.proposal.paper_due_on)
+
+    def _deferral(self) -> Iterator[Step]:
+        day = self.proposal.deferred_on
+        # One that was submitted since has been revised.
+        if day and self.status == Status.ACCEPTED and day >= (self.proposal.form_date or day):
+            yield Step(
+                "継続審議への対応（任意）",
+                optional=True,
+                note=f"{format_date(day)}の会議で継続審議となりました。修正しても、諮問番号は変わりません。",
+                links=self._links(return_proposal="差戻し"),
+                button=self._button("reopen_proposal", "修正を開始"),
+            )
+
+    def _conditions(self) -> Iterator[Step]:
+        title = "条件への対応"
+        if day := self.proposal.conditions_met_on:
+            links = self._links(undo_fulfilment="報告の取消し")
+            yield Step(title, done=True, note=f"{format_date(day)}対応", links=links)
+        elif self.proposal.all_conditions:
+            note = "審議会が付した条件に対応し、所管課が報告します。"
+            yield Step(title, note=note, button=self._button("fulfil_conditions", "対応を報告"))
+
+    def _council(self) -> Iterator[Step]:
+        waits = any(step.is_open for step in self.registrations)
+        if self.status not in FINAL or self.status == Status.SUBMITTED:
+            yield Step(
+                "報告・諮問", note="届出の場合は不要です。" if waits else "届出の場合は、受理で手続が完了します。"
+            )
+            return
+        routes = {record.route for record in self.records}
+        if Route.CONSULTATION in routes:
+            yield self._settling(Route.CONSULTATION, "諮問", "decide_proposal", "決定を登録")
+        if Route.REPORT in routes:
+            yield self._settling(Route.REPORT, "審議会への報告", "report_proposal", "報告を登録")
+        if not routes & {Route.CONSULTATION, Route.REPORT}:
+            rest = "不要です。業務登録が残っています。" if waits else "手続は完了しています。"
+            yield Step("報告・諮問", unneeded=True, note=f"届出として受理したため、{rest}")
+
+    def _settling(self, route: Route, title: str, action: str, label: str) -> Step:
+        if not open_records(self.records, route):
+            states = {str(Status(record.status).label) for record in self.records if record.route == route}
+            return Step(title, done=True, note="、".join(sorted(states)))
+        return Step(
+            title,
+            note="会議の議題に登録済みです。" if self.status == Status.SCHEDULED else "会議への付議を待っています。",
+            links=self._links(reject_proposal="不承認を登録") if route == Route.CONSULTATION else (),
+            button=self._button(action, label),
+        )
+
+    def _contracts(self) -> Iterator[Step]:
+        records = [one for one in self.records if isinstance(one, OutsourcingVersion) and contracts.has_contract(one)]
+        if len(records) > _MOST_SHEETS:
+            yield Step(
+                "契約内容の登録", optional=True, note="契約の締結後と委託の終了時に、各記録票のページから登録します。"
+            )
+            return
+        for record in records:
+            about = f"{sheet_name(record)}：" if len(records) > 1 else ""
+            url = reverse("record_contract", args=[kind_of(record), record.pk])
+            may = "record_contract" in self.actions
+            is_signed = bool(record.contract_number or record.clauses_signed_on)
+            may_add = may and contracts.open_fields(record, contracts.SIGNING)
+            yield Step(
+                "契約内容の登録",
+                done=is_signed,
+                optional=True,
+                note=f"{about}契約の締結後に、契約番号や特記事項の締結日を登録します。",
+                button=Button("契約内容を登録", url) if may_add else None,
+            )
+            is_open = may and not record.return_certificate_on
+            is_near = record.valid_to is not None and record.valid_to - _RETURN_NOTICE <= timezone.localdate()
+            yield Step(
+                "返還・廃棄の確認",
+                done=bool(record.return_certificate_on),
+                optional=True,
+                note=f"{about}委託の終了時に、証明書の日付を登録します。",
+                links=[Link("証明書を登録", f"{url}?stage=end")] if is_open and not is_near else (),
+                button=Button("証明書を登録", f"{url}?stage=end") if is_open and is_near else None,
+            )

@@ -1,0 +1,159 @@
+"""案件のページ: detail, history, and the first steps of a draft."""
+
+import uuid
+from dataclasses import replace
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+
+from history import changes
+from organization import rules
+from records.contracts.supervising import earlier_parts
+from records.models import Proposal
+from records.papers import clauses
+from records.planning import procedures
+from records.planning.registration_steps import registration_steps
+from records.planning.registrations import unlinked
+from records.proposals import mentions
+from records.proposals.forms.proposals import AddRecordsForm, CopyProposalForm, CreateProposalForm, EditProposalForm
+from records.proposals.late_filings import late_filing
+from records.proposals.presenting import cards, trail_subjects
+from records.proposals.progress import Progress, open_actions
+from records.proposals.self_approvals import self_approver, self_approver_of
+from records.proposals.services import copying, drafting
+from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
+from records.review.inquiring import of_file
+from records.sheets import buffering
+from records.sheets.kinds import kind_of
+from registry.misfits.queries import marks, with_marks
+from web.editing import ServiceFormView
+
+# How many earlier files the page of a new one offers to begin from; the others are found in their list.
+EARLIER = 5
+
+
+def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
+    """案件: its state, its sheets, and what may be done next."""
+    today = timezone.localdate()
+    rows = with_marks(
+        PROPOSALS.with_kinds().annotate(self_approver=self_approver(), clauses_id=clauses.attached("pk")), today
+    )
+    proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
+    records = proposal.records()
+    rights = open_actions(request.user, proposal, records)
+    papers = list(proposal.papers.in_use())
+    may_edit = "edit_proposal" in rights
+    sheets = cards(request.user, records)
+    unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
+    waiting, is_own = unlinked(proposal, records, request.user), _is_own(request.user, proposal)
+    registrations = registration_steps(proposal, records, waiting, request.user, rights)
+    context = {
+        "proposal": proposal,
+        "misfits": marks(request.user, proposal, today),
+        "cards": sheets,
+        "papers": papers,
+        "late": late_filing(proposal, records),
+        "may_explain": "explain_late_filing" in rights,
+        "self_approver": self_approver_of(proposal),
+        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),
+        "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
+        "may_edit": may_edit,
+        "earlier_parts": earlier_parts(request.user, records),
+        "inquiries": of_file(request.user, proposal, records),
+        "mentions": mentions.shown(request.user, proposal),
+        "may_number": "number_proposal" in rights,
+        "rights": rights,
+        "may_ask": "ask_inquiry" in rights,
+        "may_copy": is_own and rules.may(request.user, "copy_proposal"),
+    }
+    return render(request, "records/proposal.html", context)
+
+
+def _is_own(user: Any, proposal: Proposal) -> bool:
+    return proposal.department_id in user.department_ids_today and rules.may(user, "find_procedures")
+
+
+def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
+    """案件の履歴: of the file and of every sheet in it."""
+    proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
+    subjects = trail_subjects(proposal)
+    entries = [
+        # What a reviewer wrote first and then took back was never told.
+        replace(entry, changes=[]) if entry.action == "comment_on_proposal" else entry
+        for entry in changes.entries(subjects, subjects)
+    ]
+    may_restore = rules.may_on(request.user, "edit_proposal", proposal)
+    removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
+    context = {"proposal": proposal, "entries": entries, "removed": removed}
+    return render(request, "records/proposal_history.html", context)
+
+
+class CreateProposalView(ServiceFormView):
+    form_class = CreateProposalForm
+    form_takes = {"actor": "user"}
+    service = drafting.create_proposal
+    submit_label = "作成して次へ"
+    template_name = "records/create_proposal.html"
+    success_message = ""
+    list_page = ("案件", "proposal_list")
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("add_record", args=[result.pk])
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"earlier": copying.files_to_copy(self.user)[:EARLIER]}
+
+
+class CopyProposalView(ProposalFormView):
+    form_class = CopyProposalForm
+    form_takes = {"actor": "user"}
+    service = copying.copy_proposal
+    submit_label = "複写"
+    template_name = "records/copy_proposal.html"
+    success_message = "前回の案件を複写して、下書きを作成しました。"
+    opens_result = True
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"title": self.object.title, "department": self.object.department}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        records = [record for record in self.object.records() if not record.is_end]
+        return {"records": records, "papers": list(self.object.papers.in_use())}
+
+
+class EditProposalView(CommentedFormView, DraftFormView):
+    form_class = EditProposalForm
+    service = drafting.edit_proposal
+    template_name = "records/edit_proposal.html"
+    success_message = "件名と理由を保存しました。"
+    queryset = PROPOSALS
+    part_label = "案件"
+
+    def get_proposal(self) -> Proposal:
+        return self.object
+
+    def get_initial(self) -> dict[str, Any]:
+        return {name: getattr(self.object, name) for name in ("title", "filing_reason", "lock")}
+
+
+class AddRecordView(ProposalFormView):
+    form_class = AddRecordsForm
+    form_takes = {"department": "object.department"}
+    service = drafting.add_records
+    submit_label = "追加"
+    template_name = "records/add_record.html"
+    success_message = ""
+
+    def perform(self, form: Any) -> Any:
+        try:
+            return super().perform(form)
+        except drafting.AlreadyRemoved:
+            form.data = form.data.copy()
+            form.data["token"] = uuid.uuid4()  # so that the button, pressed again, adds the sheets anew
+            raise
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("edit_record", args=[kind_of(result[0]), result[0].pk])

@@ -1,0 +1,160 @@
+"""変更と正誤: what may still happen to a record after it took effect."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import timezone
+
+from common.wareki import BLANK, PartialDate
+from history.once import sent_before
+from history.writing import Actor
+from organization import rules
+from organization.models.departments import heir_for
+from records.importing.services.migrating import require_essentials
+from records.models import Proposal, RecordVersion
+from records.models.record_versions import end_in_effect
+from records.proposals.services.drafting import create_proposal
+from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
+from records.proposals.services.locks import lock_record
+from records.proposals.services.routes import offered_routes
+from records.register.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
+from records.register.services.revisions import set_start
+from records.register.services.validity import put_into_force, require_later
+from records.review.services.completeness import require_complete
+from records.sheets.kinds import kind_of
+from records.states import UNDECIDED
+
+
+@transaction.atomic
+def revise_record(
+    record: RecordVersion,
+    *,
+    title: str,
+    reason: str,
+    token: UUID,
+    actor: Actor,
+    source_note: str = "",
+    starts_on: date | None = None,
+) -> Proposal:
+    """記録の変更の起案: a new file with a version that starts as a copy; the old one stays in force until then.
+
+    The same `token` again gives the first file back. `starts_on`: the day from which the change holds.
+    Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
+    """
+    record = lock_record(record)
+    rules.require(actor, "revise_record", record)
+    existing: Proposal | None = sent_before(Proposal, token, {"title": title})
+    if existing is not None:
+        return existing
+    require_latest(record)
+    if starts_on is not None:
+        require_later(starts_on, record)
+    department = heir_for(actor, record.owner, timezone.localdate())
+    proposal = create_proposal(title=title, department=department, token=token, actor=actor, source_note=source_note)
+    add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason, starts_on=starts_on)
+    return proposal
+
+
+def add_change(
+    record: RecordVersion,
+    proposal: Proposal,
+    *,
+    position: int,
+    actor: Actor,
+    action: str,
+    reason: str,
+    starts_on: date | None = None,
+) -> RecordVersion:
+    """The version of a 変更 in `proposal`, as a copy of `record`; part of a step that has asked the table."""
+    draft = copy_for_change(record, proposal, position=position)
+    if starts_on is not None:
+        set_start(draft, starts_on)
+    kind_of(record).derive(draft)
+    draft.full_clean()
+    return draft.save_as(actor, action=action, reason=reason)
+
+
+def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int) -> RecordVersion:
+    """That version, unsaved."""
+    kind = kind_of(record)
+    department = proposal.department
+    draft = kind.model(
+        proposal=proposal,
+        position=position,
+        replaces=record,
+        **{kind.identity: getattr(record, kind.identity)},
+        **{name: getattr(record, name) for name in kind.editable},
+    )
+    if kind.change_bracket is not None:
+        # 結合年月日 keeps its own bracket; the change's is filled by the coming decision.
+        draft.council_date, draft.consultation_number = record.council_date, record.consultation_number
+        draft.changed_on = _template(record.changed_on)
+        draft.change_council_date = _template(record.change_council_date)
+    for name in kind.not_copied:
+        setattr(draft, name, BLANK)
+    if department != record.proposal.department:
+        # The old sheet keeps the name that it was printed with; the new one is the successor's (decision 0004).
+        draft.department_name, draft.responsible = department.full_name, department.head_title
+    return draft
+
+
+def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None) -> None:
+    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change or an end may follow on `record`.
+
+    `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
+    """
+    if record.replaced_by.filter(valid_from__isnull=False).exists():
+        raise AlreadyChanged
+    if record.consent_ends_on is not None and not (revived and _outlived_consent(revived, record)):
+        raise Ended(record.consent_ends_on)
+    kind = kind_of(record)
+    versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
+    if end := versions.filter(end_in_effect()).first():
+        raise Ended(end.ends_on)
+    if versions.not_yet_in_force().filter(status__in=UNDECIDED).exists():
+        raise ChangeUnderWay
+
+
+def _outlived_consent(follower: RecordVersion, record: RecordVersion) -> bool:
+    withdrawn = record.history.filter(action="withdraw_consent").order_by("-history_id").values("history_date")[:1]
+    given_up = follower.history.filter(action__in=["withdraw_proposal", "reject_proposal", "remove_record"])
+    return bool(given_up.filter(history_date__gt=withdrawn).exists())
+
+
+def _template(last: PartialDate) -> PartialDate:
+    """What the new sheet prints before the day is known: the paper's blank; the last change's day is not the next's."""
+    return BLANK if last else last
+
+
+@transaction.atomic
+def correct_record(
+    record: RecordVersion, *, values: dict[str, Any], reason: str, lock: int, actor: Actor, evidence: str = ""
+) -> RecordVersion:
+    """正誤（決定後の訂正）: the paper was wrong, the use was not; same version, and the trail keeps what stood before.
+
+    Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
+    Raises StaleEdit, NotInForceYet, NothingToCorrect, NotASlip, RecordIncomplete, RouteDoesNotFit, ChangeTooEarly.
+    """
+    record = lock_record(record)
+    rules.require(actor, "correct_record", record)
+    record.check_lock(lock)
+    if record.valid_from is None:
+        raise NotInForceYet
+    route, before = record.route, columns_of(record)
+    was_offered = route in offered_routes(record, record.proposal.form_date)
+    fill_in(record, values, before)
+    kind_of(record).derive(record)
+    record.route = route  # the office's choice at the acceptance; what is written suggests another at most
+    if was_offered and route not in offered_routes(record, record.proposal.form_date):
+        raise RouteDoesNotFit("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
+    changed = require_slip(record, before, evidence)
+    if record.is_migrated:
+        require_essentials(record)
+    else:
+        require_complete([record])
+    reason = with_evidence(reason, evidence)
+    put_into_force(record, actor=actor, action="correct_record", reason=reason)
+    carry_into_change(record, changed, before, actor=actor, reason=reason)
+    return record

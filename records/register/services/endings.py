@@ -1,0 +1,138 @@
+"""期間の終わり: 「事業は継続しますか」, asked of the department some days before a record's period ends.
+
+No business shall run longer than its record. Going on is a 変更, begun with `revise_record`; ending is an answer, after
+which the period runs out by itself.
+"""
+
+from collections.abc import Iterable
+from datetime import date, timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.urls import reverse
+
+from common import failures
+from common.wareki import format_date
+from history.errors import DomainError
+from history.writing import SYSTEM, Actor
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role
+from records.models import EndingAnswer, PeriodEnd, RecordVersion, ReminderDay
+from records.models.about import column_of
+from records.proposals.services.locks import lock_record
+from records.sheets.kinds import OUT_OF_PURPOSE, RecordKind, kind_of
+from records.states import UNDECIDED, Status
+from web.tasks import open_rows
+
+# Until the ward has decided otherwise (基礎データ: 継続の確認の時期).
+USUAL_DAYS = (90, 30)
+
+
+class NothingEnds(DomainError):
+    """終わりのない記録: without a last day to come, nothing is asked."""
+
+    def __init__(self) -> None:
+        super().__init__("この記録票には、今後満了する期間がありません。")
+
+
+def reminder_days(day: date) -> list[int]:
+    """継続の確認の時期 valid on `day`, the longest first; one statement."""
+    rows = ReminderDay.objects.as_of(day).order_by("-days").values_list("days", flat=True)
+    return list(dict.fromkeys(rows)) or list(USUAL_DAYS)
+
+
+def ending(kind: RecordKind, today: date, within: int) -> QuerySet:
+    """The records in force on `today` whose last day comes within so many days, neither followed nor said to end."""
+    last = today + timedelta(days=within + 1)  # valid_to is the first day no longer in force
+    return _left_open(kind, kind.model.objects.filter(valid_from__lte=today, valid_to__gt=today, valid_to__lte=last))
+
+
+def run_out(kind: RecordKind, since: date, day: date) -> QuerySet:
+    """期間の過ぎた記録: last in force on a day from `since` until before `day`, neither followed nor said to end.
+
+    One that was over when it was migrated has not run out unnoticed.
+    """
+    over = kind.model.objects.filter(valid_to__gt=since, valid_to__lte=day)
+    return _left_open(kind, over.filter(Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to"))))
+
+
+def _left_open(kind: RecordKind, records: QuerySet) -> QuerySet:
+    """Those of `records` after which nobody knows whether the business goes on."""
+    if kind is OUT_OF_PURPOSE:
+        records = records.filter(consent_ends_on=None)
+    # A change follows, or an end was filed.
+    filed = Q(replaced_by__ends_on__isnull=False) & ~Q(replaced_by__status=Status.WITHDRAWN)
+    followed = records.filter(Q(replaced_by__valid_from__isnull=False) | filed).order_by().values("pk")
+    column = kind.model._meta.model_name
+    same_end = {column: OuterRef("pk"), "until": OuterRef("valid_to")}
+    said_to_end = Exists(PeriodEnd.objects.filter(answer=EndingAnswer.ENDS, **same_end))
+    return records.exclude(pk__in=followed).exclude(said_to_end)
+
+
+def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:
+    """継続の確認の通知: everybody of the department, once for each record and each time; answers how many records.
+
+    A record whose 変更 is under way is not asked about. Run twice, also at once, it tells nobody twice.
+    """
+    rules.require_action(actor, "send_reminders")
+    times = reminder_days(day)
+    records = []
+    for ends in open_rows("ending", day):
+        changing = ends.model.objects.filter(replaces__isnull=False, status__in=UNDECIDED).values("replaces")
+        rows = ends.exclude(pk__in=changing).select_related("proposal__department__parent")
+        records += rows.order_by("valid_to", "pk")
+    return sum(failures.each(records, lambda record: _remind(record, times, day, actor)))
+
+
+@transaction.atomic
+def _remind(record: RecordVersion, times: Iterable[int], day: date, actor: Actor) -> bool:
+    """One notice, however many times are due at once; none while nobody holds a charge there."""
+    record = lock_record(record)
+    if not record.in_force(day) or record.last_day is None:
+        return False
+    end = _end_of(record)
+    left = (record.last_day - day).days
+    due = [days for days in times if left <= days and days not in end.told]
+    people = holders((Role.CLERK, Role.HEAD), day, record.owner) if due else []
+    if not people:
+        return False
+    end.told = [*end.told, *due]
+    end.full_clean()
+    end.save_as(actor, action="send_reminders")
+    kind = kind_of(record)
+    text = f"事業は継続しますか：{kind.short}「{record}」の期間が、{format_date(record.last_day)}に満了します。"
+    for user in people:
+        tell(user, text, reverse("answer_ending", args=[kind, record.pk]))
+    return True
+
+
+@transaction.atomic
+def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor) -> PeriodEnd:
+    """「終了する」: the period runs out on its last day, and nobody is asked again. Raises NothingEnds.
+
+    A second answer changes its words alone.
+    """
+    record = lock_record(record)
+    rules.require(actor, "answer_ending", record)
+    if not record.in_force(day) or record.last_day is None:
+        raise NothingEnds
+    end = _end_of(record)
+    end.answer, end.note = EndingAnswer.ENDS, note
+    end.full_clean()
+    return end.save_as(actor, action="answer_ending")
+
+
+def answer_of(record: RecordVersion) -> PeriodEnd | None:
+    """What the department answered about the present last day; None while it has not."""
+    if record.last_day is None:
+        return None
+    rows = PeriodEnd.objects.filter(until=record.valid_to, **column_of(record))
+    return rows.exclude(answer=EndingAnswer.NONE).first()
+
+
+def _end_of(record: RecordVersion) -> PeriodEnd:
+    about: dict[str, Any] = {"until": record.valid_to, **column_of(record)}
+    return PeriodEnd.objects.filter(**about).first() or PeriodEnd(**about)

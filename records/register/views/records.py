@@ -1,0 +1,160 @@
+"""記録票のページ: one record with its sheet, its history, and its PDF."""
+
+from copy import copy
+from functools import partial
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.http import urlencode
+
+from history import changes
+from history.conflicts import Difference
+from history.errors import StaleEdit
+from organization import rules
+from printing import output, sheets
+from printing.answering import answer_pdf
+from records.contracts.services import contracts
+from records.contracts.services.supervision import is_supervised
+from records.importing.services.completing import missing_labels
+from records.models import RecordVersion
+from records.proposals.late_filings import late_filing
+from records.proposals.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
+from records.proposals.progress import editor_url
+from records.proposals.services.conditions import conditions_on
+from records.proposals.services.errors import ChangeTooEarly
+from records.proposals.views.base import RecordFormView, records_of
+from records.register.errata import errata
+from records.register.forms.revisions import BeginChangeForm
+from records.register.impact import partner_slug
+from records.register.present_names import name_changes, with_present_names
+from records.register.services import amending
+from records.register.views import reversals
+from records.review.services.remarks import remarks
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import RecordKind
+from records.sheets.stale import refuse
+from registry.misfits import queries as misfits
+
+
+def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    """記録票; `?changes=1` marks what a 変更 changes."""
+    today = timezone.localdate()
+    rows = misfits.with_marks(with_present_names(records_of(kind), kind, today), today)
+    record = rules.find(rows, request.user, kind.view_page, pk=pk)
+    marks = request.GET.get("changes") == "1"
+    entries = changes.entries([record])
+    actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
+    allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
+    goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
+    context = {
+        "record": record,
+        "kind": kind,
+        "fragment": sheet_fragment(record, marks_changes=marks),
+        "marks": marks,
+        "partner_slug": partner_slug(kind),
+        "row_tables": row_tables(record),
+        "misfits": misfits.marks(request.user, record, today),
+        "remarks": remarks(record),
+        "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
+        "entries": entries,
+        "errata": errata(entries, kind.box_labels),
+        "versions": earlier_versions(record),
+        "late": late_filing(record.proposal, [record]),
+        "name_changes": name_changes(record),
+        "reversals": reversals.offered(record, allowed, entries, today),
+        "may_revise": goes_on and "revise_record" in allowed,
+        "may_end": goes_on and "end_record" in allowed,
+        "may_correct": not record.is_end and "correct_record" in allowed,
+        "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
+        "may_confirm": not record.is_end and "confirm_data_categories" in allowed,
+        "may_complete": "complete_record" in allowed,
+        "missing": missing_labels(record) if record.is_migrated else [],
+        "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
+        "trail": _trail(record) if rules.may(request.user, "recorded_changes") else "",
+        "may_open_proposal": rules.may_on(request.user, "view_proposal", record.proposal),
+    }
+    return render(request, "records/record.html", context)
+
+
+def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
+    """What is still to be entered of an outsourcing's contract, by stage."""
+    stages = {"signing": contracts.SIGNING, "ending": contracts.ENDING} if contracts.has_contract(record) else {}
+    return {stage: contracts.open_fields(record, names) for stage, names in stages.items()}
+
+
+def _trail(record: RecordVersion) -> str:
+    """The page on which an auditor sees the record day by day."""
+    return reverse("recorded_changes", args=[record._meta.label_lower, record.pk])
+
+
+def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    """記録票の印刷: the official sheet as PDF; characters without a shape are asked about first.
+
+    `?changes=1` marks what a 変更 changes.
+    """
+    record = rules.find(records_of(kind), request.user, "print_record", pk=pk)
+    official = partial(output.print_one, sheets.get(kind.sheet_code), record, timezone.localdate())
+    return answer_pdf(
+        request,
+        partial(print_changes, record) if request.GET.get("changes") == "1" else official,
+        name=f"{kind.sheet_code}-{record.pk}",
+        record=record,
+        back=record.get_absolute_url(),
+    )
+
+
+class ReviseRecordView(RecordFormView):
+    form_class = BeginChangeForm
+    form_takes = {"editor": "editor"}
+    error_fields = {ChangeTooEarly: "starts_on"}
+    service = amending.revise_record
+    submit_label = "変更の案件を作成"
+    template_name = "records/revise_record.html"
+    success_message = "変更の案件を作成しました。"
+
+    @cached_property
+    def editor(self) -> Any:
+        return FORMS[self.kwargs["kind"].code](instance=copy(self.object))
+
+    def get_initial(self) -> dict[str, Any]:
+        """A record that has not begun is changed from its first day."""
+        record = self.object
+        title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
+        is_coming = record.valid_from is not None and record.valid_from > self.today
+        return {"title": f"{title[:196]}（変更）", "starts_on": record.valid_from if is_coming else None}
+
+    def perform(self, form: Any) -> Any:
+        self.answers = form.cleaned_data
+        return super().perform(form)
+
+    def get_next_url(self, result: Any) -> Any:
+        """The editor, at the first field that changes; the proposal where neither question was answered."""
+        names, records = self.answers["changes"], result.records()
+        if not (records and (names or self.answers["starts_on"])):
+            return result
+        place = f"?{urlencode({'field': names}, doseq=True)}#{self.editor[names[0]].focus_id}" if names else ""
+        return editor_url(records[0]) + place
+
+
+class CorrectRecordView(RecordFormView):
+    service = amending.correct_record
+    submit_label = "正誤を登録"
+    template_name = "records/correct_record.html"
+    success_message = "正誤を登録しました。"
+
+    def get_form_class(self) -> Any:
+        return FORMS[self.kwargs["kind"].code]
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object), "asks_reason": True}
+
+    def perform(self, form: Any) -> Any:
+        given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
+        return self.call_service(values=form.values(), **given)
+
+    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
+        return refuse(form, conflict)

@@ -1,0 +1,78 @@
+"""コメント: reviewers write on single fields, the end of the review tells them, the department answers with a tick."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from django.db import transaction
+
+from history.writing import Actor
+from organization import rules
+from organization.models import User
+from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
+from records.models.about import column_of
+from records.proposals.services.locks import lock_proposal
+from records.states import UNDER_REVIEW, Status
+
+Part = RecordVersion | Paper | Proposal
+
+
+class Place(NamedTuple):
+    """らん: a field of a part of a file as its editor has it, what stands in it, and the box of the paper for it."""
+
+    name: str
+    label: str
+    text: str
+    box: str
+
+
+@transaction.atomic
+def comment_on_proposal(
+    proposal: Proposal, *, part: Part, places: Iterable[Place], texts: Mapping[str, str], actor: User
+) -> None:
+    """らんへのコメント: the reviewer's own on the fields of one part of the file, by their names; empty for none.
+
+    They take the place of what the same person said there in this review.
+    """
+    proposal = lock_proposal(proposal)
+    rules.require(actor, "comment_on_proposal", proposal)
+    own = proposal.comments.filter(written_by=actor, state=CommentState.UNDER_REVIEW)
+    standing = {comment.field: comment for comment in own if comment.is_about(part)}
+    about = {} if isinstance(part, Proposal) else column_of(part)
+    for place in places:
+        comment = standing.get(place.name) or ReviewComment(
+            proposal=proposal, field=place.name, written_by=actor, **about
+        )
+        if comment.text != texts[place.name]:
+            comment.place, comment.wording, comment.text = place.label, place.text, texts[place.name]
+            comment.full_clean()
+            comment.save_as(actor, action="comment_on_proposal")
+
+
+def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:
+    """確認の終わり: before a file under review becomes `status`, its comments are told.
+
+    Of a file that comes back they are to be seen to; of one that goes on they are kept.
+    """
+    if proposal.status not in UNDER_REVIEW:
+        return
+    for comment in proposal.comments.filter(state=CommentState.UNDER_REVIEW).exclude(text=""):
+        comment.state = CommentState.OPEN if status == Status.DRAFT else CommentState.KEPT
+        comment.save_as(actor, action=action, reason=reason)
+
+
+@contextmanager
+def answering_comments(proposal: Proposal, *, answers: Mapping[int, bool], actor: Actor) -> Iterator[None]:
+    """対応済: what the block saves, and after it the ticks of the department at comments (by pk); both or neither."""
+    if not answers:
+        yield
+        return
+    with transaction.atomic():
+        yield
+        proposal = lock_proposal(proposal)
+        rules.require(actor, "answer_comments", proposal)
+        for comment in proposal.comments.filter(pk__in=answers, state__in=[CommentState.OPEN, CommentState.DONE]):
+            state = CommentState.DONE if answers[comment.pk] else CommentState.OPEN
+            if comment.state != state:
+                comment.state = state
+                comment.save_as(actor, action="answer_comments")

@@ -1,0 +1,79 @@
+"""注意: what a reader of a sheet should know, though it keeps nothing back (warnings, never refusals)."""
+
+from collections.abc import Iterator
+
+from common import regime
+from common.rows import date_in
+from common.wareki import format_date
+from records.models import RecordVersion
+from records.models.parts import WithPartner
+from records.register.services.validity import is_barred
+from records.sheets.kinds import is_judged_by_act, kind_of
+from records.sheets.legal_grounds import foreign_problems, ground_problems, open_families, seems_number_data
+from records.sheets.regimes import CRITERIA_CLOSED, Successor, successors
+from records.states import Status
+
+
+def remarks(record: RecordVersion) -> list[str]:
+    """Sentences to be shown beside the sheet."""
+    found = [*_withdrawn_consent(record), *_late_documents(record), *_of_the_grounds(record)]
+    if isinstance(record, WithPartner) and record.partner_is_open:
+        found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
+    return found
+
+
+def successor_grounds(record: RecordVersion) -> list[Successor]:
+    """For an old record carried over into the Act: what the Act has for each old ground that is still ticked."""
+    kind = kind_of(record)
+    if not kind.has_grounds or not is_judged_by_act(record):
+        return []
+    found = successors(record.grounds, kind.act_grounds)
+    # They are all of 法第69条, which does not hold for every record.
+    return found if found and open_families(record)[0].grounds == kind.act_grounds else []
+
+
+def _withdrawn_consent(record: RecordVersion) -> Iterator[str]:
+    if record.consent_ends_on is not None:
+        day = format_date(record.consent_ends_on)
+        effect = "この記録票は、効力を生じません。" if is_barred(record) else ""
+        yield f"提供課が同意を撤回しています（利用は{day}まで）。{effect}理由：{record.consent_end_reason}"
+
+
+def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
+    """A draft is told what would be refused; a migrated record, which nothing refuses, what the law bars."""
+    if not kind_of(record).has_grounds or record.is_end or not is_judged_by_act(record):
+        return
+    if record.status == Status.DRAFT:
+        yield from _of_another_body(record)
+        if seems_number_data(record):
+            yield "個人番号を含む場合は、「特定個人情報」の欄で選択してください。選択できる根拠が限られます。"
+    if record.status == Status.DRAFT or record.is_migrated:
+        if record.status == Status.DRAFT or record.has_number_data:
+            yield from ground_problems(record)
+        yield from foreign_problems(record)
+
+
+def _of_another_body(record: RecordVersion) -> Iterator[str]:
+    rules = record.proposal.department.rules_on(CRITERIA_CLOSED)
+    if rules.regime is regime.Regime.ASSEMBLY:
+        yield (
+            f"議会が保有する情報には、法第69条の根拠は適用されません（{rules.outside_citation}）。"
+            "他の実施機関の情報を議会が利用するときは、その実施機関からの提供として同条によります。"
+        )
+    elif rules.regime is regime.Regime.MEDICAL:
+        yield (
+            f"病院・診療所が保有する情報の目的外利用は{rules.use_provision}、提供は同法第27条によります。"
+            "他の課の情報を利用する場合は、その課の側の根拠（法第69条）を選択してください。"
+        )
+
+
+def _late_documents(record: RecordVersion) -> Iterator[str]:
+    """A ground dated after the day from which it is said to hold (死産届: 事務連絡 of June, 適用日 in April)."""
+    starts, _ = kind_of(record).period(record)
+    for row in record.ground_documents:
+        dated = date_in(row, "dated").start
+        if dated is not None and starts is not None and dated > starts:
+            yield (
+                f"根拠文書「{row['subject']}」の日付（{format_date(dated)}）が、効力発生日（{format_date(starts)}）"
+                "より後です。遡及適用かどうか、確認してください。"
+            )

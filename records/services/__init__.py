@@ -1,1 +1,0 @@
-"""案件の手続: every write of proposals and records, by topic."""

@@ -1,0 +1,56 @@
+"""What a new sheet takes over from a sheet of another kind in the same proposal."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from records.models import RecordVersion
+from records.sheets.kinds import kind_of
+from records.sheets.kinds.base import is_empty
+
+# A field, and the fields of other kinds that say the same.
+_OF_THE_PLAN = {
+    "purpose": ("purpose",),
+    "period_from": ("period_from",),
+    "period_to": ("period_to",),
+    "continues_from": ("continues_from",),
+    "linked_on": ("period_from", "continues_from"),
+    "linked_until": ("period_to",),
+    "continuing_clause": ("continuing_clause",),
+    "ground_documents": ("ground_documents",),
+}
+_OF_THE_BUSINESS = {name: (name,) for name in ("activity_number", "activity_name")}
+_OF_THE_PARTNER = {
+    **{name: (name,) for name in ("partner_name", "partner_address", "onward_partners", "volume", "flow_steps")},
+    "items": ("items", "provided_items"),
+    "provided_items": ("items",),
+}
+
+
+def source_of(record: RecordVersion, records: Sequence[RecordVersion]) -> RecordVersion | None:
+    """The nearest earlier sheet of another kind that somebody has saved; None once `record` itself was saved."""
+    if record.lock or record.is_change:
+        return None
+    earlier = [one for one in records if one.position < record.position and one.lock and not one.is_end]
+    return next((one for one in reversed(earlier) if type(one) is not type(record)), None)
+
+
+def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, Any]:
+    """Values for empty fields of `record`, in the order of its sheet. Nothing is taken of another partner."""
+    fields = dict(_OF_THE_PLAN)
+    for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):
+        if getattr(record, name, "") in ("", getattr(source, name, "")):
+            fields |= group
+    for name, other in (
+        ("period_from", "continues_from"),
+        ("period_to", "continues_from"),
+        ("continues_from", "period_from"),
+    ):
+        if getattr(record, other, None):  # a sheet has only one of the two lines of a period
+            del fields[name]
+    values = {}
+    for name in kind_of(record).editable:
+        if name in fields and is_empty(getattr(record, name)):
+            known = [getattr(source, other, None) for other in fields[name]]
+            if value := next((one for one in known if not is_empty(one)), None):
+                values[name] = value
+    return values

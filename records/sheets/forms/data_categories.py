@@ -1,0 +1,48 @@
+"""The two questions on 要配慮個人情報 and 特定個人情報, in the editors and on a page of their own."""
+
+from typing import Any
+
+from django import forms
+
+from records.models.grounds import NumberData, SensitiveData
+from records.sheets.data_categories import FIELDS, UNCONFIRMED, suggestions
+from web.forms import StepForm
+
+_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
+_HELP = {
+    "sensitive_data": "病歴、障害、健康診断の結果、犯罪の経歴など（法第2条第3項）。",
+    "number_data": "個人番号を含む個人情報です。",
+}
+
+
+def ask_for_categories(form: Any) -> None:
+    """Offer 未確認 beside the answers."""
+    for name in FIELDS:
+        field = form.fields[name]
+        field.choices, field.help_text = [("", UNCONFIRMED), *_CHOICES[name]], field.help_text or _HELP[name]
+
+
+def show_suggestions(form: Any, record: Any) -> None:
+    """Under each question that is still open. It costs a query, so only a form that is drawn gets them."""
+    unanswered = [name for name in FIELDS if not getattr(record, name)]
+    suggested = suggestions(record) if unanswered else {}
+    for name in unanswered:
+        form[name].help_text += suggested.get(name, "")
+
+
+class DataCategoriesForm(StepForm):
+    """要配慮個人情報・特定個人情報の確認."""
+
+    sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)
+    number_data = forms.ChoiceField(label="特定個人情報", required=False)
+    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, record: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        ask_for_categories(self)
+        show_suggestions(self, record)
+
+    @staticmethod
+    def of(record: Any) -> dict[str, Any]:
+        """What it says now."""
+        return {name: getattr(record, name) for name in (*FIELDS, "lock")}

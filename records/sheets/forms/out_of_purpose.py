@@ -1,0 +1,102 @@
+"""目的外利用記録票（第3号様式）の入力らん, in the order of the paper."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from organization.models import Department
+from records.models import OutOfPurposeUseVersion
+from records.proposals.services.drafting import SHEET_SPACE
+from records.sheets.forms.folding import BUSINESS, Fold
+from records.sheets.forms.parts import (
+    CRITERIA,
+    GROUND_BOXES,
+    GROUND_HELP,
+    GROUND_NOTES,
+    GROUND_WIDGETS,
+    PARTNER_HELP,
+    PERIOD_HELP,
+    PERIOD_NOTES,
+    GroundsForm,
+    PeriodForm,
+    with_criterion,
+)
+from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, checked_number, date_boxes, typed_fields
+from records.sheets.kinds import OUT_OF_PURPOSE
+from web.forms import area
+
+
+def _printed_name(department: Department) -> str:
+    return department.full_name.replace(" ", SHEET_SPACE)
+
+
+class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
+    """目的外利用記録票（第3号様式）の入力."""
+
+    boxes = GROUND_BOXES | {
+        "activity_number": "using_number",
+        "department_name": "using_department",
+        "activity_name": "using_activity_name",
+        "providing_department": "",  # asked for, not printed: the sheet prints the name beside it
+        "providing_department_name": "providing_department",
+        "ground_documents": "",
+    }
+    needed = frozenset(OUT_OF_PURPOSE.required) - {"providing_department_name"}
+    optional_notes = (
+        PERIOD_NOTES
+        | GROUND_NOTES
+        | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、選択した課の名称になります"}
+    )
+    folds = (
+        BUSINESS,
+        Fold("期間を定めない場合", ("continues_from",)),
+        CRITERIA,
+        Fold("根拠文書", ("ground_documents",)),
+    )
+
+    class Meta:
+        model = OutOfPurposeUseVersion
+        fields = with_criterion(typed_fields(OUT_OF_PURPOSE, without=["providing_activity"]))
+        labels = OUT_OF_PURPOSE.labels
+        widgets = GROUND_WIDGETS | {
+            "activity_number": forms.TextInput(attrs=NUMBER_BOX),
+            "providing_number": forms.TextInput(attrs=NUMBER_BOX),
+            "purpose": area(4),
+            **date_boxes("period_from", "period_to", "continues_from", "applied_on"),
+        }
+        help_texts = (
+            PERIOD_HELP
+            | GROUND_HELP
+            | {
+                "activity_number": "例：1309-14",
+                "purpose": "何のために、誰の情報を利用するかを入力します。",
+                "providing_number": "例：1303-02",
+                "providing_department": "提出すると、この課に確認を求めます。",
+                "ground_documents": PARTNER_HELP["ground_documents"],
+                "responsible": "利用する側の課の責任者。職名のみ入力します。",
+            }
+        )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        today = timezone.localdate()
+        field = self.fields["providing_department"]
+        field.queryset = Department.objects.sections().as_of(today).select_related("parent")
+        field.empty_label = "選択してください"
+
+    def clean(self) -> dict[str, Any]:
+        """The printed name follows the chosen department, unless somebody has worded it otherwise."""
+        given = super().clean()
+        self.name_from_number("providing_activity_name", "providing_number")
+        chosen, typed = given.get("providing_department"), given.get("providing_department_name")
+        if chosen is None or typed is None:
+            return given
+        former = self.instance.providing_department
+        if not typed or (former not in (None, chosen) and typed == _printed_name(former)):
+            given["providing_department_name"] = _printed_name(chosen)
+        return given
+
+    def clean_providing_number(self) -> str:
+        """業務登録番号 of the providing business, kept as typed."""
+        return checked_number(self.cleaned_data["providing_number"])

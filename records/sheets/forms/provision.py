@@ -1,0 +1,90 @@
+"""外部提供記録票の入力らん, in the order of the paper."""
+
+from typing import Any
+
+from django import forms
+
+from records.models import ProvisionVersion
+from records.models.grounds import ForeignBasis
+from records.sheets.forms.folding import BUSINESS, Fold
+from records.sheets.forms.parts import (
+    CRITERIA,
+    GROUND_BOXES,
+    GROUND_HELP,
+    GROUND_NOTES,
+    GROUND_WIDGETS,
+    OPEN_ENDED,
+    PARTNER_BOXES,
+    PARTNER_HELP,
+    PERIOD_HELP,
+    PERIOD_NOTES,
+    GroundsForm,
+    PeriodForm,
+    with_criterion,
+)
+from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
+from records.sheets.kinds import PROVISION
+from web.forms import area
+
+
+class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
+    """外部提供記録票の入力."""
+
+    boxes = (
+        GROUND_BOXES
+        | PARTNER_BOXES
+        | {"foreign_basis": "foreign_country", "foreign_information": "foreign_country"}
+        | {"department_name": "department", "volume": "", "flow_steps": "", "ground_documents": ""}
+    )
+    needed = frozenset(PROVISION.required)
+    optional_notes = (
+        PERIOD_NOTES
+        | GROUND_NOTES
+        | {
+            "activity_number": NUMBER_NOTE,
+            "foreign_country": "提供先が外国にある場合",
+            "foreign_basis": "提供先が外国にある場合",
+            "foreign_information": "本人の同意による場合",
+        }
+    )
+    with_examples = ("purpose", "demanded_measures")
+    folds = (
+        BUSINESS,
+        Fold("その先の提供先がある場合", ("onward_partners",)),
+        OPEN_ENDED,
+        CRITERIA,
+        Fold("提供先が外国にある場合", ("foreign_country", "foreign_basis", "foreign_information")),
+        Fold("事務処理の流れ・根拠文書", ("flow_steps", "ground_documents")),
+    )
+
+    class Meta:
+        model = ProvisionVersion
+        fields = with_criterion(typed_fields(PROVISION))
+        labels = PROVISION.labels
+        widgets = GROUND_WIDGETS | {
+            "activity_number": forms.TextInput(attrs=NUMBER_BOX),
+            "purpose": area(4),
+            "items": area(4),
+            "demanded_measures": area(4),
+            "foreign_information": area(3),
+            **date_boxes("period_from", "period_to", "continues_from", "applied_on"),
+        }
+        help_texts = (
+            PERIOD_HELP
+            | PARTNER_HELP
+            | GROUND_HELP
+            | {
+                "partner_name": "",
+                "purpose": "提供先が何のために利用するかと、提供が必要な理由を入力します。",
+                "activity_number": "例：1309-14",
+                "demanded_measures": "提供先に求める措置（法第70条）",
+                "foreign_country": "国または地域の名称",
+                "foreign_basis": "法令に基づく場合と、法第69条第2項第4号の場合は不要です（法第71条第1項）。",
+                "foreign_information": "その外国の個人情報の保護に関する制度と、提供先が講ずる措置（法第71条第2項）",
+                "responsible": "職名のみ入力します。",
+            }
+        )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["foreign_basis"].choices = [("", "選択しない"), *ForeignBasis.choices]

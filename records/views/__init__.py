@@ -1,1 +1,0 @@
-"""案件と記録票のページ: read the request, ask the services, answer."""

@@ -1,0 +1,71 @@
+"""One subject, one folder (docs/architecture.md), and the imports that go with it."""
+
+import ast
+from functools import cache
+from graphlib import CycleError, TopologicalSorter
+
+import pytest
+from django.conf import settings
+
+from common.old_paths import table
+
+APPS = ("records", "disclosures", "councils", "incidents")
+DJANGOS = {"models", "migrations", "management", "templatetags"}
+AT_THE_ROOT = {
+    *("__init__", "apps", "admin", "urls", "tasks", "masters", "misfits", "search", "shares"),
+    *("keeping", "disposing", "upgrading"),
+    *("states", "kinds", "ditto", "occurrence"),  # the models import them
+}
+
+
+@cache
+def modules():
+    """The path of each module of the project, tests included."""
+    root = settings.BASE_DIR
+    paths = (path for init in root.glob("*/__init__.py") for path in init.parent.rglob("*.py"))
+    return {".".join(path.relative_to(root).with_suffix("").parts).removesuffix(".__init__"): path for path in paths}
+
+
+def imported(nodes, known):
+    """The modules that these statements name, where `known` says which dotted paths are modules."""
+    for node in nodes:
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            for alias in node.names:
+                yield path if (path := f"{node.module}.{alias.name}") in known else node.module
+
+
+def cycle_in(sources):
+    graph = {name: set(imported(ast.parse(text).body, sources)) - {name} for name, text in sources.items()}
+    try:
+        TopologicalSorter(graph).prepare()
+    except CycleError as error:
+        return error.args[1]
+    return []
+
+
+@pytest.mark.parametrize("app", APPS)
+def test_an_app_is_a_list_of_subjects_that_say_what_they_hold(app):
+    folder = settings.BASE_DIR / app
+    assert {path.stem for path in folder.glob("*.py")} <= AT_THE_ROOT
+    subjects = {path.parent.name: path for path in folder.glob("*/__init__.py") if path.parent.name not in DJANGOS}
+    assert not {"forms", "services", "views"} & set(subjects)
+    assert [name for name, path in subjects.items() if "Start at `" not in path.read_text()] == []
+
+
+def test_no_modules_form_a_cycle_at_import_time():
+    assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "from a import name", "c": ""})
+    assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(APPS)}) == []
+
+
+def test_the_project_uses_no_old_path():
+    """The warning shows only the imports that a test runs, and only the first of each path."""
+    old, known = set(table()), {*table(), *modules()}
+    found = [
+        f"{name}: {path}"
+        for name, file in modules().items()
+        for path in imported(ast.walk(ast.parse(file.read_text())), known)
+        if path in old
+    ]
+    assert found == []

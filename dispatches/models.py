@@ -140,7 +140,7 @@ class Dispatch(DepartmentScoped, SealableRow):
         CaseKey, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="鍵"
     )
 
-    objects: ClassVar[Any] = DispatchQuerySet.as_manager()
+    objects: ClassVar = DispatchQuerySet.as_manager()
 
     class Meta:
         verbose_name = "決裁・発出の記録"

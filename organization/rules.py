@@ -6,6 +6,7 @@ The tables themselves stand in `organization.permissions`; here is how they are 
 
 from collections.abc import Hashable, Iterable
 from dataclasses import replace
+from typing import TypeVar
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from django.shortcuts import get_object_or_404
@@ -37,6 +38,9 @@ __all__ = [
     "require_action",
 ]
 
+Row = TypeVar("Row", bound=Model)
+Rows = TypeVar("Rows", bound=QuerySet)
+
 _DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.kinds
 
 
@@ -65,7 +69,7 @@ def may(actor: Actor, action: str) -> bool:
     return bool(charges(actor, action))
 
 
-def permitted(rows: QuerySet, actor: Actor, action: str) -> QuerySet:
+def permitted(rows: Rows, actor: Actor, action: str) -> Rows:
     """The rows of `rows` on which `actor` may do `action` today: the union over their charges, each by itself."""
     if isinstance(actor, SystemActor):
         grant = RULES[action].grants.get(Role.SYSTEM)
@@ -139,7 +143,7 @@ def require(actor: Actor, action: str, row: Model) -> None:
         raise NotPermitted(action)
 
 
-def find(rows: QuerySet, actor: Actor, action: str, **lookup: object) -> Model:
+def find(rows: QuerySet[Row], actor: Actor, action: str, **lookup: object) -> Row:
     """The one row of `lookup`: Http404 when out of sight, NotPermitted when seen but not theirs to act on."""
     view = f"view_{rows.model._meta.model_name}"
     row = get_object_or_404(permitted(rows, actor, view), **lookup)

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 
 from organization import rules
+from organization.http import SignedInRequest
 from organization.models import User
 
 
@@ -21,7 +22,7 @@ class PageMixin:
     @property
     def user(self) -> User:
         """Nobody reaches a staff page without signing in."""
-        return cast("User", self.request.user)
+        return cast(SignedInRequest, self.request).user
 
     @cached_property
     def today(self) -> date:
@@ -33,6 +34,6 @@ class PageMixin:
         """The route's name."""
         return self.request.resolver_match.url_name or "" if self.request.resolver_match else ""
 
-    def find(self, rows: QuerySet, permission: str = "") -> Any:
+    def find(self, rows: QuerySet[rules.Row], permission: str = "") -> rules.Row:
         """The row of the URL's `pk`: 404 out of sight, 403 where the permission does not hold for it."""
         return rules.find(rows, self.user, permission or self.url_name, pk=self.kwargs["pk"])

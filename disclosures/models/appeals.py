@@ -1,6 +1,6 @@
 """Rows of an appeal: the events of its hearing, and what the decision after its ruling withholds."""
 
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from django.db import models
 
@@ -38,7 +38,7 @@ class AppealEvent(AboutRequest, TrackedModel):
     note = SealedField("内容", blank=True, longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "審理の経過"
@@ -67,7 +67,7 @@ class NewWithholding(AboutRequest, TrackedModel):
     reason = SealedField("理由", longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "裁決後の不開示部分"

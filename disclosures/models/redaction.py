@@ -1,7 +1,7 @@
 """写しの作成: the originals of a document, their pages, the marks on them, and the copies made from these."""
 
 from collections.abc import Iterable
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -26,7 +26,7 @@ class Original(AboutRequest, TrackedModel):
     page_count = models.PositiveSmallIntegerField("ページ数")
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "原本"

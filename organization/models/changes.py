@@ -56,7 +56,7 @@ class OrganizationChange(TrackedModel):
     undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
     is_cancelled = models.BooleanField("取消し", default=False, editable=False)
 
-    objects: ClassVar[Any] = OrganizationChangeQuerySet.as_manager()
+    objects: ClassVar = OrganizationChangeQuerySet.as_manager()
 
     class Meta:
         verbose_name = "異動・改正"

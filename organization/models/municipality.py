@@ -141,7 +141,7 @@ class OrganHead(TrackedModel):
     valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄の場合は当初から適用します。")
     valid_to = models.DateField("退任日の翌日", null=True, blank=True)
 
-    objects: ClassVar[Any] = OrganHeadQuerySet.as_manager()
+    objects: ClassVar = OrganHeadQuerySet.as_manager()
 
     class Meta:
         verbose_name = "実施機関の長"

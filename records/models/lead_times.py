@@ -1,6 +1,6 @@
 """提出期限の定め: how long before its start the office wants a proposal."""
 
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -31,7 +31,7 @@ class LeadTime(TrackedModel):
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
-    objects: ClassVar[Any] = ReminderDayQuerySet.as_manager()
+    objects: ClassVar = ReminderDayQuerySet.as_manager()
 
     class Meta:
         verbose_name = "提出期限の定め"

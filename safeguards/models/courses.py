@@ -1,6 +1,6 @@
 """Training by person (研修の計画と受講). `audits.Training` keeps the totals of single events."""
 
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -28,7 +28,7 @@ class Course(CountedSaves, TrackedModel):
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "研修の計画"
@@ -71,7 +71,7 @@ class CourseAttendance(DepartmentScoped, TrackedModel):
     is_removed = models.BooleanField("取消し", default=False)
     token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by the rows of one table
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "受講記録"

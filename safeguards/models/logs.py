@@ -1,7 +1,7 @@
 """ログの点検: the systems whose logs are read, and each review. The logs themselves are not collected."""
 
 from collections.abc import Iterable
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -37,7 +37,7 @@ class LoggedSystem(DepartmentScoped, TrackedModel):
     valid_from = models.DateField("適用開始日", help_text="この日以後のログが、点検の対象になります。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
-    objects: ClassVar[Any] = InForceQuerySet.as_manager()
+    objects: ClassVar = InForceQuerySet.as_manager()
 
     class Meta:
         verbose_name = "ログを点検するシステム"
@@ -82,7 +82,7 @@ class LogReview(CountedSaves, DepartmentScoped, TrackedModel):
     token = models.UUIDField("送信票", unique=True, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects: ClassVar[Any] = StandingQuerySet.as_manager()
+    objects: ClassVar = StandingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "ログの点検の記録"

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 from datetime import date
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -78,7 +78,7 @@ class Designation(CountedSaves, DepartmentScoped, TrackedModel):
     token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by the rows of one table
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects: ClassVar[Any] = DesignationQuerySet.as_manager()
+    objects: ClassVar = DesignationQuerySet.as_manager()
 
     class Meta:
         verbose_name = "責任者・担当者の指定"

@@ -1,7 +1,7 @@
 """自己点検: the items, each department's sheet of a year, and its answers with what becomes of a 否."""
 
 from collections.abc import Iterable
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
@@ -36,7 +36,7 @@ class SelfCheckItem(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects: ClassVar[Any] = InForceQuerySet.as_manager()
+    objects: ClassVar = InForceQuerySet.as_manager()
 
     class Meta:
         verbose_name = "自己点検の項目"
@@ -122,7 +122,7 @@ class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel):
     return_reason = models.TextField("差戻しの理由", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects: ClassVar[Any] = SelfCheckAnswerQuerySet.as_manager()
+    objects: ClassVar = SelfCheckAnswerQuerySet.as_manager()
 
     class Meta:
         verbose_name = "自己点検の回答"

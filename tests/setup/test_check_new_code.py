@@ -7,13 +7,14 @@ import sys
 import pytest
 from django.conf import settings
 
-FROZEN_FILES = 1404  # of release b92490c0
+FROZEN_FILES = {"unchecked.txt": 1404, "any-allowed.txt": 239}  # of releases b92490c0 and 760bd990
+WITH_ANY = "from typing import Any\n\n\ndef name_of(row: Any) -> str:\n    return str(row)\n"
 UNTYPED = "def double(number):\n    return 2 * number\n"
 
 
 @pytest.fixture
 def check(tmp_path):
-    """Runs a check on `files`, of which those named old… are on the list."""
+    """Runs a check on `files`, of which those named old… and typed… are on the two lists."""
     (tmp_path / "bin").mkdir()
     script = shutil.copy(settings.BASE_DIR / "bin/check-new-code", tmp_path / "bin")
     (tmp_path / "pyproject.toml").write_text(
@@ -25,6 +26,7 @@ def check(tmp_path):
             (tmp_path / name).write_text(text)
         listed = [*(name for name in files if name.startswith("old")), *also_listed]
         (tmp_path / "bin/unchecked.txt").write_text("\n".join(listed))
+        (tmp_path / "bin/any-allowed.txt").write_text("\n".join(name for name in files if name.startswith("typed")))
         done = subprocess.run([sys.executable, script, kind], capture_output=True, text=True, check=False)
         return done.returncode, done.stdout + done.stderr
 
@@ -34,6 +36,11 @@ def check(tmp_path):
 def test_new_source_needs_type_annotations_and_listed_source_does_not(check):
     status, output = check("types", {"old.py": UNTYPED, "new.py": UNTYPED})
     assert (status, "new.py:1" in output, "old.py" in output) == (1, True, False)
+
+
+def test_new_source_has_no_any_in_a_signature_and_listed_source_may(check):
+    status, output = check("types", {"old.py": WITH_ANY, "typed.py": WITH_ANY, "new.py": WITH_ANY})
+    assert (status, "new.py:4" in output, "old.py" in output, "typed.py" in output) == (1, True, False, False)
 
 
 @pytest.mark.parametrize(
@@ -50,6 +57,7 @@ def test_a_listed_file_that_is_gone_is_named(check):
     assert (status, "moved.html" in output) == (1, True)
 
 
-def test_the_list_does_not_grow():
-    lines = (settings.BASE_DIR / "bin/unchecked.txt").read_text().splitlines()
-    assert len([line for line in lines if not line.startswith("#")]) <= FROZEN_FILES
+@pytest.mark.parametrize("name", FROZEN_FILES)
+def test_the_list_does_not_grow(name):
+    lines = (settings.BASE_DIR / "bin" / name).read_text().splitlines()
+    assert len([line for line in lines if not line.startswith("#")]) <= FROZEN_FILES[name]

@@ -20,6 +20,7 @@ from history.once import AlreadySent, sent_before
 from history.sealed import STAND_IN
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Ward
 
 FACTS = ("received_on", "channel", "topic", "department")
@@ -48,7 +49,7 @@ def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor
 @transaction.atomic
 def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Complaint:
     """苦情の編集: `values` by FACTS and `text`; the number stays. Raises StaleEdit, ValidationError."""
-    row = _locked(complaint, actor, "edit_complaint")
+    row = locked(complaint, actor, "edit_complaint", ["key"])
     row.check_lock(lock)
     _require_past(on, received_on=values["received_on"])
     if fiscal_year.of(values["received_on"]) != row.fiscal_year:
@@ -63,7 +64,7 @@ def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int
 @transaction.atomic
 def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> dict[str, str]:
     """申出者の閲覧: PERSON in clear; the look is logged with its purpose. Raises ValidationError."""
-    row = _locked(complaint, actor, "look_at_complainant")
+    row = locked(complaint, actor, "look_at_complainant", ["key"])
     if not purpose.strip():
         raise ValidationError({"purpose": "目的を入力してください。"})
     refuse_name(row, "purpose", purpose)
@@ -81,7 +82,7 @@ def note_reading(complaint: Complaint, *, actor: Actor) -> None:
 @transaction.atomic
 def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person: str) -> Complaint:
     """申出者の編集: PERSON in clear. Raises StaleEdit, ValidationError."""
-    row = _locked(complaint, actor, "edit_complainant")
+    row = locked(complaint, actor, "edit_complainant", ["key"])
     row.check_lock(lock)
     row.seal(**{name: person[name] for name in PERSON})
     return _save(row, actor, "edit_complainant")
@@ -90,7 +91,7 @@ def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person:
 @transaction.atomic
 def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: date, actor: Actor) -> ComplaintNote:
     """経過の追加; the same again (two clicks) gives the first one back. Raises ValidationError."""
-    row = _locked(complaint, actor, "add_complaint_note")
+    row = locked(complaint, actor, "add_complaint_note", ["key"])
     _require_past(on, row, noted_on=noted_on)
     same_day = row.notes.filter(noted_on=noted_on, is_removed=False)
     there: ComplaintNote | None = next((one for one in same_day if one.opened("text") == text.strip()), None)
@@ -100,7 +101,7 @@ def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: d
 @transaction.atomic
 def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: date, actor: Actor) -> Complaint:
     """経過の取消し. Raises DomainError, ReasonRequired."""
-    row = _locked(complaint, actor, "remove_complaint_note")
+    row = locked(complaint, actor, "remove_complaint_note", ["key"])
     found = row.notes.filter(pk=note, is_removed=False).first()
     if found is None:
         raise DomainError("この経過は、取消し済みです。")
@@ -115,7 +116,7 @@ def answer_complaint(
     complaint: Complaint, *, closed_on: date, result: str, answer: str, on: date, actor: Actor
 ) -> Complaint:
     """回答の登録, which closes it. Raises ValidationError."""
-    row = _locked(complaint, actor, "answer_complaint")
+    row = locked(complaint, actor, "answer_complaint", ["key"])
     _require_past(on, row, closed_on=closed_on)
     if result != Result.UNANSWERED and not answer.strip():
         raise ValidationError({"answer": "回答の内容を入力してください。"})
@@ -127,7 +128,7 @@ def answer_complaint(
 @transaction.atomic
 def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """苦情の取消し, of one entered by mistake; its number is not given again. Raises ReasonRequired."""
-    row = _locked(complaint, actor, "cancel_complaint")
+    row = locked(complaint, actor, "cancel_complaint", ["key"])
     _note_reason(row, reason, on, actor, "cancel_complaint")
     row.status, row.closed_on = ComplaintStatus.CANCELLED, on
     return _save(row, actor, "cancel_complaint", STAND_IN)
@@ -136,18 +137,12 @@ def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
 @transaction.atomic
 def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """対応の再開, after an answer or a cancellation. The answer becomes a note. Raises ReasonRequired."""
-    row = _locked(complaint, actor, "reopen_complaint")
+    row = locked(complaint, actor, "reopen_complaint", ["key"])
     _note_reason(row, reason, on, actor, "reopen_complaint")
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
         _note(row, row.closed_on, row.opened("answer"), actor, "reopen_complaint", STAND_IN)
     row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
     return _save(row, actor, "reopen_complaint", STAND_IN)
-
-
-def _locked(complaint: Complaint, actor: Actor, action: str) -> Complaint:
-    row: Complaint = Complaint.objects.select_for_update(of=("self",)).select_related("key").get(pk=complaint.pk)
-    rules.require(actor, action, row)
-    return row
 
 
 def _save(row: Complaint, actor: Actor, action: str, reason: str = "") -> Complaint:

@@ -3,7 +3,8 @@
 from django.db import transaction
 
 from history.errors import DomainError
-from organization import access_changes, first_passwords, rules
+from organization import access_changes, first_passwords
+from organization.locks import locked
 from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
 from signin.services import remove_factors
 
@@ -18,7 +19,7 @@ class OwnRequest(DomainError):
 @transaction.atomic
 def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """権限の変更の承認: it takes effect. Raises NotPermitted, OwnRequest, ValidationError."""
-    change = _locked(change, actor, "approve_access_change")
+    change = locked(change, actor, "approve_access_change")
     if change.actor == actor:
         raise OwnRequest
     reason = f"{change.reason}（{change.actor_label}の申請を承認）"
@@ -36,16 +37,10 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 @transaction.atomic
 def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """権限の変更の却下; who asked may withdraw the request this way. Raises NotPermitted."""
-    change = _locked(change, actor, "reject_access_change")
+    change = locked(change, actor, "reject_access_change")
     if change.batch:
         return first_passwords.decide_batch(change, approves=False, actor=actor)
     return _close(change, AccessChangeStatus.REJECTED, actor, "reject_access_change")
-
-
-def _locked(change: AccessChange, actor: User, action: str) -> AccessChange:
-    locked = AccessChange.objects.select_for_update().get(pk=change.pk)
-    rules.require(actor, action, locked)
-    return locked
 
 
 def _assign(change: AccessChange, actor: User, reason: str) -> None:

@@ -10,7 +10,7 @@ from assessments.models import AssessedWork, Assessment, AssessmentStatus
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization import locks
 
 
 class RowGone(DomainError):
@@ -29,8 +29,7 @@ class NotRunning(DomainError):
 
 def locked(work: AssessedWork, actor: Actor, action: str) -> AssessedWork:
     """The 事務 as it stands, kept from others until the transaction ends. Raises NotPermitted, RowGone."""
-    work = AssessedWork.objects.select_for_update().get(pk=work.pk)
-    rules.require(actor, action, work)
+    work = locks.locked(work, actor, action)
     if work.is_removed:
         raise RowGone
     return work

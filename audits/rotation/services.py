@@ -10,7 +10,7 @@ from audits.rotation.schedule import Schedule
 from common import fiscal_year
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 from organization.models import Department, Ward
 
 
@@ -85,8 +85,7 @@ def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> A
 
 
 def _locked(rotation: AuditRotation, actor: Actor, action: str, reason: str) -> AuditRotation:
-    rotation = AuditRotation.objects.select_for_update().get(pk=rotation.pk)
-    rules.require(actor, action, rotation)
+    rotation = locks.locked(rotation, actor, action)
     if not reason.strip():
         raise ReasonRequired(rules.RULES[action].label)
     return rotation

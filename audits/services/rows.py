@@ -5,14 +5,12 @@ from datetime import date
 from audits.independence import require_other_actor
 from audits.models import Audit, AuditFinding
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 
 
 def locked(audit: Audit, actor: Actor, action: str) -> Audit:
     """The audit under its lock. Raises NotPermitted."""
-    audit = Audit.objects.select_for_update(of=("self",)).select_related("department__parent").get(pk=audit.pk)
-    rules.require(actor, action, audit)
-    return audit
+    return locks.locked(audit, actor, action, ["department__parent"])
 
 
 def locked_for_auditor(audit: Audit, actor: Actor, action: str, on: date) -> Audit:

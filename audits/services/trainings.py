@@ -16,7 +16,7 @@ from files.forms import Upload
 from history.errors import DomainError, ReasonRequired
 from history.once import sent_before
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 
 FIELDS = ("title", "kind", "held_on", "department", "partner", "attended", "invited", "content", "measure")
 
@@ -85,8 +85,7 @@ def _write(row: Training, material: Upload | None, actor: Actor, action: str, on
 
 
 def _locked(training: Training, actor: Actor, action: str) -> Training:
-    row = Training.objects.select_for_update().get(pk=training.pk)
-    rules.require(actor, action, row)
+    row = locks.locked(training, actor, action)
     if row.cancel_reason:
         raise TrainingCancelled
     return row

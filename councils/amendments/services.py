@@ -15,6 +15,7 @@ from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 
 EDITABLE = (
     "ordinance", "title", "dated", "sender", "lead", "reason", "content", "effective", "effective_on",
@@ -56,7 +57,7 @@ def edit_amendment(
     row: Amendment, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, lock: int, actor: Actor
 ) -> Amendment:
     """条例改正の編集; the 新旧対照表 is made anew. Raises StaleEdit, NothingChanges, ValidationError."""
-    row = _locked(row, actor, "edit_amendment")
+    row = locked(row, actor, "edit_amendment", ["body"])
     row.check_lock(lock)
     for name in EDITABLE:
         setattr(row, name, values[name])
@@ -71,7 +72,7 @@ def enact_amendment(row: Amendment, *, enacted_on: date, effective_on: date, act
 
     Raises ValidationError (a day ahead, 施行 before 公布).
     """
-    row = _locked(row, actor, "enact_amendment")
+    row = locked(row, actor, "enact_amendment", ["body"])
     row.stage = AmendmentStage.ENACTED
     _set_days(row, enacted_on, effective_on)
     return _written(row, actor, "enact_amendment")
@@ -80,7 +81,7 @@ def enact_amendment(row: Amendment, *, enacted_on: date, effective_on: date, act
 @transaction.atomic
 def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, reason: str, actor: Actor) -> Amendment:
     """公布日・施行日の訂正, with the reason. Raises ReasonRequired, ValidationError."""
-    row = _locked(row, actor, "correct_enactment")
+    row = locked(row, actor, "correct_enactment", ["body"])
     _set_days(row, enacted_on, effective_on)
     row.full_clean()
     return row.save_as(actor, action="correct_enactment", reason=reason)
@@ -108,7 +109,7 @@ def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
 @transaction.atomic
 def file_amendment(row: Amendment, *, filed_on: date, filing_note: str, actor: Actor) -> Amendment:
     """個人情報保護委員会への届出 (法167条). Raises ValidationError for a day before the 公布 or ahead."""
-    row = _locked(row, actor, "file_amendment")
+    row = locked(row, actor, "file_amendment", ["body"])
     if filed_on > timezone.localdate():
         raise ValidationError({"filed_on": "届出日は、本日以前の日にしてください。"})
     row.filed_on, row.filing_note = filed_on, filing_note
@@ -135,12 +136,6 @@ def _compare(row: Amendment, old: str, new: str, actor: Actor, action: str) -> N
         made = ComparedProvision(amendment=row, position=position, old_text=before, new_text=after)
         made.full_clean()
         made.save_as(actor, action=action)
-
-
-def _locked(row: Amendment, actor: Actor, action: str) -> Amendment:
-    row = Amendment.objects.select_for_update(of=("self",)).select_related("body").get(pk=row.pk)
-    rules.require(actor, action, row)
-    return row
 
 
 def _written(row: Amendment, actor: Actor, action: str) -> Amendment:

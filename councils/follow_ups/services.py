@@ -13,7 +13,10 @@ from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
+
+_RELATED = ["meeting__body", "department", "utterance"]
 
 
 class DueBeforeMeeting(DomainError):
@@ -97,7 +100,7 @@ def edit_followup(
     actor: Actor,
 ) -> FollowUp:
     """要対応事項の編集. Raises StaleEdit, DueBeforeMeeting, PassageNotSaid, ValidationError."""
-    row = _locked(row, actor, "edit_followup")
+    row = locked(row, actor, "edit_followup", _RELATED)
     row.check_lock(lock)
     _check(row.meeting, row.utterance, passage, due_on)
     is_handed_over = department != row.department
@@ -111,7 +114,7 @@ def edit_followup(
 @transaction.atomic
 def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> FollowUp:
     """回答: by the department that owes it, or by the secretariat in its place. Raises StaleEdit, ValidationError."""
-    row = _locked(row, actor, "answer_followup")
+    row = locked(row, actor, "answer_followup", _RELATED)
     row.check_lock(lock)
     row.answer, row.answered_on, row.status = answer, timezone.localdate(), FollowUpStatus.ANSWERED
     return _written(row, actor, "answer_followup")
@@ -131,7 +134,7 @@ def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowU
 @transaction.atomic
 def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowUp:
     """審議会への報告: at a later meeting. Raises ToldTooEarly."""
-    row = _locked(row, actor, "report_followup")
+    row = locked(row, actor, "report_followup", _RELATED)
     if meeting.held_on <= row.meeting.held_on:
         raise ToldTooEarly(row)
     row.reported_at, row.status = meeting, FollowUpStatus.REPORTED
@@ -141,7 +144,7 @@ def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowU
 @transaction.atomic
 def drop_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """対応しない, with the reason."""
-    row = _locked(row, actor, "drop_followup")
+    row = locked(row, actor, "drop_followup", _RELATED)
     row.drop_reason, row.status = reason, FollowUpStatus.DROPPED
     return _written(row, actor, "drop_followup", reason)
 
@@ -149,7 +152,7 @@ def drop_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
 @transaction.atomic
 def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """Undo its report or its 対応不要; one without an answer is asked of its department again."""
-    row = _locked(row, actor, "reopen_followup")
+    row = locked(row, actor, "reopen_followup", _RELATED)
     row.reported_at, row.drop_reason = None, ""
     row.status = FollowUpStatus.ANSWERED if row.answer else FollowUpStatus.OPEN
     _written(row, actor, "reopen_followup", reason)
@@ -168,13 +171,6 @@ def _check(meeting: Meeting, utterance: Utterance | None, passage: str, due_on: 
 def _one_way(text: str) -> str:
     """The text with the line ends of one system; a browser sends those of another."""
     return "\n".join(text.splitlines())
-
-
-def _locked(row: FollowUp, actor: Actor, action: str) -> FollowUp:
-    rows = FollowUp.objects.select_for_update(of=("self",)).select_related("meeting__body", "department", "utterance")
-    row = rows.get(pk=row.pk)
-    rules.require(actor, action, row)
-    return row
 
 
 def _written(row: FollowUp, actor: Actor, action: str, reason: str = "") -> FollowUp:

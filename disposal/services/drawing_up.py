@@ -10,7 +10,7 @@ from disposal.models import Disposal, DisposalItem, ItemStatus
 from disposal.running_out import RunOut, run_out
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 from organization.models import User
 from records.surveys.services.campaigns import tell_department
 
@@ -43,9 +43,7 @@ def refresh_disposal(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
 
 def locked(disposal: Disposal, actor: Actor, action: str) -> Disposal:
     """The list as it stands now, which nobody else changes until the transaction ends. Raises NotPermitted."""
-    disposal = Disposal.objects.select_for_update().get(pk=disposal.pk)
-    rules.require(actor, action, disposal)
-    return disposal
+    return locks.locked(disposal, actor, action)
 
 
 def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> None:

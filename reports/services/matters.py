@@ -12,6 +12,7 @@ from common.wareki import format_date
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from reports.models import CommissionMatter
 
 
@@ -33,7 +34,7 @@ def edit_matter(
     matter: CommissionMatter, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor
 ) -> CommissionMatter:
     """対応の編集. Raises StaleEdit, ValidationError."""
-    row = _locked(matter, actor, "edit_matter")
+    row = locked(matter, actor, "edit_matter")
     row.check_lock(lock)
     for name, value in values.items():
         setattr(row, name, value)
@@ -47,18 +48,12 @@ def answer_matter(
     matter: CommissionMatter, *, answered_on: date, answer: str, lock: int, on: date, actor: Actor
 ) -> CommissionMatter:
     """回答・提出の記入; a later one takes its place. Raises StaleEdit, ValidationError."""
-    row = _locked(matter, actor, "answer_matter")
+    row = locked(matter, actor, "answer_matter")
     row.check_lock(lock)
     _require_past(on, answered_on=answered_on)
     row.answered_on, row.answer = answered_on, answer
     row.full_clean()
     return row.save_as(actor, action="answer_matter")
-
-
-def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMatter:
-    row = CommissionMatter.objects.select_for_update().get(pk=matter.pk)
-    rules.require(actor, action, row)
-    return row
 
 
 def _require_past(on: date, **days: date) -> None:

@@ -9,7 +9,7 @@ from django.db import transaction
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 from organization.models import Department
 from records.surveys.services.campaigns import tell_department
 from reports.models import CommissionMatter, MatterKind, VisitedDepartment, VisitFinding
@@ -109,8 +109,7 @@ def _notify(row: VisitFinding, on: date) -> None:
 
 
 def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMatter:
-    row: CommissionMatter = CommissionMatter.objects.select_for_update().get(pk=matter.pk)
-    rules.require(actor, action, row)
+    row = locks.locked(matter, actor, action)
     if row.kind != MatterKind.VISIT:
         raise DomainError(f"先に、種類を「{MatterKind.VISIT.label}」に変更してください。")
     return row

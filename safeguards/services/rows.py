@@ -10,7 +10,7 @@ from common.wareki import format_date
 from history import bulk
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization import locks, rules
 from safeguards.models import SafeguardPlan
 
 
@@ -23,8 +23,7 @@ class Entered(NamedTuple):
 
 def locked(row: Any, actor: Actor, action: str) -> Any:
     """As it is stored now. Raises NotPermitted, and DomainError for a cancelled one."""
-    row = type(row).objects.select_for_update().get(pk=row.pk)
-    rules.require(actor, action, row)
+    row = locks.locked(row, actor, action)
     if getattr(row, "is_removed", False):
         raise DomainError(f"「{row}」は、取り消されています。")
     return row

@@ -12,7 +12,7 @@ from incidents.cases.figures import Figure, of
 from incidents.cases.sharing import Shared
 from incidents.cases.tying import tied
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
-from organization import rules
+from organization import locks
 from organization.models import Department
 
 
@@ -25,9 +25,7 @@ class RowGone(DomainError):
 
 def locked(incident: Incident, actor: Actor, action: str) -> Incident:
     """The case as it stands, kept from others until the transaction ends. Raises NotPermitted."""
-    incident = Incident.objects.select_for_update().get(pk=incident.pk)
-    rules.require(actor, action, incident)
-    return incident
+    return locks.locked(incident, actor, action)
 
 
 def locked_row(row: Any, actor: Actor, action: str) -> Any:

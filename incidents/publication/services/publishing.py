@@ -24,6 +24,7 @@ from incidents.publication.publishing import (
 from incidents.statements.joint_releases import statements_about
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
+from organization.locks import locked
 
 
 class GroundRequired(DomainError):
@@ -131,7 +132,7 @@ def decide_publication(
     GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff, LooksLikeName, AlreadyPublished,
     FutureDay, ReasonRequired, StaleEdit.
     """
-    incident = _locked(incident, actor, "decide_publication")
+    incident = locked(incident, actor, "decide_publication")
     incident.check_lock(lock)
     was_public = (public_words(incident), incident.published_on) if is_published(incident) else None
     if was_public:
@@ -159,7 +160,7 @@ def publish_incident(incident: Incident, *, published_on: date, lock: int, on: d
 
     Raises NamesStaff, ValidationError for a day before the case was known.
     """
-    incident = _locked(incident, actor, "publish_incident")
+    incident = locked(incident, actor, "publish_incident")
     incident.check_lock(lock)
     if is_published(incident):
         raise AlreadyPublished
@@ -231,9 +232,3 @@ def _set_day(incident: Incident, day: date, on: date) -> None:
     if day > on:
         raise FutureDay(on)
     incident.published_on = PartialDate.of(day)
-
-
-def _locked(incident: Incident, actor: Actor, action: str) -> Incident:
-    incident = Incident.objects.select_for_update().get(pk=incident.pk)
-    rules.require(actor, action, incident)
-    return incident

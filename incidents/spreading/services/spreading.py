@@ -13,7 +13,7 @@ from incidents.cases.services.rows import locked
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
 from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
-from organization import rules
+from organization import locks
 from records.surveys.services.campaigns import Reminded, due_words, move_due, remind, require_due, tell_department
 from web.tasks import open_rows
 
@@ -101,6 +101,4 @@ def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Acto
 
 def locked_spread(spread: Spread, actor: Actor, action: str) -> Spread:
     """The inquiry as it stands, kept from others until the transaction ends. Raises NotPermitted."""
-    spread = Spread.objects.select_for_update().get(pk=spread.pk)
-    rules.require(actor, action, spread)
-    return spread
+    return locks.locked(spread, actor, action)

@@ -17,6 +17,7 @@ from history.errors import DomainError
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
+from organization.locks import locked
 from organization.models import Department, Role, User
 from organization.models.departments import heir_for
 from organization.services import one_at_a_time
@@ -100,7 +101,7 @@ def _write_lines(
 @transaction.atomic
 def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     """承認依頼. Raises RenewalRefused, and ValidationError by `field_key`."""
-    batch = _lock(batch, "request_renewal", actor)
+    batch = locked(batch, actor, "request_renewal")
     lines = _require_complete(batch)
     batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
     for head in holders([Role.HEAD], timezone.localdate(), _department(batch, actor)):
@@ -112,7 +113,7 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
 @transaction.atomic
 def submit_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     """A head approves a draft without being asked; the trail says so. Raises as `request_renewal`."""
-    batch = _lock(batch, "submit_renewal", actor)
+    batch = locked(batch, actor, "submit_renewal")
     _require_complete(batch)
     return _approve(batch, None, "submit_renewal", actor)
 
@@ -123,7 +124,7 @@ def approve_renewal(batch: RenewalBatch, *, actor: User, version: str | None = N
 
     `version`: `yearly_contracts.version_of` on the head's page. Raises RenewalRefused.
     """
-    return _approve(_lock(batch, "approve_renewal", actor), version, "approve_renewal", actor)
+    return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor)
 
 
 def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User) -> RenewalBatch:
@@ -151,7 +152,7 @@ def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User)
 @transaction.atomic
 def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
     """差戻し: a draft again, with all that was typed."""
-    batch = _lock(batch, "return_renewal", actor)
+    batch = locked(batch, actor, "return_renewal")
     batch.status, batch.return_reason = BatchStatus.DRAFT, reason
     notify([_department(batch, actor)], f"「{batch}」を課長が差し戻しました。", batch.get_absolute_url(), actor=actor)
     return _save(batch, "return_renewal", actor, reason)
@@ -160,7 +161,7 @@ def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalB
 @transaction.atomic
 def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
     """取下げ before the approval; the contracts are a task again."""
-    batch = _lock(batch, "withdraw_renewal", actor)
+    batch = locked(batch, actor, "withdraw_renewal")
     batch.status = BatchStatus.WITHDRAWN
     notify([_department(batch, actor)], f"「{batch}」が取り下げられました。", batch.get_absolute_url(), actor=actor)
     return _save(batch, "withdraw_renewal", actor, reason)
@@ -171,7 +172,7 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
     """承認の取消し: a draft again; see `renewal_effects.undo`. Raises RenewalRefused, HasSuccessor, CannotUndo."""
     department = _department(batch, actor)
     one_at_a_time(department)
-    batch = _lock(batch, "undo_renewal", actor)
+    batch = locked(batch, actor, "undo_renewal")
     if other := yearly_contracts.open_batch(department, timezone.localdate()):
         raise RenewalRefused(f"手続中の「{other}」があります。先に、その承認または取下げを行ってください。")
     lines = yearly_contracts.marked_lines(batch)
@@ -186,7 +187,7 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
 @transaction.atomic
 def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: User) -> RenewalBatch:
     """One unchanged contract is due again, and can be changed or ended. Raises as `undo_renewal`."""
-    batch = _lock(batch, "undo_renewal", actor)
+    batch = locked(batch, actor, "undo_renewal")
     found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
     if found is None:
         raise RenewalRefused("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")
@@ -247,12 +248,6 @@ def _faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
 
 def _department(batch: RenewalBatch, actor: User) -> Department:
     return heir_for(actor, batch.department, timezone.localdate())
-
-
-def _lock(batch: RenewalBatch, action: str, actor: User) -> RenewalBatch:
-    batch = RenewalBatch.objects.select_for_update().get(pk=batch.pk)
-    rules.require(actor, action, batch)
-    return batch
 
 
 def _save(batch: RenewalBatch, action: str, actor: User, reason: str = "") -> RenewalBatch:

@@ -12,6 +12,7 @@ from django.db import transaction
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from records.contracts.services.partners import require_new_name
 from records.models import Partner
 from records.proposals.services.notifications import notify_of_partner
@@ -43,8 +44,8 @@ class NotRenamed(DomainError):
 def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: str, actor: Actor) -> Partner:
     """合併・承継: `successor` takes over from `on`. Raises AlreadySucceeded, ValidationError for a circle."""
     # Both, in one order: two who enter opposite successions at once must not close a circle.
-    locked = Partner.objects.select_for_update().order_by("pk").in_bulk([partner.pk, successor.pk])
-    partner, successor = locked[partner.pk], locked[successor.pk]
+    both = Partner.objects.select_for_update().order_by("pk").in_bulk([partner.pk, successor.pk])
+    partner, successor = both[partner.pk], both[successor.pk]
     rules.require(actor, "succeed_partner", partner)
     if partner.successor_id is not None:
         raise AlreadySucceeded(partner)
@@ -59,7 +60,7 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
 @transaction.atomic
 def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> Partner:
     """合併・承継の取消し. Raises NotSucceeded."""
-    partner = _lock(partner, "undo_partner_succession", actor)
+    partner = locked(partner, actor, "undo_partner_succession")
     if partner.successor is None:
         raise NotSucceeded
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
@@ -75,7 +76,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
 
     Raises StaleEdit, NotRenamed, ValidationError when another partner has taken the name since.
     """
-    partner = _lock(partner, "undo_partner_rename", actor)
+    partner = locked(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
     wrong, before = partner.name, name_before(partner)
     if not before:
@@ -94,12 +95,6 @@ def name_before(partner: Any) -> str:
     former = set(names_of(partner)) - {partner.name}
     borne = partner.history.filter(name__in=former).order_by("-history_id")
     return borne.values_list("name", flat=True).first() or ""
-
-
-def _lock(partner: Partner, action: str, actor: Actor) -> Partner:
-    partner = Partner.objects.select_for_update().get(pk=partner.pk)
-    rules.require(actor, action, partner)
-    return partner
 
 
 def _save(partner: Partner, action: str, reason: str, actor: Actor) -> None:

@@ -21,12 +21,13 @@ from councils.models import Convocation, Meeting, MeetingStatus, Minutes, Minute
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
-from councils.papers.readiness import Remark, distribution_obstacles, unnumbered
+from councils.papers.readiness import distribution_obstacles, unnumbered
 from dispatches.models import Dispatch, Mode, Status, approval_mode
 from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from notices.models import JobState
 from organization import rules
 from organization.models import User
+from web.obstacles import Obstacle
 from web.steps import Button, Link, Step
 
 ACTIONS = [
@@ -149,7 +150,7 @@ class MeetingSteps:
         due = None if self.has_opened else self.meeting.held_on
         return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due, is_event=True)
 
-    def _remedy(self, obstacle: Remark) -> Button | None:
+    def _remedy(self, obstacle: Obstacle) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True, then="meeting")
         label = "資料を追加" if obstacle.action == "add_meeting_paper" else "資料を確認"

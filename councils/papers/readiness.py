@@ -1,7 +1,6 @@
 """準備状況: what is missing before a meeting's agenda and papers can go out, each with its words and link."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
 from django.urls import reverse
 
@@ -12,6 +11,7 @@ from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
 from records.states import SETTLED, Status
+from web.obstacles import Obstacle
 
 # The file stands where its paper may be laid before the council.
 _TAKEN = {"accepted", "scheduled", Status.DECIDED, Status.REPORTED, Status.NOTIFIED}
@@ -20,17 +20,7 @@ UNDER_WAY = {MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN
 _COMING = {Answer.COMING, Answer.LATE}
 
 
-@dataclass(frozen=True)
-class Remark:
-    """指摘: what is missing, and the page on which it is put right."""
-
-    words: str
-    url: str
-    is_advice: bool = False  # does not keep the papers from being distributed
-    action: str = ""  # the one that mends it, where a step offers it
-
-
-def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Remark]:
+def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
     """All that is missing, the meeting itself first; `parts` is its agenda as read. Statements do not grow with it."""
     needed, quorum_words = quorum_shown(meeting)
     papers = list(meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item"))
@@ -49,7 +39,9 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Remark]:
     ]
 
 
-def distribution_obstacles(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Remark]:
+def distribution_obstacles(
+    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None
+) -> list[Obstacle]:
     """What is missing or a draft: of the one `paper`, else of the whole packet."""
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
@@ -61,44 +53,44 @@ def unnumbered(parts: Sequence[Part]) -> list[Line]:
     return [line for line in _lines(parts) if line.item.lacks_number]
 
 
-def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
+def missing_words(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
     """What the 次第 prints of the meeting and is not there: 開会の時刻, 場所, 議題."""
     about = reverse("view_meeting", args=[meeting.pk])
     if meeting.starts_at is None and not meeting.is_written:
-        yield Remark("開会の時刻が未入力です。", about)
+        yield Obstacle("開会の時刻が未入力です。", about)
     if not meeting.place:
-        yield Remark("場所が未入力です。", about)
+        yield Obstacle("場所が未入力です。", about)
     if not any(part.lines for part in parts):
-        yield Remark("議題がありません。", reverse("view_agenda", args=[meeting.pk]))
+        yield Obstacle("議題がありません。", reverse("view_agenda", args=[meeting.pk]))
         return
     for part in parts:
         if not part.lines:
             words = f"区分「{part.numeral}　{part.block.heading}」に議題がありません。"
-            yield Remark(words, reverse("edit_agenda_block", args=[part.block.pk]))
+            yield Obstacle(words, reverse("edit_agenda_block", args=[part.block.pk]))
 
 
-def without_rule(meeting: Meeting, quorum_words: str) -> Iterator[Remark]:
+def without_rule(meeting: Meeting, quorum_words: str) -> Iterator[Obstacle]:
     """No rule of the body is in force on the day: nothing says how it counts and how many must come."""
     if quorum_words == NO_RULE:
-        yield Remark(str(NoBodyRule(meeting.body, meeting.held_on)), reverse("view_meeting", args=[meeting.pk]))
+        yield Obstacle(str(NoBodyRule(meeting.body, meeting.held_on)), reverse("view_meeting", args=[meeting.pk]))
 
 
-def moved_since(meeting: Meeting) -> Iterator[Remark]:
+def moved_since(meeting: Meeting) -> Iterator[Obstacle]:
     """Day, time or place changed after the 開催通知: the members have to be told again."""
     is_ahead = meeting.status == MeetingStatus.CONVENED
     if is_ahead and hasattr(meeting, "convocation") and meeting.convocation.is_outdated:
         words = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
-        yield Remark(words, reverse("convene_meeting", args=[meeting.pk]))
+        yield Obstacle(words, reverse("convene_meeting", args=[meeting.pk]))
 
 
-def without_seat(meeting: Meeting) -> Iterator[Remark]:
+def without_seat(meeting: Meeting) -> Iterator[Obstacle]:
     """Members on the list of the meeting whose seat does not cover its day (any more): they do not count."""
     rows = meeting.attendances.exclude(pk__in=meeting.attendances.seated()).select_related("appointment__member")
     if names := "、".join(str(row) for row in rows):
-        yield Remark(f"{names}は、開催日には委嘱されていません。", reverse("meeting_attendance", args=[meeting.pk]))
+        yield Obstacle(f"{names}は、開催日には委嘱されていません。", reverse("meeting_attendance", args=[meeting.pk]))
 
 
-def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Remark]:
+def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Obstacle]:
     """Fewer members have answered that they come than the quorum `needed`; nothing while nobody was asked."""
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
     if needed is None or not answers or meeting.status == MeetingStatus.OPEN or meeting.is_written:
@@ -106,10 +98,10 @@ def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Remark]:
     coming, silent = sum(answer in _COMING for answer in answers), answers.count(Answer.NONE)
     if coming < needed:
         words = f"出席の回答が{coming}名で、定足数{needed}名に足りません（未回答{silent}名）。"
-        yield Remark(words, reverse("meeting_attendance", args=[meeting.pk]))
+        yield Obstacle(words, reverse("meeting_attendance", args=[meeting.pk]))
 
 
-def withdrawn_files(parts: Sequence[Part]) -> Iterator[Remark]:
+def withdrawn_files(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items whose file was withdrawn since, or settled elsewhere: their outcome could not be entered."""
     for line in _lines(parts):
         proposal = line.item.proposal
@@ -122,7 +114,7 @@ def withdrawn_files(parts: Sequence[Part]) -> Iterator[Remark]:
             yield _of_item(words, line, "remove_agenda_item")
 
 
-def without_number(parts: Sequence[Part]) -> Iterator[Remark]:
+def without_number(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """諮問 without a number."""
     for part in parts:
         if part.block.kind == BlockKind.CONSULTATION:
@@ -134,7 +126,7 @@ def without_number(parts: Sequence[Part]) -> Iterator[Remark]:
                     yield _of_item(words, line, "edit_agenda_item")
 
 
-def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
+def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Numbers between the first and the last of this agenda that no 諮問 of the series has; the order is free."""
     given = [line.item.consultation for line in _lines(parts) if line.item.consultation]
     if len(given) < 2:
@@ -147,45 +139,45 @@ def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Remark]:
     left = [number for number in range(first, last) if number not in used][:5]
     if left:
         words = "、".join(f"第{fullwidth(number)}号" for number in left)
-        yield Remark(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
+        yield Obstacle(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
 
 
-def without_presenter(parts: Sequence[Part]) -> Iterator[Remark]:
+def without_presenter(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items that nobody presents yet."""
     for line in _lines(parts):
         if not line.item.presenter.strip():
             yield _of_item("説明担当課が未入力です", line, "edit_agenda_item")
 
 
-def without_paper(parts: Sequence[Part]) -> Iterator[Remark]:
+def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items without a paper. The packet has the 記録票 of a proposal anyway, so that alone does not hold it back."""
     for line in _lines(parts):
         item, proposal = line.item, line.item.proposal
         if proposal is not None and proposal.awaits_paper:
             words = f"依頼した資料が提出されていません（{format_date(proposal.paper_due_on)}まで）：{item.title}"
-            yield Remark(words, proposal.get_absolute_url())
+            yield Obstacle(words, proposal.get_absolute_url())
         elif item.has_unnumbered_paper:
             words = f"案件の資料に資料番号がありません：{item.title}"
             page = reverse("meeting_papers", args=[item.meeting_id])
-            yield Remark(words, page, is_advice=bool(line.papers), action="number_file_papers")
+            yield Obstacle(words, page, is_advice=bool(line.papers), action="number_file_papers")
         elif not line.papers and proposal is not None:
             words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
-            yield Remark(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
+            yield Obstacle(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
         elif not line.papers:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
-            yield Remark(f"資料がありません：{item.title}", f"{page}?item={item.pk}", action="add_meeting_paper")
+            yield Obstacle(f"資料がありません：{item.title}", f"{page}?item={item.pk}", action="add_meeting_paper")
 
 
-def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Remark]:
+def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
     """Papers that are drafts: of a file that was not accepted, or a text or PDF that nobody has called final."""
     for row in papers:
         board = reverse("meeting_papers", args=[row.meeting_id])
         if row.is_requested or (row.paper is None and not row.is_ready):
-            yield Remark(f"{row.label}（{row.title}）は、未確定です。", board)
+            yield Obstacle(f"{row.label}（{row.title}）は、未確定です。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:
             proposal = row.paper.proposal
             words = f"{row.label}の案件が受理されていません（{proposal.get_status_display()}）。"
-            yield Remark(words, reverse("view_proposal", args=[proposal.pk]))
+            yield Obstacle(words, reverse("view_proposal", args=[proposal.pk]))
 
 
 def _lines(parts: Sequence[Part]) -> Iterator[Line]:
@@ -193,5 +185,5 @@ def _lines(parts: Sequence[Part]) -> Iterator[Line]:
         yield from part.lines
 
 
-def _of_item(what: str, line: Line, page: str) -> Remark:
-    return Remark(f"{what}：{line.item.title}", reverse(page, args=[line.item.pk]))
+def _of_item(what: str, line: Line, page: str) -> Obstacle:
+    return Obstacle(f"{what}：{line.item.title}", reverse(page, args=[line.item.pk]))

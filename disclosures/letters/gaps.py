@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from common.regime import Regime
 from common.wareki import format_date
@@ -19,6 +18,7 @@ from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
+from web.obstacles import Obstacle
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
 _OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
@@ -28,70 +28,65 @@ _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
-class Gap(NamedTuple):
-    """A part of a letter that is missing or wrong."""
-
-    field: str
-    label: str
-    problem: str = "未記入です"
-
-
-def unfilled(words: Words) -> list[Gap]:
+def unfilled(words: Words) -> list[Obstacle]:
     """The parts that must say something and do not, or in which a blank is left to fill."""
     parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
     parts.append(("to_address", "住所", words["to_address"], False))
     parts += [(f"text_{one['key']}", one["heading"], one["text"], one["is_required"]) for one in words["sections"]]
     return [
-        Gap(field, label, "未記入の箇所があります")
+        Obstacle.in_field(field, label, "未記入の箇所があります")
         for field, label, text, is_required in parts
         if _has_blank(text) or (is_required and not letters(text))
     ]
 
 
-def gaps_of(letter: Letter, words: Words) -> list[Gap]:
+def gaps_of(letter: Letter, words: Words) -> list[Obstacle]:
     """All that the editor must mend."""
-    found = [Gap("number", "文書番号")] if not letters(letter.number) or _has_blank(letter.number) else []
+    is_unnumbered = not letters(letter.number) or _has_blank(letter.number)
+    found = [Obstacle.in_field("number", "文書番号", "未記入です")] if is_unnumbered else []
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
-        found.append(Gap("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
+        found.append(
+            Obstacle.in_field("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください")
+        )
     blank = unfilled(words)
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
     wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words)]
-    wrong += [Gap(*fault) for fault in papers.faults(letter, words)]
-    wrong += [Gap(*fault) for fault in redaction.quotations(letter, words)]
+    wrong += [Obstacle.in_field(*fault) for fault in papers.faults(letter, words)]
+    wrong += [Obstacle.in_field(*fault) for fault in redaction.quotations(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
-def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Gap]:
+def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """The issuer names the 実施機関, or the registered title of its head. Earlier drafts know no 実施機関."""
     name, written = organ_name(letter.organ), letters(words["issuer"])
     if not letter.layout_code or letters(name) in written:
         return
     if letters(signature(letter.organ, letter.paper_day).split("　")[0]) not in written:
-        yield Gap("issuer", f"発出者の実施機関名（{name}）", f"この書類は、{name}の名で発出します")
+        yield Obstacle.in_field("issuer", f"発出者の実施機関名（{name}）", f"この書類は、{name}の名で発出します")
 
 
-def _wrong_advice(letter: Letter, words: Words) -> Iterator[Gap]:
+def _wrong_advice(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """Against a 裁決 there is no further 審査請求, only an action."""
     remedy = "訴え" if letter.kind == LetterKind.RULING else "審査請求"
     for one in words["sections"]:
         if one["key"] == APPEAL and owes_advice(letter) and remedy not in letters(one["text"]):
-            yield Gap(
+            yield Obstacle.in_field(
                 f"text_{APPEAL}", f"{one['heading']}（教示）", f"{remedy}ができる旨、相手方と期間を記入してください"
             )
 
 
-def _wrong_offer(letter: Letter, words: Words) -> Iterator[Gap]:
+def _wrong_offer(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """No day is offered before the letter's own, or before a third party who objects has had their time."""
     first = waiting.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
     if first and any(day < first for day in days_in(waiting.without_unmet_wish(offered), letter.paper_day)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
-        yield Gap(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
+        yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
     for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day)):
-        yield Gap(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+        yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
 
 
-def _no_period(letter: Letter, words: Words) -> Iterator[Gap]:
+def _no_period(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """A 補正 is asked for 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項; 行政不服審査法第23条)."""
     if letter.kind not in _WITH_PERIOD or letter.case.regime != Regime.ACT:
         return
@@ -101,10 +96,10 @@ def _no_period(letter: Letter, words: Words) -> Iterator[Gap]:
     text: str = texts.get(key) or ("" if key in texts else words["lead"])
     if not (_PERIOD.search(letters(text)) or any(day > letter.paper_day for day in days_in(text, letter.paper_day))):
         problem = "相当の期間を定め、書類の日付より後の日を記入してください"
-        yield Gap(f"text_{key}" if key in texts else "lead", "補正の期限", problem)
+        yield Obstacle.in_field(f"text_{key}" if key in texts else "lead", "補正の期限", problem)
 
 
-def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Gap]:
+def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """A third party is told a day on which the data can really be disclosed."""
     if letter.kind not in ANNOUNCING or letter.outcome is None:
         return
@@ -113,7 +108,9 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Gap]:
         if first and one["key"] == EXECUTE_ON:
             day = min(days_in(one["text"], letter.paper_day), default=None)
             if day is None or day < first or open_day(policy_of(letter.case), day) != day:
-                yield Gap(f"text_{EXECUTE_ON}", one["heading"], f"{format_date(first)}以後の開庁日を記入してください")
+                yield Obstacle.in_field(
+                    f"text_{EXECUTE_ON}", one["heading"], f"{format_date(first)}以後の開庁日を記入してください"
+                )
 
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:

@@ -20,7 +20,7 @@ from disclosures.execution.services.fees import schedule_on
 from disclosures.letters import cautions, services
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
-from disclosures.letters.gaps import Gap, gaps_of, why_barred, why_outdated
+from disclosures.letters.gaps import gaps_of, why_barred, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
@@ -37,6 +37,7 @@ from printing import glyphs, output, pdf
 from printing.answering import answer_pdf
 from printing.letterhead import unset_contact
 from web.editing import ActionView
+from web.obstacles import Obstacle
 from web.sheets import sheet_html, sheet_pdf
 from web.word import word_response
 
@@ -100,12 +101,12 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "disclosures/letter.html", context)
 
 
-def _gaps(letter: Letter, words: Words) -> list[Gap]:
+def _gaps(letter: Letter, words: Words) -> list[Obstacle]:
     """A letter may be approved ahead of the day that it bears."""
     today = timezone.localdate()
     is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
     why = services.why_wrong_day(letter, letter.paper_day if is_ahead else today)
-    return [*gaps_of(letter, words), *([Gap("paper_day", "書類の日付", why)] if why else [])]
+    return [*gaps_of(letter, words), *([Obstacle.in_field("paper_day", "書類の日付", why)] if why else [])]
 
 
 def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:

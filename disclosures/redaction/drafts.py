@@ -17,6 +17,7 @@ from disclosures.redaction.parts import Basis, basis_of
 from history.writing import Actor
 from notices import jobs
 from notices.models import Job
+from web.obstacles import Obstacle
 
 READ, BURN = "read-originals", "burn-copy"  # kinds of jobs
 
@@ -41,13 +42,6 @@ class Leaf(NamedTuple):
     def is_unread(self) -> bool:
         """Whether nothing can be suggested or searched on it."""
         return self.reading in (Reading.WAITING, Reading.UNREAD)
-
-
-class Obstacle(NamedTuple):
-    """What is left to do before the copy is made, and the place of the first page on which it is."""
-
-    words: str
-    place: int | None = None
 
 
 class Draft:
@@ -116,7 +110,7 @@ class Draft:
             "不開示部分が変わった墨塗り{}か所": sum(self.orphans.values(), Counter()),
         }
         return [
-            Obstacle(words.format(leaves.total()), min(leaf.place for leaf in leaves))
+            Obstacle(words.format(leaves.total()), f"?page={min(leaf.place for leaf in leaves)}")
             for words, leaves in left.items()
             if leaves
         ]
@@ -154,7 +148,7 @@ class Draft:
         numbers = {part.key: part.number for part in self.basis.parts}
         for _, key, page, _ in self.told_pages:
             if key in numbers and (leaf := self.included.get(page)) and leaf not in self.marked.get(key, ()):
-                yield Obstacle(f"通知書に記載した{leaf.label}の不開示部分{numbers[key]}の墨塗り", leaf.place)
+                yield Obstacle(f"通知書に記載した{leaf.label}の不開示部分{numbers[key]}の墨塗り", f"?page={leaf.place}")
                 return
 
     @cached_property

@@ -26,6 +26,7 @@ from incidents.statements.staff_names import require_no_staff_names
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
+from web.obstacles import Obstacle
 
 
 class NotOwed(DomainError):
@@ -138,7 +139,7 @@ def require_fit(statement: Statement) -> None:
     require_no_staff_names(places + [(f"「{row}」", f"{row.heading}\n{row.text}") for row in told])
 
 
-def missing_parts(statement: Statement) -> list[completeness.Missing]:
+def missing_parts(statement: Statement) -> list[Obstacle]:
     """What keeps a draft from being issued, each with its field."""
     return completeness.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
 

@@ -7,13 +7,13 @@ that only stand in for an answer (未定, 同上, 「-」) are none.
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
-from typing import NamedTuple
 
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
 from incidents.statements.composition import DETAILS
 from incidents.statements.form_items import UNKNOWN_YET
 from printing import letterhead
 from printing.prose.filling import TO_FILL, is_unfilled, letters
+from web.obstacles import Obstacle
 
 LEAK_ITEMS = (
     "overview", "data_items", "persons", "cause", "secondary_damage", "person_response", "publication", "measures",
@@ -47,29 +47,23 @@ _NOTHING = frozenset({"なし", "特になし", "該当なし"})
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
-class Missing(NamedTuple):
-    """A part that keeps a draft from being issued; `field` is where the edit form takes it."""
-
-    label: str
-    why: str
-    field: str
-
-
-def missing_parts(statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool) -> list[Missing]:
+def missing_parts(
+    statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool
+) -> list[Obstacle]:
     """All that is missing, in the order of the paper. A section that is not saved yet is one of a newer layout."""
     empty = letterhead_gaps(statement, sections) if has_letterhead else {}
-    found = [Missing(label, "未入力です", field) for field, label in empty.items()]
+    found = [Obstacle.in_field(field, label, "未入力です") for field, label in empty.items()]
     for row in sections:
         field, label = f"text_{row.key}", row.heading or UNHEADED.get(row.key, "本文")
         if row.is_removed or field in empty:
             continue
         if row.pk is None:
             if statement.kind != StatementKind.PRESS_RELEASE:  # no law asks for its items: it goes out as drafted
-                found.append(Missing(label, "様式に追加された項目です。確認して保存してください", field))
+                found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
-            found.append(Missing(label, "内容の入力が必要です", field))
+            found.append(Obstacle.in_field(field, label, "内容の入力が必要です"))
         elif is_unfilled(row.text):
-            found.append(Missing(label, f"「{TO_FILL}」が残っています", field))
+            found.append(Obstacle.in_field(field, label, f"「{TO_FILL}」が残っています"))
     return found
 
 

@@ -35,6 +35,7 @@ from organization import rules
 from organization.municipality import organ_name
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
+from web.obstacles import Obstacle
 from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
@@ -56,7 +57,7 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     }
 
 
-def _lacking(draft: Statement) -> list[completeness.Missing]:
+def _lacking(draft: Statement) -> list[Obstacle]:
     """Without a query for its layout: a draft with a letterhead has a seal."""
     return completeness.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
 
@@ -183,7 +184,7 @@ class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
 
     def get_next_url(self, result: Statement) -> str:
         if missing := missing_parts(result):
-            parts = "、".join(f"{part.label}（{part.why}）" for part in missing)
+            parts = "、".join(f"{part.label}（{part.words}）" for part in missing)
             messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
         is_submitted = SUBMIT in self.request.POST and not missing and result.kind != StatementKind.PROMPT
         return result.incident.get_absolute_url() if is_submitted else _next_page(result)

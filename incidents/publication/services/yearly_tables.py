@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,15 +19,9 @@ from incidents.publication.publishing import names_told, public_texts
 from incidents.publication.sheets import CODE, as_it_stands, row_of
 from incidents.statements.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
 from organization import rules
+from web.obstacles import Obstacle
 
 _TOO_EARLY = "年度が終わる前に、その年度の一覧は公表できません。"
-
-
-class Obstacle(NamedTuple):
-    """What keeps a table from being published, and the page on which it is mended ("" for none)."""
-
-    words: str
-    url: str = ""
 
 
 class NotReady(DomainError):

@@ -49,6 +49,7 @@ from records.review.services.contradictions import contradictions
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
 from records.states import Status
+from web.obstacles import Obstacle
 from web.refusals import refusals_in
 from web.steps import Link
 
@@ -64,14 +65,6 @@ class StepPage:
     explanation: str
     done: str
     refuses: bool = False
-
-
-@dataclass(frozen=True)
-class Obstacle:
-    """Why a step cannot be taken, and where the user can remove the cause."""
-
-    words: str
-    remedy: Link | None = None
 
 
 PROPOSAL_STEPS = [
@@ -254,7 +247,7 @@ def _obstacle(
             return Obstacle(str(refusal))
         faulty = (one for one in records if missing_fields(one) or contradictions(one))
         url = editor_url(next(faulty, records[0])) if records else reverse("add_record", args=[proposal.pk])
-        return Obstacle(str(refusal), Link("記録票を修正" if records else "記録票を追加", url))
+        return Obstacle(str(refusal), remedy=Link("記録票を修正" if records else "記録票を追加", url))
     return None
 
 

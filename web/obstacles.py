@@ -1,0 +1,36 @@
+"""Why a step cannot be taken yet, as pages list it."""
+
+from dataclasses import dataclass
+from typing import Self
+
+from web.steps import Link
+
+
+@dataclass(frozen=True)
+class Obstacle:
+    """What is missing or wrong, and where the user can remove the cause.
+
+    url        the page on which it is corrected; `words` link to it
+    remedy     a button that takes the place of the step's own
+    field      the field of the editor in which it is corrected, and `label` that field's name on the paper
+    is_advice  it is shown, but does not block the step
+    action     the action that corrects it, where a step offers that
+    """
+
+    words: str
+    url: str = ""
+    remedy: Link | None = None
+    field: str = ""
+    label: str = ""
+    is_advice: bool = False
+    action: str = ""
+
+    @classmethod
+    def in_field(cls, field: str, label: str, words: str) -> Self:
+        """One that is corrected in a field of an editor."""
+        return cls(words, field=field, label=label)
+
+    @property
+    def why(self) -> str:
+        """The released name of `words` in the result of an incident paper's `missing_parts`."""
+        return self.words

@@ -7,7 +7,7 @@ from records.contracts.views import contracts, partners, renewals, successions, 
 from records.importing import views as migration
 from records.papers.views import clauses, paper_parts, papers, supplements
 from records.planning.views import procedures, registrations
-from records.proposals.views import criteria, filing, late_reasons, lists, proposals, steps
+from records.proposals.views import criteria, filing, late_reasons, lists, proposals, reviews, steps
 from records.register.views import endings, flows, record_ends, records, reversals
 from records.review.views import checks, comments, inquiries
 from records.sheets.converters import RecordKindConverter
@@ -15,6 +15,7 @@ from records.sheets.kinds import KINDS, RecordKind
 from records.sheets.views import editor
 from records.sheets.views.data_categories import ConfirmDataCategoriesView
 from records.surveys.views import survey_sheets, surveys
+from web.editing import ServiceFormView
 from web.menu import in_menu
 from web.strike_outs import StrikeOutView
 
@@ -38,7 +39,7 @@ def _of_kind(kind: RecordKind, folder: str) -> list[URLPattern]:
     )
 
 
-def _of_use(step: str, view: type[reversals.UseStepView], name: str) -> URLPattern:
+def _of_use(step: str, view: type[ServiceFormView], name: str) -> URLPattern:
     return path(f"out-of-purpose/<int:pk>/{step}/", view.as_view(), name=name)
 
 
@@ -133,9 +134,26 @@ urlpatterns = [
         path("inquiries/<int:pk>/reopen/", inquiries.ReopenInquiryView.as_view(), name="reopen_inquiry"),
     ),
     *(route for code, folder in _FOLDERS.items() for route in _of_kind(KINDS[code], folder)),
-    *in_menu("proposal_list", *steps.STEP_URLS),
     *in_menu(
         "proposal_list",
+        path("proposals/<int:pk>/request_approval/", reviews.RequestApprovalView.as_view(), name="request_approval"),
+        path("proposals/<int:pk>/submit/", reviews.SubmitProposalView.as_view(), name="submit_proposal"),
+        path("proposals/<int:pk>/approve/", reviews.ApproveProposalView.as_view(), name="approve_proposal"),
+        path("proposals/<int:pk>/send_back/", reviews.SendBackProposalView.as_view(), name="send_back_proposal"),
+        path("proposals/<int:pk>/return/", reviews.ReturnProposalView.as_view(), name="return_proposal"),
+        path("proposals/<int:pk>/accept/", reviews.AcceptProposalView.as_view(), name="accept_proposal"),
+        path("proposals/<int:pk>/decide/", steps.DecideProposalView.as_view(), name="decide_proposal"),
+        path("proposals/<int:pk>/reject/", steps.RejectProposalView.as_view(), name="reject_proposal"),
+        path("proposals/<int:pk>/report/", steps.ReportProposalView.as_view(), name="report_proposal"),
+        path("proposals/<int:pk>/undo_decision/", steps.UndoDecisionView.as_view(), name="undo_decision"),
+        path("proposals/<int:pk>/undo_acceptance/", steps.UndoAcceptanceView.as_view(), name="undo_acceptance"),
+        path("proposals/<int:pk>/reopen/", steps.ReopenProposalView.as_view(), name="reopen_proposal"),
+        path("proposals/<int:pk>/fulfil_conditions/", steps.FulfilConditionsView.as_view(), name="fulfil_conditions"),
+        path("proposals/<int:pk>/undo_fulfilment/", steps.UndoFulfilmentView.as_view(), name="undo_fulfilment"),
+        path("proposals/<int:pk>/undo_withdrawal/", steps.UndoWithdrawalView.as_view(), name="undo_withdrawal"),
+        path("proposals/<int:pk>/withdraw/", steps.WithdrawProposalView.as_view(), name="withdraw_proposal"),
+        _of_use("confirm_provision", steps.ConfirmProvisionView, "confirm_provision"),
+        _of_use("object_to_provision", steps.ObjectToProvisionView, "object_to_provision"),
         _of_use("consent/withdraw", reversals.WithdrawConsentView, "withdraw_consent"),
         _of_use("consent/undo", reversals.UndoConsentWithdrawalView, "undo_consent_withdrawal"),
         _of_use("answer/undo", reversals.UndoProviderAnswerView, "undo_provider_answer"),

@@ -1,0 +1,181 @@
+"""The steps by which a proposal is handed on, reviewed and returned. Their pages show its checks and comments."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from history.errors import DomainError
+from organization import rules
+from records.models import CommentState, RecordVersion, ReviewComment
+from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
+from records.proposals.late_filings import LateFiling, late_filing
+from records.proposals.progress import editor_url
+from records.proposals.self_approvals import self_approver_of, was_requested_by
+from records.proposals.services import settling, steps
+from records.proposals.services.authorship import is_own_work
+from records.proposals.services.errors import WrittenByAnother
+from records.proposals.views.step_base import StepView
+from records.review.checks.places import by_place
+from records.review.checks.running import Checks, check_file
+from records.review.commenting import as_reason, take_typed_reason
+from records.review.comparing import Compared, mended
+from records.review.services.completeness import missing_fields, require_complete
+from records.review.services.contradictions import contradictions
+from records.sheets import buffering
+from web.obstacles import Obstacle
+from web.steps import Link
+
+
+class CommentedStepView(StepView):
+    """With the reviewers' comments, and what was edited since the 差戻し."""
+
+    @cached_property
+    def comments(self) -> list[ReviewComment]:  # type: ignore[override]
+        return list(self.proposal.comments.with_subjects())
+
+    @cached_property
+    def mended(self) -> Mapping[RecordVersion, Mapping[str, Compared]]:  # type: ignore[override]
+        return mended(self.proposal, self.records)
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        waiting = [one for one in self.comments if one.state == CommentState.OPEN]
+        return super().page_context(form) | {
+            "comments": self.comments,
+            "heeded": [one for one in waiting if one.record and one.field in self.mended.get(one.record, {})],
+            "fresh": [one for one in self.comments if one.state == CommentState.UNDER_REVIEW],
+            "may_comment": rules.may_on(self.user, "comment_on_proposal", self.proposal),
+        }
+
+
+class CheckedStepView(CommentedStepView):
+    """With the checks before submission, and the marks 事後届出 and 自己承認."""
+
+    @cached_property
+    def checks(self) -> Checks:
+        return check_file(self.proposal)
+
+    @cached_property
+    def late(self) -> LateFiling | None:
+        return late_filing(self.proposal, self.records)
+
+    def get_obstacle(self) -> Obstacle | None:
+        """What the service would refuse, shown in place of its button."""
+        try:
+            self.require_ready()
+        except DomainError as refusal:
+            return Obstacle(str(refusal), remedy=self.get_remedy())
+        return None
+
+    def require_ready(self) -> None:
+        """Raise what the service would."""
+        if self.checks.stops:
+            require_complete(self.records)
+
+    def get_remedy(self) -> Link | None:
+        """A reviewer edits no sheet."""
+        return None
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        return super().page_context(form) | {
+            "checks": self.checks,
+            "late": self.late,
+            "self_approver": self_approver_of(self.proposal),
+            "obstacle": self.get_obstacle(),
+        }
+
+
+class HandOnView(CheckedStepView):
+    """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+
+    form_class = HandOnForm
+    form_takes = {"late": "late"}
+
+    def get_remedy(self) -> Link:
+        if not self.records:
+            return Link("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
+        faulty = (one for one in self.records if missing_fields(one) or contradictions(one))
+        return Link("記録票を修正", editor_url(next(faulty, self.records[0])))
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
+        return super().page_context(form) | {"unsaved": unsaved, "places": by_place(self.checks)}
+
+
+class RequestApprovalView(HandOnView):
+    service = steps.request_approval
+    submit_label = "承認依頼"
+    explanation = "内容を確認して、課長に承認を依頼します。依頼後は、差し戻されない限り編集できません。"
+    success_message = "課長に承認を依頼しました。"
+
+
+class SubmitProposalView(HandOnView):
+    service = steps.submit_proposal
+    submit_label = "提出"
+    explanation = "自ら起案した案件を、課長として直接提出します。その旨が変更履歴に残ります。"
+    success_message = "情報公開課へ提出しました。"
+
+    def get_obstacle(self) -> Obstacle | None:
+        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(str(WrittenByAnother()))
+
+
+class ApproveProposalView(CheckedStepView):
+    service = steps.approve_proposal
+    template_name = "records/review.html"
+    form_class = HandOnForm
+    form_takes = {"late": "late"}
+    extra_context = {"return_route": "send_back_proposal"}
+    submit_label = "承認"
+    explanation = (
+        "個人情報保護管理責任者として承認し、情報公開課へ提出します。目的外利用は、提供する課にも表示されます。"
+    )
+    success_message = "承認し、情報公開課へ提出しました。"
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        return super().page_context(form) | {"approves_own": was_requested_by(self.proposal, self.user)}
+
+
+class AcceptProposalView(CheckedStepView):
+    service = settling.accept_proposal
+    template_name = "records/review.html"
+    form_class = AcceptForm
+    form_takes = {"records": "records"}
+    extra_context = {"return_route": "return_proposal"}
+    warns_of_inquiries = True
+    submit_label = "受理"
+    explanation = "手続区分を確認して受理します。報告する記録票は、適用日から効力が生じます。"
+    success_message = "受理しました。"
+
+    def require_ready(self) -> None:
+        super().require_ready()
+        settling.require_confirmed(self.records)
+
+
+class SendBackProposalView(CommentedStepView):
+    service = steps.send_back_proposal
+    submit_label = "差戻し"
+    is_destructive = True
+    explanation = "理由を添えて、課の担当に戻します。"
+    success_message = "担当へ差し戻しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {"reason": "\n".join(filter(None, self.get_reasons()))}
+
+    def get_reasons(self) -> list[str]:
+        """What the reason opens with: the comments, and what was typed before going to write one."""
+        return [as_reason(self.comments), take_typed_reason(self.request.session, self.proposal)]
+
+
+class ReturnProposalView(SendBackProposalView, CheckedStepView):
+    service = steps.return_proposal
+    explanation = "理由を添えて、所管課に戻します。修正後は、改めて課長の承認が必要です。"
+    success_message = "所管課へ差し戻しました。"
+
+    def get_reasons(self) -> list[str]:
+        """With the unanswered warnings, on request."""
+        found = self.checks.found if self.request.GET.get("copy") == "checks" else []
+        return [*super().get_reasons(), *(f"・{one.words}" for one in found if not one.is_answered)]
+
+    def require_ready(self) -> None:
+        """An incomplete proposal can be returned."""

@@ -1,0 +1,112 @@
+"""The page of a proposal's step: its form beside the sheets, bound to the version of the proposal that it shows."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.forms import BaseForm, Textarea
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+from django.utils.functional import cached_property
+
+from common.municipality import localize
+from organization import rules
+from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.proposals.forms.steps import ReasonForm, WithoutFieldsForm
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services.locks import file_version, require_version
+from records.review.comparing import Compared, compared
+from records.review.services import inquiries
+from records.sheets.kinds import kind_of
+from web.editing import ServiceFormView
+
+
+class StepView(ServiceFormView):
+    """A step on a proposal. Where the proposal's state no longer allows it, what was typed is given back (409).
+
+    warns_of_inquiries  whether it names the unanswered 照会, which never block a step
+    comments, mended    of a review: what reviewers wrote, and the fields that were edited since the 差戻し
+    """
+
+    queryset: QuerySet = Proposal.objects.select_related("department__parent")
+    template_name = "records/step.html"
+    form_class: type[WithoutFieldsForm] = ReasonForm
+    context_object_name = "row"
+    warns_of_inquiries = False
+    comments: Sequence[ReviewComment] = ()
+    mended: Mapping[RecordVersion, Mapping[str, Compared]] = {}
+
+    @property
+    def proposal(self) -> Proposal:
+        """The row, or the proposal that it belongs to."""
+        return self.object
+
+    @cached_property
+    def records(self) -> list[RecordVersion]:
+        """Those that the page shows."""
+        return self.proposal.records()
+
+    @cached_property
+    def version(self) -> str:
+        """Of the proposal with all its sheets and papers."""
+        return file_version(self.proposal)
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """403 for those who could not take the step in any state."""
+        try:
+            return super().dispatch(request, *args, **kwargs)
+        except rules.NotPermitted:
+            self.object = self.queryset.get(pk=kwargs["pk"])
+            may_see = rules.may_on(self.user, "view_proposal", self.proposal)
+            if not may_see or not rules.is_refused_by_state(self.user, self.url_name, self.object):
+                raise
+            return self._too_late()
+
+    def _too_late(self) -> HttpResponse:
+        fields = self.form_class(self.request.POST)
+        typed = [(one.label, one.value()) for one in fields if isinstance(one.field.widget, Textarea) and one.value()]
+        context = {"heading": self.title, "proposal": self.proposal, "typed": typed}
+        return render(self.request, "records/late_step.html", context, status=409)
+
+    def get_initial(self) -> dict[str, Any]:
+        """The version is read before the sheets, so that a write in between makes the page stale."""
+        return {"version": self.version}
+
+    def form_valid(self, form: BaseForm) -> HttpResponse:
+        """After a refusal the page shows the proposal as it is now, so its form carries that version."""
+        form.data = self.request.POST.copy()
+        form.data["version"] = self.version
+        return super().form_valid(form)
+
+    @transaction.atomic
+    def perform(self, form: WithoutFieldsForm) -> object:
+        """On the version that the user has seen."""
+        require_version(self.proposal, form.cleaned_data["version"])
+        return super().perform(form)
+
+    def get_next_url(self, result: object) -> str:
+        return self.proposal.get_absolute_url()
+
+    def get_success_message(self, result: object) -> str:
+        return localize(self.success_message)
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        return {
+            "proposal": self.proposal,
+            "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",
+            "sheets": [self._sheet(record) for record in self.records],
+        }
+
+    def _sheet(self, record: RecordVersion) -> tuple[object, ...]:
+        """As records/_step_sheets.html takes it."""
+        comparisons = [
+            ("差戻し後の修正", "差戻し時", self._fields(record, self.mended.get(record, {}))),
+            ("前回承認との比較", "前回承認", self._fields(record, compared(record))),
+        ]
+        return record, kind_of(record), sheet_fragment(record, marks_changes=True), comparisons
+
+    def _fields(self, record: RecordVersion, changes: Mapping[str, Compared]) -> list[tuple[object, ...]]:
+        """Each changed field with both texts, and the comments of the review that is under way."""
+        said = [one for one in self.comments if one.state == CommentState.UNDER_REVIEW and one.is_about(record)]
+        return [(name, both, [one for one in said if one.field == name]) for name, both in changes.items()]

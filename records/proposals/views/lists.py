@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from django.db.models import Case, CharField, F, IntegerField, Q, QuerySet, Value, When
-from django.db.models.expressions import RawSQL
+from django.db.models import Case, CharField, F, Q, QuerySet, Value, When
 from django.http import HttpRequest
 from django.urls import reverse
 
@@ -13,6 +12,7 @@ from organization import rules
 from records.contracts.views.supervision_columns import supervision_columns
 from records.models import Proposal
 from records.proposals.late_filings import MARK, was_filed_late
+from records.proposals.sheet_counts import with_sheet_counts
 from records.register import narrowing
 from records.register.hits import PROPOSAL
 from records.register.present_names import with_present_names
@@ -59,25 +59,10 @@ class ProposalListView(ListView):
     create = ("create_proposal", "案件を作成")
 
     def get_queryset(self) -> QuerySet:
-        return _with_counts(super().get_queryset()).annotate(is_late=was_filed_late())
+        return with_sheet_counts(super().get_queryset()).annotate(is_late=was_filed_late())
 
     def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
         return rows.filter(matches(PROPOSAL, text, identity="pk", registered=Q(pk__in=[])))
-
-
-def _with_counts(proposals: QuerySet) -> QuerySet:
-    """Each row with the number of its sheets by kind, without those taken out of the draft.
-
-    Subqueries, so that the sheets of the rows on the page are counted, not those of all files.
-    """
-    return proposals.annotate(**{f"{kind.identity}_count": _number_of_sheets(kind.model) for kind in KINDS.values()})
-
-
-def _number_of_sheets(model: Any) -> RawSQL:
-    """Written out: building and compiling the four as subqueries took a fifth of the page's time."""
-    sheets, files = model._meta.db_table, Proposal._meta.db_table
-    count = f'SELECT COUNT(*) FROM "{sheets}" s WHERE s.proposal_id = "{files}".id AND s.status <> %s'  # noqa: S608
-    return RawSQL(count, [Status.WITHDRAWN.value], output_field=IntegerField())  # noqa: S611  names of tables only
 
 
 class RecordListView(BatchListView):

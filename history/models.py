@@ -98,7 +98,7 @@ def trail(excluded_fields: Sequence[str] = ()) -> HistoricalRecords:
 
 
 class TrackedWrites(models.Model):
-    """The rules of writing a tracked table: through `save_as` only, never deleted."""
+    """The rules of writing a tracked table: through `save_as` only; deleted by a strike-out alone."""
 
     # Fields that hold a list of codes: field → {code: what a reader of the trail shall see}.
     CODE_LISTS: ClassVar[Mapping[str, Mapping[str, str]]] = {}

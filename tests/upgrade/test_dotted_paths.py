@@ -5,9 +5,21 @@ from importlib import import_module
 import pytest
 from django.utils.module_loading import import_string
 
+from notices import jobs
+from notices.models import Job
+
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # a released path may warn that it has moved
 
-TASKS = ["run_chore", "run_hourly", "run_job", "run_nightly", "send_digest", "send_notice", "send_text"]
+TASKS = [
+    *(f"notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
+    *(f"notices.tasks.send_{name}" for name in ("digest", "notice", "text")),
+    "files.private.delete_expired",
+    "home.demo.loading.finish",
+]
+JOB_KINDS = [
+    *("check_import", "apply_import", "slow-request", "first-passwords", "batch-print", "trail-check"),
+    *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet"),
+]
 PATHS = [
     "home.health.log_lines.JsonLine",
     "home.health.middleware.WatchMiddleware",
@@ -27,8 +39,12 @@ LOGGERS = {
 
 
 def test_a_task_is_stored_and_found_under_its_released_path():
-    for name in TASKS:
-        assert import_string(f"notices.tasks.{name}").module_path == f"notices.tasks.{name}"
+    for path in TASKS:
+        assert import_string(path).module_path == path
+
+
+def test_a_stored_job_finds_its_work():
+    assert [kind for kind in JOB_KINDS if jobs.name_of(Job(kind=kind)) == jobs.OTHER] == []
 
 
 def test_released_paths_can_be_imported():

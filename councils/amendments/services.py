@@ -90,7 +90,7 @@ def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, r
 @transaction.atomic
 def undo_enactment(row: Amendment, *, reason: str, actor: Actor) -> Amendment:
     """It is a draft again, with the 施行日 that it had as one, and without a filing. Raises ReasonRequired."""
-    row = _locked(row, actor, "undo_enactment")
+    row = locked(row, actor, "undo_enactment", ["body"])
     draft = row.history.filter(stage=AmendmentStage.DRAFT).order_by("-history_id").first() or row
     row.stage, row.effective_on = AmendmentStage.DRAFT, draft.effective_on
     row.enacted_on, row.filed_on, row.filing_note = None, None, ""

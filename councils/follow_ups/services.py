@@ -123,7 +123,7 @@ def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> F
 @transaction.atomic
 def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """It is asked of its department again. Raises ReasonRequired."""
-    row = _locked(row, actor, "undo_followup_answer")
+    row = locked(row, actor, "undo_followup_answer", _RELATED)
     row.answer, row.answered_on, row.status = "", None, FollowUpStatus.OPEN
     row.lock += 1
     _written(row, actor, "undo_followup_answer", reason)

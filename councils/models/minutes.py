@@ -75,7 +75,7 @@ class Minutes(CountedSaves, TrackedModel):
 
     @property
     def is_being_corrected(self) -> bool:
-        """Whether this is the draft of a correction, while the former edition is online (councils.editions)."""
+        """Whether this is the draft of a correction, while the former edition is online (councils.minutes.editions)."""
         return self.published_on is not None and self.status != MinutesStatus.PUBLISHED
 
     @property

@@ -26,7 +26,7 @@ class MinutesCorrection(TrackedModel):
     minutes = models.ForeignKey(Minutes, models.PROTECT, related_name="corrections", verbose_name="会議要録")
     status = models.CharField("状態", max_length=12, choices=CorrectionStatus, default=CorrectionStatus.OPEN)
     reason = models.TextField("理由（非公開）", validators=[reason_text])
-    before = models.JSONField("訂正前の内容", editable=False)  # councils.editions.snapshot
+    before = models.JSONField("訂正前の内容", editable=False)  # councils.minutes.editions.snapshot
     corrected_on = models.DateField("訂正日", null=True, blank=True)
     note = models.TextField("訂正の説明", blank=True, validators=[reason_text])
 

@@ -94,7 +94,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
         Department, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="報告した課"
     )
     status = models.CharField("状態", max_length=12, choices=IncidentStatus, default=IncidentStatus.REPORTED)
-    # 受付番号 (incidents.services.receipts); null until it is accepted, and of a case taken over from a table.
+    # 受付番号 (incidents.cases.services.receipts); null until it is accepted, and of a case taken over from a table.
     receipt_year = models.PositiveSmallIntegerField("受付年度", null=True, blank=True, editable=False)
     receipt_serial = models.PositiveIntegerField("受付番号", null=True, blank=True, editable=False)
     # Also a range or 不明 (incidents.occurrence); without days only where not even its 年度 is known.

@@ -230,7 +230,7 @@ class YearlyTable(CountedSaves, TrackedModel):
     )
     issued_on = models.DateField("公表日", null=True, blank=True)
     note = models.CharField("注記", max_length=300, blank=True)
-    # What the table said when it was issued (incidents.sheets.yearly_table.values); null: not issued yet.
+    # What the table said when it was issued (incidents.publication.sheets.values); null: not issued yet.
     printed = models.JSONField("公表した内容", null=True, blank=True, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)

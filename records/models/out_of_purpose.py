@@ -57,7 +57,7 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
     providing_activity_name = models.CharField("目的外利用させる業務の名称", max_length=200, blank=True)
     confirmation = models.CharField("提供課の確認", max_length=12, choices=Confirmation, default=Confirmation.PENDING)
     confirmation_note = models.TextField("提供課の意見", blank=True)
-    # Set by records.services.consents; the sheet does not print them.
+    # Set by records.register.services.consents; the sheet does not print them.
     consent_ends_on = models.DateField("同意の撤回による最終日", null=True, blank=True)
     consent_end_reason = models.TextField("同意の撤回の理由", blank=True, default="", validators=[reason_text])
 

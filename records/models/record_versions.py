@@ -41,7 +41,7 @@ class RecordVersion(DepartmentScoped, VersionModel):
 
     proposal = models.ForeignKey("records.Proposal", models.PROTECT, related_name="%(class)ss", verbose_name="案件")
     position = models.PositiveSmallIntegerField("案件内の順序", default=0)
-    # A copy of the proposal's state, kept in step by records.services.states: constraints and lists need it here.
+    # A copy of the proposal's state, kept in step by `steps.move`: constraints and lists need it here.
     status = models.CharField("状態", max_length=16, choices=Status, default=Status.DRAFT)
     route = models.CharField("手続区分", max_length=16, choices=Route, default=Route.CONSULTATION)
     activity = models.ForeignKey(

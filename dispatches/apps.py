@@ -10,10 +10,11 @@ class DispatchesConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
-        from dispatches.services import upgrade
+        from dispatches.services import approvals, upgrade
         from dispatches.shares import register_shares
         from history import actions
 
         actions.register(upgrade.ACTION, "発出簿への登載")
+        actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
         register_shares()
         post_migrate.connect(upgrade.after_migrate, sender=self)

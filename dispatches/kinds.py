@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.urls import reverse
 
 from history.casekeys import CaseKey
+from history.facts import ChangedFact, Fact, changes
 from history.writing import Actor
 from organization.models import User
 from printing import sheets
@@ -39,6 +40,8 @@ class PaperKind:
     action       the rule and the route of its issue; `route` is that of its own page
     read_action  who may open that page
     ways         how it is sent, the usual way first; none for what is published, and not in the register
+    refresh_action     the rule of the button that takes the new facts
+    is_dated_at_issue  whether it has `set_day`
     """
 
     code: str
@@ -50,6 +53,8 @@ class PaperKind:
     desk = OFFICE
     ways: Sequence[str] = ()
     can_be_corrected = False
+    refresh_action = "refresh_dispatch"
+    is_dated_at_issue = False
 
     def key_of(self, row: Any) -> int:
         """What `Dispatch.row` holds."""
@@ -77,6 +82,25 @@ class PaperKind:
 
     def page(self, row: Any, options: Options) -> str:
         """The finished page as HTML. An approval holds as long as this stays the same."""
+        raise NotImplementedError
+
+    def facts(self, row: Any) -> Sequence[Fact]:
+        """What a draft would be made from now, the addressee first; nothing that follows its own date."""
+        return ()
+
+    def changes(self, row: Any, dispatch: "Dispatch") -> list[ChangedFact]:
+        """Of a draft. A kind that stores the snapshot in its own row overrides this and `refresh_url`."""
+        return changes(dispatch.made_from, self.facts(row), dispatch.key) if dispatch.made_from else []
+
+    def take_facts(self, row: Any, on: date, actor: Actor) -> None:
+        """Save the present facts into the locked draft, and keep what a person wrote."""
+
+    def refresh_url(self, row: Model, dispatch: "Dispatch") -> str:
+        """The target of the button that takes the new facts."""
+        return reverse(self.refresh_action, args=[dispatch.pk])
+
+    def set_day(self, row: Any, day: date) -> None:
+        """Date an approved draft, with the days counted from its date; unsaved. Raise where it cannot bear `day`."""
         raise NotImplementedError
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:

@@ -114,6 +114,8 @@ class Dispatch(DepartmentScoped, SealableRow):
     private_number = SealableCharField("文書番号（暗号化）", max_length=60, blank=True)
     # What the page of issue adds to the paper, or leaves for the day of sending. Nothing personal.
     options = models.JSONField("発出時の入力", default=dict, blank=True)
+    # A history.facts.Snapshot; of a paper with a key, digests under that key.
+    made_from = models.JSONField("作成時の内容", default=dict, blank=True, editable=False)
 
     approval = models.CharField("決裁", max_length=10, choices=Approval, blank=True)
     department = models.ForeignKey(

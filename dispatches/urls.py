@@ -12,6 +12,7 @@ urlpatterns = in_menu(
     path("<int:pk>/return/", actions.ReturnDispatchView.as_view(), name="return_dispatch"),
     path("<int:pk>/submit/", actions.SubmitDispatchView.as_view(), name="submit_dispatch"),
     path("<int:pk>/withdraw/", actions.WithdrawDispatchView.as_view(), name="withdraw_dispatch"),
+    path("<int:pk>/refresh/", actions.RefreshDispatchView.as_view(), name="refresh_dispatch"),
     path("<int:pk>/approval/", actions.RecordApprovalView.as_view(), name="record_approval"),
     path("<int:pk>/sending/", actions.RecordSendingView.as_view(), name="record_sending"),
     path("<int:pk>/sending/revoke/", actions.RevokeSendingView.as_view(), name="revoke_sending"),

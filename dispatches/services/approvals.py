@@ -8,6 +8,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Model
 from django.urls import reverse
 from django.utils.html import strip_tags
 
@@ -18,7 +19,8 @@ from dispatches.kinds import Options, PaperKind
 from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.services.rows import describe, locked, of_draft, save
 from history.errors import DomainError, ReasonRequired
-from history.writing import Actor
+from history.facts import ChangedFact, require_unchanged, snapshot, summary
+from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
@@ -27,6 +29,8 @@ from organization.municipality import organ_name
 from printing.prose.filling import letters
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
+LAPSE = "lapse_approval"
+_LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
 
 
@@ -52,10 +56,16 @@ class Standing:
         return cls(kind, row, dispatch, approval_mode(), dispatch.options if options is None else options)
 
     @cached_property
+    def changes(self) -> list[ChangedFact]:
+        """The facts that are no longer those that it was made from."""
+        return self.kind.changes(self.row, self.dispatch)
+
+    @cached_property
     def is_void(self) -> bool:
-        """Whether the finished page is no longer the one that was submitted."""
-        dispatch = self.dispatch
-        return bool(dispatch.digest) and dispatch.digest != digest_of(dispatch, self.kind.page(self.row, self.options))
+        """Whether its facts or its finished page are no longer those that were submitted."""
+        if not (digest := self.dispatch.digest):
+            return False
+        return bool(self.changes) or digest != digest_of(self.dispatch, self.kind.page(self.row, self.options))
 
     @property
     def approval(self) -> str:
@@ -103,6 +113,7 @@ def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options
     row = paper_kind.lock(paper_kind.key_of(row))
     paper_kind.require_ready(row, options, on, actor)
     standing = Standing.of(paper_kind, row, options)
+    require_unchanged(standing.changes)
     if standing.mode != Mode.IN_APPLICATION:
         raise OtherStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
     if not standing.may_submit:
@@ -111,6 +122,7 @@ def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options
     require_citation(dispatch, page)
     describe(dispatch, row, options)
     dispatch.options, dispatch.digest = dict(options), digest_of(dispatch, page)
+    dispatch.made_from = snapshot(paper_kind.facts(row), dispatch.key)
     mark_requested(dispatch, on, actor)
     if not approvers(dispatch, row, on):
         whose = (
@@ -176,7 +188,11 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
     """A sentence where nobody can approve it now; else empty."""
     if dispatch.approval != Approval.REQUESTED or not (dispatch.status == Status.DRAFT or dispatch.is_in_force):
         return "この書類は、決裁待ちではありません。決裁が済んでいるか、依頼の後に編集または取下げがありました。"
-    if dispatch.status == Status.DRAFT and dispatch.digest != digest_of(dispatch, page):
+    if dispatch.status != Status.DRAFT:
+        return ""
+    if found := dispatch.paper_kind.changes(row, dispatch):
+        return f"{summary(found)}差し戻して、改めて依頼を受けてください。"
+    if dispatch.digest != digest_of(dispatch, page):
         return f"{CHANGED}差し戻して、改めて依頼を受けてください。"
     return ""
 
@@ -240,8 +256,50 @@ def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
     """For a service that edits a draft under its lock: what was asked for or approved no longer holds."""
     dispatch = of_draft(kinds.get(kind), row)
     if dispatch.approval:
+        _notify_of_lapse(dispatch)
         reset(dispatch)
         save(dispatch, actor, action)
+
+
+def _notify_of_lapse(dispatch: Dispatch) -> None:
+    if dispatch.approval == Approval.APPROVED:
+        given = Dispatch.history.filter(id=dispatch.pk, action="approve_dispatch").order_by("-pk")
+        for user in User.objects.filter(pk=given.values_list("history_user_id", flat=True).first()):
+            tell(user, f"{_LAPSED}：{dispatch.title[:150]}", reverse("approve_dispatch", args=[dispatch.pk]))
+
+
+@transaction.atomic
+def lapse_if_changed(dispatch: Dispatch) -> None:
+    """End an approval that no longer holds, and notify approver and drafter. Nothing is issued on it even before."""
+    kind = dispatch.paper_kind
+    standing = Standing.of(kind, kind.lock(dispatch.row))
+    if (dispatch := standing.dispatch).approval == Approval.APPROVED and standing.is_void:
+        _notify_of_lapse(dispatch)
+        _tell_drafter(dispatch, _LAPSED)
+        reset(dispatch, keeps_digest=True)
+        save(dispatch, SYSTEM, LAPSE)
+
+
+def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
+    """For a service that has saved a new draft: store what it was made from. Submitting does so at the latest."""
+    dispatch = of_draft(kinds.get(kind), row)
+    describe(dispatch, row, dispatch.options)
+    dispatch.made_from = snapshot(dispatch.paper_kind.facts(row), dispatch.key)
+    save(dispatch, actor, action)
+
+
+@transaction.atomic
+def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
+    """A draft takes the new facts, and needs a new approval; a second click changes nothing. Raises OtherStage."""
+    dispatch, row = locked(dispatch, actor, "refresh_dispatch")
+    kind = dispatch.paper_kind
+    if dispatch.status != Status.DRAFT:
+        raise OtherStage("下書きではないため、最新の内容は反映できません。")
+    if kind.changes(row, dispatch):
+        void(kind.code, row, actor=actor, action="refresh_dispatch")
+        kind.take_facts(row, on, actor)
+        note_facts(kind.code, kind.get(dispatch.row), actor=actor, action="refresh_dispatch")
+    return of_draft(kind, row)
 
 
 def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:

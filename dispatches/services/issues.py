@@ -16,6 +16,7 @@ from dispatches.services.afterwards import mark_sent
 from dispatches.services.approvals import Standing
 from dispatches.services.rows import describe, of_draft, save
 from history.errors import ReasonRequired
+from history.facts import require_unchanged
 from history.writing import Actor
 from organization import rules
 
@@ -59,15 +60,20 @@ def issue(
 ) -> Iterator[Dispatch]:
     """Around the lines with which a service, in its transaction, writes its locked `row` as issued.
 
-    Before them the approval is checked; after them the paper enters the register, and its sending takes effect.
-    Raises NotApproved, ValidationError, and as the kind's `follow_sending`.
+    Before them its facts and its approval are checked, and its date is set: the service takes `issued_on` from the
+    Dispatch that it is given. After them the paper enters the register, and its sending takes effect.
+    Raises FactsChanged, NotApproved, ValidationError, and as the kind's `follow_sending`.
     """
     standing = Standing.of(kinds.get(kind), row, options or {})
     paper_kind, dispatch = standing.kind, standing.dispatch
     action, was_requested = action or paper_kind.action, standing.approval == Approval.REQUESTED
+    require_unchanged(standing.changes)
     if dispatch.replaces_id is not None:
         approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
     _settle_approval(standing, particulars, on, actor)
+    if paper_kind.is_dated_at_issue and (day := _day_at_issue(standing, particulars, on)):
+        paper_kind.set_day(row, day)
+        issued_on = day
     dispatch.status, dispatch.issued_on, dispatch.options = Status.ISSUED, issued_on, dict(standing.options)
     if not particulars.sends_later:
         mark_sent(dispatch, particulars.sent_on or issued_on, particulars.way, on)
@@ -87,6 +93,21 @@ def issue(
         paper_kind.follow_sending(row, dispatch, None, on, actor)
     if dispatch.approval == Approval.REQUESTED and not was_requested:
         approvals.notify_approvers(dispatch, row, on)
+
+
+def _day_at_issue(standing: Standing, given: Particulars, on: date) -> date | None:
+    """The date that replaces the draft's. The approval was checked before, so it needs no second one.
+
+    A paper approved elsewhere may have left already, and a program names no sending: theirs stays, unless it is
+    before the approval.
+    """
+    dispatch, drafted = standing.dispatch, standing.kind.describe(standing.row, standing.options).day
+    if dispatch.approved_on is None:
+        return None
+    if drafted >= dispatch.approved_on and (dispatch.approval != Approval.APPROVED or given == NO_PARTICULARS):
+        return None
+    day = on if given.sends_later else min(given.sent_on or on, on)
+    return day if day > drafted else None
 
 
 def _settle_approval(standing: Standing, given: Particulars, on: date, actor: Actor) -> None:

@@ -49,14 +49,31 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
     if not rules.may(user, "view_dispatch"):
         return {}
     rows = Dispatch.objects.of(code, kind.key_of(row)).exclude(status=Status.DROPPED).select_related("key")
-    shown: list[Any] = [one for one in rows[:2] if one.approval or one.replaces_id or one.status != Status.DRAFT]
+    newest = list(rows[:2])
+    draft = next((one for one in newest if one.status == Status.DRAFT), None)
+    standing = Standing(kind, row, draft, Mode.NONE, draft.options) if draft else None
+    shown: list[Any] = [one for one in newest if one.approval or one.replaces_id or one.status != Status.DRAFT]
     shown = shown if shown and shown[0].status == Status.DRAFT else shown[:1]  # a notice holds until the next is issued
     for one in shown:
         one.may = rules.allowed(user, _ACTIONS, one)
-        one.is_void = one.status == Status.DRAFT and Standing(kind, row, one, approval_mode(), one.options).is_void
+        one.is_void = one is draft and standing is not None and standing.is_void
         one.correction = one.corrections.exclude(status__in=(Status.DROPPED, Status.CANCELLED)).first()
     shown = [one for one in shown if "view_dispatch" in one.may]
-    return {"dispatches": shown, "kind": kind, "user": user, "csrf_token": context.get("csrf_token")}
+    if standing is None and getattr(row, "status", "") == Status.DRAFT:
+        standing = Standing(kind, row, Dispatch(kind=code, row=kind.key_of(row)), Mode.NONE, {})
+    return {"dispatches": shown, "kind": kind, "user": user, **changed_facts(context, standing)}
+
+
+@register.inclusion_tag("web/_changed_facts.html", takes_context=True)
+def changed_facts(context: template.Context, standing: Standing | None) -> dict[str, object]:
+    """`{% changed_facts standing %}`, outside any form: what has changed since the draft was made, and the button."""
+    values: dict[str, object] = {"csrf_token": context.get("csrf_token"), "changes": [], "refresh_url": ""}
+    if standing is not None and standing.changes:
+        kind, user = standing.kind, context["user"]
+        values["changes"] = standing.changes
+        if rules.may(user, kind.refresh_action) and rules.may(user, kind.action):
+            values["refresh_url"] = kind.refresh_url(standing.row, standing.dispatch)
+    return values
 
 
 @register.inclusion_tag("dispatches/_twin.html", takes_context=True)

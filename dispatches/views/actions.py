@@ -62,6 +62,7 @@ class ApproveDispatchView(DispatchFormView):
             "seen": approvals.digest_of(dispatch, page),
             "refusal": refusal or approvals.why_not_approver(dispatch, row, self.user, self.today),
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
+            "changes": kind.changes(row, dispatch) if is_draft else [],
             "mark": marks_of([dispatch]).get(dispatch.pk),
             "cautions": list(kind.cautions(row)) if is_draft else [],
             "twin": with_same_number(kind, row, dispatch.options) if is_draft else None,
@@ -89,6 +90,12 @@ class WithdrawDispatchView(ActionView):
     queryset = DISPATCHES
     service = approvals.withdraw_dispatch
     success_message = "決裁依頼を取り下げました。"
+
+
+class RefreshDispatchView(ActionView):
+    queryset = DISPATCHES
+    service = approvals.refresh_dispatch
+    success_message = "最新の内容を反映しました。入力した内容は引き継いでいます。"
 
 
 class RecordApprovalView(DispatchFormView):

@@ -14,9 +14,9 @@ from common.views import go_to
 from dispatches import kinds
 from dispatches.forms import approval_fields, sending_fields, take_particulars
 from dispatches.kinds import Options
-from dispatches.models import Dispatch, Mode, approval_mode
+from dispatches.models import Approval, Dispatch, Mode, approval_mode
 from dispatches.register import with_same_number
-from dispatches.services.approvals import Standing, submit_paper
+from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
 from dispatches.steps import AS_OFFERED, SUBMIT
 from web.editing import ServiceFormView
@@ -81,6 +81,10 @@ class IssueMixin(ServiceFormView):
         return "決裁の前に発出する場合は、空欄にして後で記録します。" if self.standing.may_go_first else ""
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        # Outside the service, whose refusal would roll the notifications back.
+        if self.standing.dispatch.approval == Approval.APPROVED and self.standing.is_void:
+            lapse_if_changed(self.standing.dispatch)
+            del self.standing
         if request.POST.get(SUBMIT) == AS_OFFERED:
             is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
             return go_to(request, self.get_back_url() if is_asked else request.path)

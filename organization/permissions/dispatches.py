@@ -16,6 +16,7 @@ DISPATCHES: dict[str, Rule] = {
     "withdraw_dispatch": Rule("決裁依頼の取下げ", _DRAFTERS, reverse="submit_dispatch"),
     "approve_dispatch": Rule("書類の決裁", _APPROVERS, reverse="return_dispatch"),
     "return_dispatch": Rule("書類の差戻し", _APPROVERS, needs_reason=True, reverse="submit_dispatch"),
+    "refresh_dispatch": Rule("書類への最新の内容の反映", _SENDERS, only=EDITS),
     "record_approval": Rule("決裁の記録", _SENDERS, only=EDITS),
     "record_sending": Rule("送付の登録", _SENDERS, reverse="revoke_sending"),
     "revoke_sending": Rule("送付の登録の取消し", _SENDERS, needs_reason=True, reverse="record_sending"),

@@ -97,6 +97,7 @@ EXCUSED = {
     "end_own_letter": "answers a POST and leads to the list",
     "submit_dispatch": "answers a POST and leads to the paper",
     "withdraw_dispatch": "answers a POST and leads to the paper",
+    "refresh_dispatch": "answers a POST and leads to the paper",
     "correct_dispatch": "answers a POST and leads to the new draft",
     "logout": "answers a POST and leads to the sign-in page",
     "account_login": "login under the name by which django-allauth leads there",

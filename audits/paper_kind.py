@@ -4,12 +4,14 @@ from datetime import date
 from typing import Any
 
 from audits.independence import is_own_audit
-from audits.models import Audit, AuditPaper
+from audits.models import Audit, AuditPaper, PaperStatus
 from audits.services import papers as services
 from audits.sheets import CODE
 from common import municipality
 from dispatches.kinds import AUDIT, Description, Options, PaperKind, finished_page
-from dispatches.models import Way
+from dispatches.models import Dispatch, Way
+from dispatches.services.rows import of_draft
+from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from organization.models import User
 from organization.municipality import organ_name
@@ -19,13 +21,30 @@ class AuditPapers(PaperKind):
     code, label, model, desk = AuditPaper.PAPER_KIND, "監査の資料", AuditPaper, AUDIT
     action, route, read_action = "issue_audit_paper", "view_auditpaper", "view_auditpaper"
     ways = (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER)
-    can_be_corrected = True
+    can_be_corrected = is_dated_at_issue = True
 
     def describe(self, row: Any, options: Options) -> Description:
         return Description(f"{row.year_label}　{row.title}", organ_name(), row.paper_day)
 
     def page(self, row: Any, options: Options) -> str:
         return finished_page(CODE, row, row.paper_day)
+
+    def facts(self, row: AuditPaper) -> list[Fact]:
+        return services.facts_of(row)
+
+    def changes(self, row: AuditPaper, dispatch: Dispatch) -> list[ChangedFact]:
+        if row.status != PaperStatus.DRAFT:
+            return []
+        # A draft of an earlier release has no Dispatch for the button; it is compared from its 決裁依頼 on.
+        issuer = services.present_issuer(row) if dispatch.pk else row.issuer
+        renamed = [ChangedFact("発出者", row.issuer, issuer)] if issuer != row.issuer else []
+        return renamed + super().changes(row, dispatch)
+
+    def take_facts(self, row: AuditPaper, on: date, actor: Actor) -> None:
+        services.take_facts(row, of_draft(self, row).made_from, actor)
+
+    def set_day(self, row: AuditPaper, day: date) -> None:
+        row.paper_day = day
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         services.require_ready(row, actor)

@@ -8,11 +8,13 @@ from django.utils import timezone
 
 from dispatches.kinds import Description, Options, PaperKind
 from dispatches.models import Dispatch
+from history.facts import Fact
 from history.writing import Actor
 from organization.municipality import organ_name
 from reports import sheets
 from reports.models import AnnualReport
 from reports.services import annual
+from reports.texts import FIGURES, figure_words
 
 
 class AnnualReports(PaperKind):
@@ -37,6 +39,11 @@ class AnnualReports(PaperKind):
     def page(self, row: Any, options: Options) -> str:
         note = options.get("remark", "").strip().replace("\r\n", "\n")
         return sheets.fragment(row, {**sheets.values(row), "note": note})
+
+    def facts(self, row: AnnualReport) -> list[Fact]:
+        """They say what changed; the page is always that of the present registers."""
+        figures = sheets.values(row)["figures"]
+        return [Fact(code, label, figure_words(figures.get(code), unit)) for label, (code, unit) in FIGURES.items()]
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         annual.require_ready(row.fiscal_year, options.get("remark", ""), on, actor)

@@ -18,11 +18,15 @@ from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
 from history.anchors import Anchor
 from history.errors import DomainError
+from history.facts import Fact, Snapshot
 from history.once import sent_before
 from history.writing import Actor, SystemActor
+from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
+from incidents.statements.merging import merged
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
+from organization.present_names import successor_names
 from printing import output, sheets
 from printing.prose.filling import is_unfilled
 
@@ -51,21 +55,49 @@ def draft_audit_paper(*, fiscal_year: int, paper_day: date, token: UUID, actor: 
     given = {"fiscal_year": fiscal_year, "paper_day": paper_day}
     if (there := sent_before(AuditPaper, token, given)) is not None:
         return there
-    audits = list(Audit.objects.in_fiscal_year(fiscal_year).prefetch_related("findings"))
-    if not audits:
+    if not Audit.objects.in_fiscal_year(fiscal_year).exists():
         raise NothingAudited(fiscal_year)
     paper = AuditPaper(**given, token=token)
     layout = sheets.layout_for(sheets.get(CODE), paper, today=paper_day)
-    held = [audit.day for audit in audits if audit.day]
     paper.title, paper.issuer = layout.title, _issuer(actor)
-    paper.overview = drafting.overview(layout.wording, AuditItem.objects.as_of(min(held, default=paper_day)))
-    paper.results = drafting.results(layout.wording, audits)
+    for fact in facts_of(paper):
+        setattr(paper, fact.name, fact.value)
     paper.full_clean()
     try:
         with transaction.atomic():
-            return paper.save_as(actor, action="draft_audit_paper")
+            paper.save_as(actor, action="draft_audit_paper")
     except IntegrityError:  # two clicks at the same moment
         return AuditPaper.objects.get(token=token)
+    approvals.note_facts(paper.PAPER_KIND, paper, actor=actor, action="draft_audit_paper")
+    return paper
+
+
+def facts_of(paper: AuditPaper) -> list[Fact]:
+    """Its texts as the audits give them now, each named as its field."""
+    wording = sheets.layout_for(sheets.get(CODE), paper, today=paper.paper_day).wording
+    audits = list(Audit.objects.in_fiscal_year(paper.fiscal_year).prefetch_related("findings"))
+    items = AuditItem.objects.as_of(min((audit.day for audit in audits if audit.day), default=paper.paper_day))
+    return [
+        Fact("overview", "実施概要", drafting.overview(wording, items)),
+        Fact("results", "結果概要", drafting.results(wording, audits)),
+    ]
+
+
+def present_issuer(paper: AuditPaper) -> str:
+    """With the successor of a department that is gone when the paper goes out."""
+    renamed = successor_names(day_at_issue(paper.paper_day), lambda one: one.full_name.replace(" ", ""), "／")
+    return renamed(paper.issuer)[:200]
+
+
+def take_facts(paper: AuditPaper, made_from: Snapshot, actor: Actor) -> None:
+    """For `refresh_dispatch`. Raises PaperIsOut."""
+    row = _locked(paper, actor, "edit_audit_paper")
+    row.check_lock(row.lock)  # whoever has it open sees that it changed
+    row.issuer = present_issuer(row)
+    for fact in facts_of(row) if made_from else ():
+        setattr(row, fact.name, merged(made_from[fact.name][1], getattr(row, fact.name), fact.value))
+    row.full_clean()
+    row.save_as(actor, action="edit_audit_paper")
 
 
 @transaction.atomic
@@ -112,8 +144,10 @@ def issue_audit_paper(
     if row.paper_day > issued_on:
         raise WrongPaperDay(f"発出した日（{format_date(issued_on)}）まで")
     _require_fit(row)
-    with issues.issue(row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars):
-        row.status, row.issued_on = PaperStatus.ISSUED, issued_on
+    with issues.issue(
+        row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
+    ) as dispatch:
+        row.status, row.issued_on = PaperStatus.ISSUED, dispatch.issued_on
         row.anchor = Anchor.now(timezone.now()).printed
         pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)
         row.file = files.store(f"{row.year_label}　{row.title}.pdf", pdf, actor=actor, purpose=PAPER)

@@ -4,21 +4,28 @@ from collections.abc import Collection
 from datetime import date
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Model, Q, QuerySet
+from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.agenda import sheets as agenda_sheet
+from councils.agenda.changes import agenda_changes
+from councils.agenda.services.agenda import refresh_agenda
 from councils.meetings.services import convening
 from councils.meetings.sheets import notice_values
 from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
+from councils.minutes.changes import minutes_changes
 from councils.minutes.services import minutes as minutes_services
-from councils.models import Convocation, Meeting, MeetingStatus, Minutes, Utterance
+from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
 from dispatches.kinds import COUNCIL, Description, Options, PaperKind
 from dispatches.models import Dispatch, Way
+from dispatches.services.rows import of_draft, save
+from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from organization import rules
-from organization.municipality import organ_name
+from organization.municipality import organ_name, signature
 from printing import sheets
 
 _UNDATED = "（発出日）"
@@ -49,6 +56,32 @@ class Convocations(PaperKind):
         values = notice_values(notice, row, today, convening.replacement(row))
         undated = {**values, "convened": _UNDATED, "head": {**values["head"], "day": _UNDATED}}
         return convening.render_notice(undated, today)
+
+    def facts(self, row: Meeting) -> list[Fact]:
+        seats = Appointment.objects.as_of(row.held_on).filter(member__body=row.body_id).select_related("member")
+        seats = seats.filter(Q(term=row.term_id) | Q(term=None)) if row.term_id else seats
+        told = agenda_sheet.values(row)
+        return [
+            Fact("members", "宛先の委員", "、".join(sorted({seat.member.name for seat in seats}))),
+            Fact("issuer", "発信者", signature(None, timezone.localdate())),
+            Fact("when", "日時", f"{told['day']}{told['starts']}"),
+            Fact("place", "場所", row.place),
+            Fact("items", "議題", "\n".join(item["title"] for part in told["parts"] for item in part["items"])),
+        ]
+
+    def changes(self, row: Meeting, dispatch: Dispatch) -> list[ChangedFact]:
+        is_ahead = row.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED)
+        return super().changes(row, dispatch) + agenda_changes(row) if is_ahead else []
+
+    def take_facts(self, row: Meeting, on: date, actor: Actor) -> None:
+        refresh_agenda(row, actor=actor)
+        dispatch = of_draft(self, row)
+        if dispatch.made_from and dispatch.options.get("issuer") == dispatch.made_from["issuer"][1]:
+            dispatch.options["issuer"] = signature(None, on)
+            save(dispatch, actor, "refresh_dispatch")
+
+    def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
+        return super().refresh_url(row, dispatch) if dispatch.pk else reverse("refresh_agenda", args=[row.pk])
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         rules.require(actor, self.action, row)
@@ -87,6 +120,15 @@ class PublishedMinutes(PaperKind):
             notes.append({"day": "（公開日）", "note": note})
         values = {**sheet.values(row), "said": said, "corrections": notes}
         return sheets.render_fragment(sheet, values, sheets.layout_for(sheet, row, today=timezone.localdate()))
+
+    def changes(self, row: Minutes, dispatch: Dispatch) -> list[ChangedFact]:
+        return minutes_changes(row)
+
+    def take_facts(self, row: Minutes, on: date, actor: Actor) -> None:
+        minutes_services.refresh_minutes(row, actor=actor)
+
+    def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
+        return reverse("refresh_minutes", args=[row.pk])
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         rules.require(actor, self.action, row)

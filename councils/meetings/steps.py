@@ -153,8 +153,8 @@ class MeetingSteps:
     def _remedy(self, obstacle: Obstacle) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True, then="meeting")
-        label = "資料を追加" if obstacle.action == "add_meeting_paper" else "資料を確認"
-        return self._button("add_meeting_paper", label, obstacle.url)
+        labels = {"add_meeting_paper": "資料を追加", "refresh_agenda": "次第を確認"}
+        return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
     def _opening(self) -> Step:
         title, meeting = "開会・出欠の記録", self.meeting

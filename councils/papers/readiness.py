@@ -6,10 +6,12 @@ from django.urls import reverse
 
 from common.wareki import format_date
 from councils.agenda.agenda import Line, Part, fullwidth
+from councils.agenda.changes import agenda_changes
 from councils.agenda.lawful import CITATION, looks_like_a_case
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
+from history.facts import REFRESH, summary
 from records.states import SETTLED, Status
 from web.obstacles import Obstacle
 
@@ -45,6 +47,9 @@ def distribution_obstacles(
     """What is missing or a draft: of the one `paper`, else of the whole packet."""
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
+    if paper is None and (found := agenda_changes(meeting)):
+        words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
+        missing.insert(0, Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
     return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
 
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 from typing import Any
 
 from django.utils.safestring import SafeString
@@ -17,6 +17,7 @@ from django.utils.safestring import SafeString
 from common import fiscal_year
 from common.wareki import PartialDate, era_of, format_date
 from files import issued
+from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
@@ -54,6 +55,12 @@ def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None)
         "rows": [row_of(line) for line in found],
         **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
     }
+
+
+def changed_rows(before: Sequence[Mapping[str, object]], now: Sequence[Mapping[str, object]]) -> list[ChangedFact]:
+    """Their numbers alone: what a case says now need not be public."""
+    pairs = enumerate(zip_longest(before, now), 1)
+    return [ChangedFact(f"{number}番") for number, (old, new) in pairs if old != new]
 
 
 def row_of(line: yearly.Line) -> dict[str, Any]:

@@ -6,20 +6,25 @@ from datetime import date
 
 from common.wareki import PartialDate, format_date
 from dispatches import kinds, register
+from history import facts as stored_facts
 from history.errors import DomainError
+from history.facts import ChangedFact
 from incidents.duties import owed_laws
 from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
+    Counted,
     Incident,
     IncidentStatus,
     Publication,
+    Quantity,
     Statement,
     StatementKind,
     StatementSection,
     StatementStatus,
 )
 from incidents.statements import completeness, composition, form_items, joint_releases
+from incidents.statements.comparison import numbers_in
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.sheets import code_of
 from incidents.statements.staff_names import require_no_staff_names
@@ -78,14 +83,11 @@ class WrongIssueDay(DomainError):
         super().__init__(f"発出日は、{first}本日（{format_date(on)}）までの日にしてください。")
 
 
-class FactsChanged(DomainError):
-    """事故の内容と異なる項目: the facts were changed after the sheet was drafted from them."""
+class FactsChanged(stored_facts.FactsChanged):
+    """Under its released name and parameter."""
 
-    def __init__(self, sections: Sequence[StatementSection]) -> None:
-        super().__init__(
-            f"下書きの作成後に、事故の内容が変わった項目があります：{'、'.join(map(str, sections))}。"
-            "本文を確認して「事故の変更を確認した」にチェックを入れるか、再作成してください。"
-        )
+    def __init__(self, sections: Sequence[StatementSection | ChangedFact]) -> None:
+        super().__init__(one if isinstance(one, ChangedFact) else ChangedFact(str(one)) for one in sections)
 
 
 class WrongPaperDay(DomainError):
@@ -137,6 +139,18 @@ def require_fit(statement: Statement) -> None:
     places = [("件名", statement.title), ("発出者", "" if is_signed else statement.issuer)]
     told = [row for row in sections if row.key != "contact" or statement.kind not in LEAK_REPORTS]
     require_no_staff_names(places + [(f"「{row}」", f"{row.heading}\n{row.text}") for row in told])
+
+
+def require_same_figures(statement: Statement) -> None:
+    """Raise DomainError where a figure of the case was typed over in the paper."""
+    rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)
+    figures = set(rows.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
+    for section in statement.sections.filter(key__in=("persons", "lost"), is_removed=False):
+        if lost := sorted((numbers_in(section.drafted) & figures) - numbers_in(section.text)):
+            raise DomainError(
+                f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"
+                "数は、書類ではなく事故の編集で変更してください。"
+            )
 
 
 def missing_parts(statement: Statement) -> list[Obstacle]:

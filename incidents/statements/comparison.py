@@ -47,7 +47,7 @@ def compare(one: Statement, other: Statement) -> list[Compared]:
 
 def told_figures(quantities: Iterable[Quantity], issued: Iterable[Statement]) -> list[Told]:
     """Each figure against the texts of the issued statements (their sections at hand)."""
-    texts = [(row, _numbers(row)) for row in issued]
+    texts = [(row, numbers_in("\n".join(one.text for one in _sections(row).values()))) for row in issued]
     known = [one for one in quantities if one.value is not None]
     return [Told(one, [row for row, numbers in texts if one.value not in numbers]) for one in known]
 
@@ -56,10 +56,9 @@ def _sections(statement: Statement) -> dict[str, StatementSection]:
     return {row.key: row for row in statement.sections.all() if not row.is_removed and row.text.strip()}
 
 
-def _numbers(statement: Statement) -> set[int]:
-    """Every number in its texts, in whatever width and with or without the commas of thousands."""
-    text = unicodedata.normalize("NFKC", "\n".join(row.text for row in _sections(statement).values()))
-    return {int(found.replace(",", "")) for found in _NUMBER.findall(text)}
+def numbers_in(text: str) -> set[int]:
+    """In whatever width and with or without the commas of thousands."""
+    return {int(found.replace(",", "")) for found in _NUMBER.findall(unicodedata.normalize("NFKC", text))}
 
 
 def _compared(key: str, one: StatementSection | None, other: StatementSection | None) -> Compared:

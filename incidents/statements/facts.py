@@ -7,9 +7,19 @@ from datetime import date
 from common.leaks import Head
 from common.wareki import BLANK, PartialDate
 from incidents.duties import found_heads
-from incidents.models import Audience, Counted, Incident, StatementKind, Strand, Telling, TimelineEvent
+from incidents.models import (
+    Audience,
+    Counted,
+    Incident,
+    IncidentDepartment,
+    StatementKind,
+    Strand,
+    Telling,
+    TimelineEvent,
+)
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.printed_rows import Entry, in_order
+from organization.models.departments import successors_on
 
 
 @dataclass(frozen=True)
@@ -58,10 +68,17 @@ def facts_of(incident: Incident, day: date) -> Facts:
         figures=figures,
         measures=list(incident.measures.in_use().values_list("text", flat=True)),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
-        departments=[share.department.full_name if share.department else share.name for share in shares],
+        departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
     )
+
+
+def _names(share: IncidentDepartment, day: date) -> list[str]:
+    """A case keeps the department that had it; a paper names whoever answers for it on its day."""
+    if share.department is None:
+        return [share.name]
+    return [one.full_name for one in successors_on(share.department, day) or [share.department]]
 
 
 def _strand(events: Sequence[TimelineEvent], strand: str, day: date) -> list[Entry]:

@@ -2,7 +2,7 @@
 
 import re
 import uuid
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
@@ -300,17 +300,11 @@ class IssueForm(CaseForm):
         required=False,
         help_text="印刷できない文字があると表示された場合に選択します。",
     )
-    facts_checked = forms.BooleanField(label="事故の変更を確認した", required=False)
+    facts_checked = forms.BooleanField(widget=forms.HiddenInput, required=False)  # a released POST may send it
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, statement: Statement, behind: Sequence[StatementSection], **kwargs: Any) -> None:
-        """`behind`: the sections whose facts have changed since they were drafted."""
+    def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if behind:
-            changed = "、".join(map(str, behind))
-            self.fields["facts_checked"].help_text = f"下書きの作成後に、事故の内容が変わった項目があります：{changed}"
-        else:
-            del self.fields["facts_checked"]
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
 

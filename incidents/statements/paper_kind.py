@@ -4,15 +4,17 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Min, QuerySet
+from django.db.models import Min, Model, QuerySet
+from django.urls import reverse
 
 from common.wareki import BLANK, PartialDate
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
+from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, Means, Statement, StatementKind, Telling
 from incidents.statements import form_items, services
-from incidents.statements.checks import behind_the_facts
+from incidents.statements.changes import changes_of, dated, day_at_issue, head_facts
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.sheets import code_of
 from organization.municipality import organ_name
@@ -35,7 +37,8 @@ class Statements(PaperKind):
     code, label, model = Statement.PAPER_KIND, "事故の書類", Statement
     action, route, read_action = "issue_statement", "view_statement", "view_statement"
     ways = (Way.LETTER, Way.MAIL, Way.VISIT, Way.OTHER)
-    can_be_corrected = True
+    can_be_corrected = is_dated_at_issue = True
+    refresh_action = "redraft_section"
 
     def describe(self, row: Any, options: Options) -> Description:
         title, organ = f"{row.get_kind_display()}　{row.incident.title}", organ_name(form_items.sender(row))
@@ -44,12 +47,25 @@ class Statements(PaperKind):
     def page(self, row: Any, options: Options) -> str:
         return finished_page(code_of(row), row, row.paper_day)
 
+    def facts(self, row: Statement) -> list[Fact]:
+        return head_facts(dated(row, day_at_issue(row.paper_day)))
+
+    def changes(self, row: Statement, dispatch: Dispatch) -> list[ChangedFact]:
+        return changes_of(row, dispatch, day_at_issue(row.paper_day))
+
+    def take_facts(self, row: Statement, on: date, actor: Actor) -> None:
+        services.take_facts(row, actor)
+
+    def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
+        return reverse(self.refresh_action, args=[vars(row)["incident_id"], row.pk])
+
+    def set_day(self, row: Statement, day: date) -> None:
+        services.set_day(row, day)
+
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         services.require_ready(row, on, actor)
 
     def cautions(self, row: Any) -> Iterator[str]:
-        if behind := behind_the_facts(row):
-            yield f"下書きの作成後に、事故の内容が変わった項目があります：{'、'.join(map(str, behind))}"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 

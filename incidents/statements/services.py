@@ -9,29 +9,31 @@ from uuid import UUID, uuid4
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
-from common import municipality
 from common.wareki import format_date
-from dispatches import errors
+from dispatches import errors, kinds
+from dispatches.models import Dispatch
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
+from dispatches.services.rows import of_draft
 from files import issued
 from files import services as files
+from history import facts as stored_facts
 from history.errors import DomainError
+from history.facts import ChangedFact, changes
 from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents.cases.services.receipts import receipt_number_of
 from incidents.models import (
-    LEAK_REPORTS,
     Incident,
     IncidentStatus,
     JointIncident,
     Statement,
-    StatementKind,
     StatementSection,
     StatementStatus,
 )
 from incidents.models.statements import DUTY_PAPERS
-from incidents.statements import composition, form_items
+from incidents.statements import form_items
+from incidents.statements.changes import changes_of, day_at_issue, head_facts
 from incidents.statements.checks import (
     FactsChanged,
     WrongIssueDay,
@@ -45,22 +47,26 @@ from incidents.statements.checks import (
     require_joinable,
     require_known,
     require_owed,
+    require_same_figures,
     require_same_sections,
     section_of,
     sections_to_edit,
     undecided_heads,
     wording_of,
 )
+from incidents.statements.completeness import states_a_fact
 from incidents.statements.coverage import named_by
 from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.merging import merged
 from incidents.statements.notice_keys import give_key
 from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
+from printing.prose.filling import is_unfilled
 
 
 class Words(NamedTuple):
@@ -121,14 +127,10 @@ def draft_statement(
         require_known(one, paper_day)
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
     wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
-    row.title = (
-        composition.joint_title(len(facts), wording) if facts[1:] else composition.title_of(facts[0], law, wording)
-    )
+    head = {fact.name: fact.value for fact in head_facts(row, facts)}
+    row.title, row.issuer = head["title"], head["issuer"]
     if wording.get("letterhead"):
-        row.issuer, row.seal = form_items.signer(row), NO_SEAL
-        row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
-    else:
-        row.issuer = _issuer(row, composition.issuer_of(*facts))
+        row.seal, row.receipt_number = NO_SEAL, receipt_number_of(incident, actor, "draft_statement")
     give_key(row)
     row.full_clean()
     try:
@@ -143,16 +145,8 @@ def draft_statement(
         section.position = place
         _check_section(section)
         section.save_as(actor, action="draft_statement")
+    approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="draft_statement")
     return row
-
-
-def _issuer(statement: Statement, departments: str) -> str:
-    """Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is."""
-    if statement.kind in LEAK_REPORTS:
-        return organ_name(form_items.sender(statement))
-    if statement.kind == StatementKind.NOTICE:
-        return municipality.current().qualified(departments)[:200]
-    return departments
 
 
 @transaction.atomic
@@ -180,6 +174,7 @@ def edit_statement(
             require_known(incident, paper_day)
         require_same_sections(row, paper_day)
     follows_day = paper_day != row.paper_day and has_letterhead(row) and issuer == form_items.signer(row)
+    is_current = follows_day and not _changes(row, row.paper_day)
     row.title, row.paper_day = title, paper_day
     row.issuer = form_items.signer(row) if follows_day else issuer
     row.number = row.number if number is None else number
@@ -196,6 +191,8 @@ def edit_statement(
             (section.heading, section.text), section.position = given, place
             section.full_clean()
             section.save_as(actor, action="edit_statement")
+    if is_current:  # the issuer of the new day is no changed fact
+        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row
 
 
@@ -220,6 +217,58 @@ def redraft_section(statement: Statement, *, key: str, actor: Actor) -> Statemen
 
 
 @transaction.atomic
+def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statement:
+    """`refresh_dispatch`, also for a draft of an earlier release, which has no Dispatch. Raises NoLongerDraft."""
+    row = _locked(statement, actor, "redraft_section")
+    if not _dispatch(row).pk:
+        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="redraft_section")
+    approvals.refresh_dispatch(_dispatch(row), on=on, actor=actor)
+    return _locked(row, actor, "redraft_section")
+
+
+def take_facts(statement: Statement, actor: Actor) -> None:
+    """For `refresh_dispatch`. Raises NoLongerDraft, OtherLayout, SectionRefused."""
+    row = _locked(statement, actor, "redraft_section")
+    day, dispatch = day_at_issue(row.paper_day), _dispatch(row)
+    require_same_sections(row, day)
+    row.paper_day = day
+    for fact in head_facts(row):
+        typed = replace(fact, value=getattr(row, fact.name, ""))
+        if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
+            setattr(row, fact.name, fact.value)
+    row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
+    row.full_clean()
+    row.save_as(actor, action="redraft_section")
+    _take_sections(row, actor, "redraft_section")
+
+
+def _take_sections(row: Statement, actor: Actor, action: str) -> None:
+    for section in behind_the_facts(row):
+        now = vars(section)["now"]
+        # 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it.
+        is_stopgap = not (states_a_fact(section.text) or is_unfilled(section.text))
+        section.text, section.drafted = now if is_stopgap else merged(section.drafted, section.text, now), now
+        _check_section(section)
+        section.save_as(actor, action=action)
+
+
+def set_day(row: Statement, day: date) -> None:
+    """For `issues.issue`; unsaved. Raises OtherLayout, and DomainError where the facts of `day` are others."""
+    require_same_sections(row, day)
+    if found := _changes(row, day):
+        raise stored_facts.FactsChanged(found, f"「編集」で、書類の日付を{format_date(day)}に改めてください。")
+    row.paper_day = day
+
+
+def _dispatch(row: Statement) -> Dispatch:
+    return of_draft(kinds.get(row.PAPER_KIND), row)
+
+
+def _changes(row: Statement, day: date) -> list[ChangedFact]:
+    return changes_of(row, _dispatch(row), day)
+
+
+@transaction.atomic
 def issue_statement(
     statement: Statement,
     *,
@@ -236,23 +285,26 @@ def issue_statement(
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    `facts_checked`: somebody has seen that facts changed since it was drafted. `records_telling`: the recipient of a
+    `facts_checked`: facts that changed since it was drafted are taken first. `records_telling`: the recipient of a
     速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
     HeadsUndecided, NotApproved, MissingGlyphs.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
+    if facts_checked:
+        row = refresh_statement(row, on=on, actor=actor)
     _require_fit(row, issued_on, on)
-    if (behind := behind_the_facts(row)) and not facts_checked:
-        raise FactsChanged(behind)
     if row.kind in DUTY_PAPERS:
-        row.coverage = asdict(named_by(row, behind, persons))
-    particulars = replace(particulars, way=particulars.way or means)
+        row.coverage = asdict(named_by(row, persons))
+    particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
     ) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons}
+        if row.paper_day != drafted_day:
+            _take_sections(row, actor, "issue_statement")  # only the one that prints its date is left
+        issued_on = dispatch.issued_on or issued_on
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
         with imprint.using(author=organ_name(form_items.sender(row))):
             pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
@@ -285,6 +337,9 @@ def _require_fit(row: Statement, issued_on: date, on: date) -> None:
     require_fit(row)
     if refusal := undecided_heads(row, on):
         raise refusal
+    if found := _changes(row, day_at_issue(row.paper_day)):
+        raise FactsChanged(found)
+    require_same_figures(row)
 
 
 @transaction.atomic

@@ -11,6 +11,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
+from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
@@ -109,7 +110,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
         "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
-        "behind": behind_the_facts(statement) if visible == incidents else [],
+        "behind": behind_the_facts(statement) if visible == incidents and not is_draft else [],
     }
     return render(request, "incidents/statement.html", context)
 
@@ -179,8 +180,8 @@ class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
     template_name = "incidents/complete_statement.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        fragment, behind = sheet_html(code_of(self.object), self.object), behind_the_facts(self.object)
-        return {"statement": self.object, "fragment": fragment, "behind": behind}
+        fragment, standing = sheet_html(code_of(self.object), self.object), Standing.of(STATEMENTS, self.object)
+        return {"statement": self.object, "fragment": fragment, "standing": standing}
 
     def get_next_url(self, result: Statement) -> str:
         if missing := missing_parts(result):
@@ -192,10 +193,12 @@ class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
 
 class RedraftSectionView(StatementView, ActionView):
     service = services.redraft_section
-    success_message = "項目を事故の内容から再作成しました。変更前の文は履歴に残ります。"
+    success_message = "事故の最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
 
     def perform(self) -> Any:
-        return self.call_service(key=self.request.POST.get("key", ""))
+        if "key" in self.request.POST:
+            return self.call_service(key=self.request.POST["key"])
+        return services.refresh_statement(self.object, on=self.today, actor=self.user)
 
 
 class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
@@ -207,7 +210,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     template_name = "incidents/issue_statement.html"
 
     def form_options(self) -> dict[str, Any]:
-        return {"statement": self.object, "behind": behind_the_facts(self.object)}
+        return {"statement": self.object}
 
     def get_success_message(self, result: Any) -> str:
         return f"{result.get_kind_display()}を発出しました。"
@@ -224,7 +227,6 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
             "missing": missing_parts(statement) if statement.status == StatementStatus.DRAFT else [],
             "may": {"edit_statement"},
             "is_leak_report": statement.kind in LEAK_REPORTS,
-            "behind": behind_the_facts(statement),
             "undecided": str(undecided_heads(statement, self.today) or ""),
         }
 

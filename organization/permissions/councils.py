@@ -89,6 +89,7 @@ AGENDA = {
     "add_agenda_item": Rule("議題の追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "put_on_agenda": Rule("案件の付議", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "add_carried_items": Rule("持ち越された議題の追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
+    "refresh_agenda": Rule("次第への最新の内容の反映", keepers(*BEFORE), only=EDITS),
     "edit_agenda_item": Rule("議題の編集", keepers(*BEFORE, OPEN), only=EDITS),
     "remove_agenda_item": Rule(
         "議題の削除",
@@ -154,6 +155,7 @@ MINUTES = {
     "view_utterance": Rule("発言の閲覧", _READ_MINUTES),
     "save_minutes": Rule("会議要録の保存", keepers(DRAFT, CHECKING), only=EDITS),
     "edit_minutes": Rule("会議要録の見出しの編集", keepers(DRAFT, CHECKING), only=EDITS),
+    "refresh_minutes": Rule("会議要録への最新の内容の反映", keepers(DRAFT, CHECKING, SETTLED), only=EDITS),
     "add_utterance": Rule("発言の追加", keepers(DRAFT, CHECKING), only=EDITS),
     "edit_utterance": Rule("発言の編集", keepers(DRAFT, CHECKING), only=EDITS),
     "move_utterance": Rule("発言の並べ替え", keepers(DRAFT, CHECKING), only=EDITS),

@@ -116,7 +116,8 @@ def issue_annual_report(
     layouts = sheets.wording_of(report)
     anchor = Anchor.now(timezone.now()).printed
     given = {"particulars": particulars, "options": {"remark": report.remark}}
-    with issues.issue(PAPER_KIND, report, issued_on=issued_on, on=on, actor=actor, **given):
+    with issues.issue(PAPER_KIND, report, issued_on=issued_on, on=on, actor=actor, **given) as dispatch:
+        approvals.require_sent_after_approval(dispatch, report, "issued_on")
         report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
         report.status, report.issued_on = ReportStatus.ISSUED, issued_on
         report.full_clean()

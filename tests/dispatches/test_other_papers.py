@@ -20,10 +20,12 @@ from dispatches.services.approvals import (
 )
 from dispatches.services.issues import Particulars
 from files.services import content_of
+from history.facts import FactsChanged
 from history.writing import SYSTEM
 from incidents.duties.facts import persons_of
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
+from incidents.statements.services import issue_statement
 from organization.models import Role
 from organization.rules import NotPermitted
 from reports.models import AnnualReport
@@ -93,7 +95,8 @@ def test_a_report_counts_from_its_sending(desk):
         return duties_of(incident, TODAY).deadlines[0].met_on, incident.reported_on.start, told
 
     approved(desk.prompt, desk, KNOWN)
-    prompt = issued(desk.prompt, records_telling=True, particulars=Particulars(sends_later=True))
+    given = {"records_telling": True, "particulars": Particulars(sends_later=True), "lock": desk.prompt.lock}
+    prompt = issue_statement(desk.prompt, issued_on=KNOWN, on=KNOWN, actor=SYSTEM, **given)
     dispatch = dispatch_of(prompt)
     assert facts() == (None, None, [])
     assert not Statement.objects.leak_reports_in(2024).exists()
@@ -145,7 +148,7 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
     typed = {"text": "資料は後日送付します。", "reply_by": str(TODAY + timedelta(10))}
     assert secretary.post(url, boxes(secretary, url) | typed | {"submit_for_approval": "1"}).status_code == 303
-    dispatch = approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     form = boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}
     assert "内容が変わりました" in secretary.post(url, form | {"text": "別の文"}).text
     with rolled_back():
@@ -165,9 +168,9 @@ def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_o
     secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
     assert 'value="as_offered"' in secretary.get(meeting.get_absolute_url()).text
     assert secretary.post(url, AS_OFFERED)["Location"] == meeting.get_absolute_url()
-    approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert secretary.post(url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
-    assert Dispatch.objects.get().status == "sent"
+    assert Dispatch.objects.latest("pk").status == "sent"
 
 
 def test_the_approver_of_a_notice_reads_to_how_many_it_goes(desk):
@@ -183,7 +186,7 @@ def test_minutes_are_published_after_their_approval(desk):
     url = reverse("confirm_publication", args=[minutes.pk])
     assert url in clerk.get(minutes.get_absolute_url()).text
     assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
-    approve_dispatch(Dispatch.objects.get(), on=TODAY, actor=desk.head)
+    approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
     assert clerk.post(url).status_code == 303
     minutes.refresh_from_db()
@@ -203,6 +206,6 @@ def test_a_figure_that_changes_voids_the_approval_of_the_annual_report(desk):
         issue("別の注記")
     with rolled_back():
         received(KNOWN)
-        with refused(NotApproved, "変わりました"):
+        with refused(FactsChanged, "請求件数"):
             issue()
     assert issue().issued_on == TODAY

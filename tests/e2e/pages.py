@@ -170,6 +170,8 @@ EXCUSED = {
     "print_impact": "a PDF",
     "begin_items": "answers a POST and leads to the running of the meeting",
     "undo_outcome": "tests/councils/test_running_pages.py opens it",
+    "refresh_agenda": "answers a POST and leads to the agenda",
+    "refresh_minutes": "answers a POST and leads to the minutes",
     "add_carried_items": "answers a POST and leads to the agenda",
     "print_convocation": "a PDF",
     "open_meeting": "answers a POST and leads to the running of the meeting",

@@ -24,7 +24,6 @@ from incidents.publication.services import publishing
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spreading
 from incidents.statements import services as statements
-from incidents.statements.checks import behind_the_facts
 from incidents.timeline import services as timeline
 from incidents.timeline.chronicle_reading import Line
 from tests.courses import Course, step, usually
@@ -118,6 +117,10 @@ class IncidentSteps(Sending, Course):
     def redraft_section(self, paper):
         statements.redraft_section(paper, key="data_items", actor=SYSTEM)
 
+    @step(statements_of, is_draft)
+    def refresh_statement(self, paper):
+        statements.refresh_statement(paper, **BY)
+
     @step(statements_of, is_draft, weight=0.5)
     def drop_statement(self, paper):
         statements.drop_statement(paper, **REASON)
@@ -127,9 +130,11 @@ class IncidentSteps(Sending, Course):
     )
     @transaction.atomic  # the typing and the approval are no part of the step that may be refused
     def issue_statement(self, paper, persons=None, checked=False, hasty=False, later=False):
-        """Perhaps behind the facts, and perhaps to some persons only."""
+        """Perhaps without taking the new facts first, and perhaps to some persons only."""
+        if checked:
+            self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
-        given = {"persons": persons, "facts_checked": checked, "particulars": Particulars(sends_later=later)}
+        given = {"persons": persons, "particulars": Particulars(sends_later=later)}
         issued(self.approve(complete(paper), hasty), TODAY, **given)
         if paper.kind == StatementKind.NOTICE:
             self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count)
@@ -142,7 +147,7 @@ class IncidentSteps(Sending, Course):
             papers.approved(paper, self.office)
             paper = complete(paper)
             with pytest.raises(NotApproved):
-                issued(paper, TODAY, facts_checked=True)
+                issued(paper, TODAY)
         papers.approved(paper, self.office)
         self.memory.approved[paper.pk] = texts(paper)
         return paper
@@ -238,6 +243,4 @@ class IncidentSteps(Sending, Course):
 
     @transaction.atomic
     def redraft_and_issue(self, paper, hasty):
-        for section in behind_the_facts(paper):
-            statements.redraft_section(paper, key=section.key, actor=SYSTEM)
-        self.issue_statement(paper, hasty=hasty)
+        self.issue_statement(paper, checked=True, hasty=hasty)

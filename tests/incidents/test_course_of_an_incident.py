@@ -82,6 +82,7 @@ class IncidentCourse(IncidentSteps):
         return found
 
     def check(self):
+        self.new_papers_tell_the_present_facts()
         self.issued_papers_stay()
         self.issued_papers_were_approved()
         sent = {one.pk for one in self.sent()}
@@ -104,6 +105,14 @@ class IncidentCourse(IncidentSteps):
 
     def sent(self):
         return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
+
+    def new_papers_tell_the_present_facts(self):
+        for one in self.papers().filter(status=StatementStatus.ISSUED).exclude(pk__in=self.memory.issued):
+            said = texts(one)
+            for key in {"persons", "lost"} & said.keys():
+                assert f"{self.memory.count:,}名分" in said[key]
+            for key in {"data_items", "lost"} & said.keys():
+                assert [item for item in ITEMS if item in said[key]] == self.memory.items
 
     def issued_papers_stay(self):
         now = {

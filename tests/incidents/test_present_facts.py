@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
+from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import StillOpen, close_incident
@@ -17,6 +18,7 @@ from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
 from incidents.statements import checks, composition
+from incidents.statements.merging import CONFLICT, merged
 from organization.models import Role
 from printing.models import SheetLayout
 from tests.home.test_incident_waiting import groups
@@ -144,14 +146,37 @@ def test_a_notice_that_left_the_items_open_is_owed_again_once_they_are_known():
     assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.gap.words == "追加された項目（氏名）"
 
 
-@pytest.mark.parametrize(("typed", "left"), [("300名分", ["増加した7,700名分"]), ("８，０００人", [])])
-def test_a_draft_behind_the_facts_says_so_and_covers_only_what_it_names(office, typed, left):
-    final = complete(drafted(leak(), FINAL, "act"))
-    changed(final.incident, "8,000名分")
-    for name in ("complete_statement", "issue_statement"):
-        assert "事故の内容が変わりました" in office.get(page(name, final)).text
-    issued(reworded(final, persons=typed), facts_checked=True)
-    assert [one.words for one in duties(final.incident).follow_ups] == left
+def test_a_draft_takes_the_new_facts_and_keeps_what_was_typed(office):
+    final = reworded(complete(drafted(leak(), FINAL, "act")), persons="300名分\nうち児童20名", cause="確認を怠った。")
+    changed(final.incident, "8,000名分", cause="設定の誤り")
+    for name in ("view_statement", "complete_statement", "issue_statement"):
+        said = office.get(page(name, final)).text
+        assert ("現在：8,000名分" in said, page("redraft_section", final) in said) == (True, True)
+    assert office.post(page("redraft_section", final)).status_code == 303
+    assert texts(final)["persons"] == "8,000名分\nうち児童20名"
+    assert texts(final)["cause"] == f"確認を怠った。\n{CONFLICT}「確認不足」→「設定の誤り」"
+    with refused(checks.Unfilled, match="原因"):
+        issued(final)
+    reworded(final, persons="300名分", cause="設定を誤った。")
+    with refused(DomainError, match="事故の編集で"):
+        issued(final)
+    issued(reworded(final, persons="８，０００人"))
+    assert not duties(final.incident).follow_ups
+
+
+@pytest.mark.parametrize(
+    ("drafted_text", "typed", "now", "result"),
+    [
+        ("a b", "a B", "A b", "A B"),
+        ("a b", "x a b", "a c b", "x a c b"),
+        ("a b", "a b x", "c a", "c a x"),
+        ("a", "a c x", "a c", "a c x"),
+        ("a b", "A x", "A b", "A x"),
+        ("", "x", "a", "a x"),
+    ],
+)
+def test_new_facts_are_merged_line_by_line(drafted_text, typed, now, result):
+    assert merged(*(text.replace(" ", "\n") for text in (drafted_text, typed, now))).split() == result.split()
 
 
 def test_a_final_report_waits_for_every_head(office):
@@ -220,14 +245,11 @@ def test_a_press_release_that_was_drafted_without_those_sections_goes_out_as_it_
     assert "apology" not in texts(issued(release))
 
 
-@pytest.mark.parametrize(
-    ("typed", "words"), [("氏名、住所", "追加された項目（個人番号）"), ("氏名、住所、マイナンバー", "")]
-)
-def test_a_notice_covers_the_my_number_only_where_it_names_it(typed, words):
+def test_a_notice_names_the_my_number_that_was_found_after_its_drafting():
     notice = complete(drafted(leak(), NOTICE))
     incident = changed(notice.incident, "300名分", has_my_number=True)
-    issued(reworded(Statement.objects.get(pk=notice.pk), data_items=typed), facts_checked=True)
-    assert duties(incident).notice.gap.words == words
+    assert texts(issued(notice, facts_checked=True))["data_items"] == "氏名、住所、個人番号"
+    assert duties(incident).notice.gap.words == ""
 
 
 def test_a_count_that_grows_with_an_item_is_named_too():

@@ -485,10 +485,9 @@ class TestAFinalReport:
         address = page("issue_statement", final)
         given = {"issued_on": "R6.5.10", "lock": final.lock}
         answer = office.post(address, given)
-        assert (answer.status_code, "事故の変更を確認した" in answer.content.decode()) == (422, True)
+        assert (answer.status_code, "現在：150名分" in answer.content.decode()) == (422, True)
         assert office.post(address, given | {"facts_checked": "on"}).status_code == 303
-        fresh = drafted(final.incident)
-        assert "事故の変更を確認した" not in office.get(page("issue_statement", fresh)).text
+        assert texts(final)["persons"] == "150名分"  # a released POST takes the new facts first
 
 
 class TestAPromptReport:

@@ -228,7 +228,7 @@ class TestFiveCases:
         assert [row["number"] for row in table.printed["rows"]] == [1, 2, 3]
         cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
         page = office.get(f"{reverse('incident_year')}?year=2024")
-        assert (page.context["differs"], "現在の記録と異なります" in page.content.decode()) == (True, True)
+        assert (bool(page.context["changes"]), "現在の記録と異なります" in page.content.decode()) == (True, True)
         again = CALL | {"issued_on": ON, "lock": 1}
         with pytest.raises(ReasonRequired):
             edit_yearly_table(2024, **again)

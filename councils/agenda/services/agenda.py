@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
+from councils.agenda.changes import outdated_fields
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
@@ -246,6 +247,19 @@ def edit_agenda_item(
     item.closed_ground = "" if is_public else closed_ground
     item.full_clean()
     return item.save_as(actor, action="edit_agenda_item")
+
+
+@transaction.atomic
+def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
+    """The items take the present titles and departments; typed words stay."""
+    meeting = _locked(meeting)
+    rules.require(actor, "refresh_agenda", meeting)
+    for item, name, value in outdated_fields(meeting):
+        item.check_lock(item.lock)  # whoever has it open sees that it changed
+        setattr(item, name, value)
+        item.full_clean()
+        item.save_as(actor, action="refresh_agenda")
+    return meeting
 
 
 @transaction.atomic

@@ -16,6 +16,7 @@ from common.text import row_number
 from common.views import answer_form, go_to
 from councils.agenda import agenda, ordering
 from councils.agenda.candidates import ROUTES, asked_too_late, candidates
+from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
     AddItemForm,
     ArrangeForm,
@@ -53,6 +54,7 @@ from web.strike_outs import StrikeOutView
 _ACTIONS = [
     "add_carried_items",
     "arrange_agenda",
+    "refresh_agenda",
     "add_agenda_block",
     "edit_agenda_block",
     "add_agenda_item",
@@ -225,6 +227,12 @@ class AddCarriedItemsView(MeetingActionView):
         return f"持ち越された議題を{len(result)}件追加しました。資料は、改めて追加してください。"
 
 
+class RefreshAgendaView(MeetingActionView):
+    section = "view_agenda"
+    service = services.refresh_agenda
+    success_message = "次第に最新の内容を反映しました。"
+
+
 class ItemFormView(MeetingPartMixin, AgendaFormView):
     queryset = AgendaItem.objects.filter(is_removed=False).select_related("meeting__body", "block", "consultation")
 
@@ -298,6 +306,7 @@ def _board(
         "parts": [(part, _rows(part, parts)) for part in parts],
         "order": ordering.written(order),
         "remarks": remarks(meeting, parts),
+        "changes": agenda_changes(meeting),
         "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
         "is_ahead": meeting.status in UNDER_WAY,
         "may": rules.allowed(request.user, _ACTIONS, meeting),

@@ -175,7 +175,8 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()
         kept = {name: getattr(notice, name) for name in ("text", "reply_by", "has_seal")} if notice else {}
-        earlier = notice.issuer if notice else ""
+        is_typed = notice and notice.issuer != signature(None, self.object.convened_on or self.today)
+        earlier = notice.issuer if notice and is_typed else ""
         return kept | {"issuer": renewed_signature(earlier, self.today) if earlier else signature(None, self.today)}
 
     def form_valid(self, form: Any) -> HttpResponse:

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from councils.meetings import notifications
 from councils.minutes import editions
+from councils.minutes.changes import minutes_changes, outdated_headings
 from councils.minutes.drafting import headings_of, skeleton_of
 from councils.minutes.marks import unresolved
 from councils.minutes.sheets import CODE
@@ -26,6 +27,7 @@ from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError, ReasonRequired
+from history.facts import require_unchanged, summary
 from history.writing import Actor
 from organization import rules
 
@@ -105,6 +107,22 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
 
 
 @transaction.atomic
+def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
+    """Headings that nobody typed follow the meeting. Settled minutes are returned, to be checked and settled again."""
+    minutes = locked(minutes)
+    rules.require(actor, "refresh_minutes", minutes)
+    if (found := minutes_changes(minutes)) and minutes.settled_on:
+        minutes = return_minutes(minutes, reason=summary(found)[:500], actor=actor)
+    if not (headings := outdated_headings(minutes)):
+        return minutes
+    minutes.check_lock(minutes.lock)  # whoever has them open sees that they changed
+    for name, value in headings.items():
+        setattr(minutes, name, value)
+    minutes.full_clean()
+    return minutes.save_as(actor, action="refresh_minutes")
+
+
+@transaction.atomic
 def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     """案 → 確認中: those who may settle it are notified. Raises NothingSaid."""
     minutes = locked(minutes)
@@ -119,12 +137,13 @@ def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minutes:
     """確認中 → 確定: slips of the source stay as they are.
 
-    Raises UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
+    Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
     """
     minutes = locked(minutes)
     rules.require(actor, "settle_minutes", minutes)
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
         raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
+    require_unchanged(minutes_changes(minutes))
     if (marks := marks_left(minutes)) and not reason:
         raise UnresolvedMarks(marks)
     if (count := beside_closed(minutes)) and not reason:

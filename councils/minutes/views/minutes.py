@@ -156,6 +156,12 @@ class RemoveUtteranceView(UtteranceMixin, ActionView):
     success_message = "（{object.speaker}）の発言を削除しました。削除した内容は変更履歴に残ります。"
 
 
+class RefreshMinutesView(ActionView):
+    queryset = MINUTES
+    service = services.refresh_minutes
+    success_message = "最新の内容を反映しました。発言は変更していません。確認して確定してください。"
+
+
 class SendMinutesView(ActionView):
     queryset = MINUTES
     service = services.send_minutes

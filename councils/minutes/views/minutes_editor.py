@@ -14,6 +14,7 @@ from councils.meetings.discrepancies import of_minutes
 from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
 from councils.minutes import editions
+from councils.minutes.changes import minutes_changes
 from councils.minutes.drafting import is_drafted
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
 from councils.minutes.services import minutes as services
@@ -35,6 +36,7 @@ PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _ACTIONS = [
     "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",
     "republish_minutes", "abandon_minutes_correction", "unpublish_minutes", "edit_correction_note",
+    "refresh_minutes",
 ]  # fmt: skip
 
 
@@ -132,6 +134,7 @@ def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = N
         "may": may,
         "correction": correction,
         "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
+        "changes": minutes_changes(minutes) if "refresh_minutes" in may else [],
         "discrepancies": of_minutes(minutes.meeting),
     }
     if "save_minutes" not in may:

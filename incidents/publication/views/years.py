@@ -46,7 +46,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
         "label": fiscal_year.label(year),
         "years": years,
         "fragment": sheet.fragment(table, told, today) if told["rows"] else "",
-        "differs": not former and told["rows"] != now["rows"],
+        "changes": [] if former else sheet.changed_rows(told["rows"], now["rows"]),
         "formers": formers,
         "former": former,
         "units": units,

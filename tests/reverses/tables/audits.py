@@ -155,7 +155,7 @@ PAIRS = [
         settled,
         draft_paper,
         lambda w: papers.drop_audit_paper(w.result, reason=REASON, actor=w.office),
-        stays={"AuditPaper gained status=dropped *": KEPT},
+        stays={"AuditPaper gained status=dropped *": KEPT, "Dispatch gained status=dropped *": KEPT},
     ),
     Pair(
         "submit_dispatch",

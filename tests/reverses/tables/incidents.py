@@ -115,7 +115,7 @@ PAIRS = [
         ),
         lambda w: statements.drop_statement(w.result, reason=REASON, actor=w.office),
         stays=dict.fromkeys(
-            ["Statement gained status=dropped *", "StatementSection gained *"],
+            ["Statement gained status=dropped *", "StatementSection gained *", "Dispatch gained status=dropped *"],
             "nothing is deleted: the draft stays, marked as dropped",
         ),
     ),

@@ -1,0 +1,34 @@
+"""New facts in a text that a person may have edited."""
+
+from difflib import SequenceMatcher
+
+from printing.prose.filling import TO_FILL
+
+CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
+
+
+def merged(drafted: str, typed: str, now: str) -> str:
+    """`typed` with each line in which `now` differs from `drafted` exchanged.
+
+    Where the person has rewritten such a line, their words stay, above a blank that keeps the paper from going out.
+    """
+    if typed in (drafted, now) or not typed.strip():
+        return now
+    old, new, left = drafted.splitlines(), now.splitlines(), []
+    lines = typed.splitlines()
+    for tag, start, end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        before, after = old[start:end], new[new_start:new_end]
+        at = _place(lines, before or old[max(start - 1, 0) : start])
+        if tag == "equal" or (_place(lines, after) is not None and (at is None or not before)):
+            continue
+        if not before:
+            at = len(lines) if at is None and start else 0 if at is None else at + 1
+        if at is None:
+            left.append(f"{CONFLICT}「{'／'.join(before)}」→「{'／'.join(after) or '削除'}」")
+        else:
+            lines[at : at + len(before)] = after
+    return "\n".join([*lines, *left])
+
+
+def _place(lines: list[str], run: list[str]) -> int | None:
+    return next((at for at in range(len(lines)) if run and lines[at : at + len(run)] == run), None)

@@ -1,0 +1,221 @@
+"""No kind of paper goes out on facts that have changed since it was made."""
+
+from datetime import time, timedelta
+from functools import partial
+from types import SimpleNamespace
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from audits.services.findings import add_finding
+from councils.agenda.services.agenda import add_block, add_item, put_on_agenda
+from councils.meetings.services.convening import convene_meeting
+from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
+from councils.models import BlockKind
+from councils.papers.services import NotDistributable, require_distributable
+from disclosures.letters.services import issue_letter
+from disclosures.requesters.services.people import edit_requester, unlock_requester
+from dispatches import kinds
+from dispatches.errors import NotApproved
+from dispatches.models import Mode
+from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
+from history.facts import REFRESH, FactsChanged
+from history.writing import SYSTEM
+from incidents.models import StatementKind
+from incidents.statements.services import issue_statement
+from organization.models import Role, Succession
+from reports.models import AnnualReport
+from reports.services.annual import issue_annual_report
+from tests.audits import test_audit_papers as audit_papers
+from tests.audits.factories import AuditItemFactory, planned
+from tests.audits.factories import settled as settled_audit
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
+from tests.councils.sittings import sitting
+from tests.disclosures import letters
+from tests.disclosures.factories import received
+from tests.dispatches.desk import TODAY, approved, browser, choose, office
+from tests.incidents import test_statements as statements
+from tests.incidents.factories import edited
+from tests.organization.factories import DepartmentFactory, person
+from tests.public.test_minutes import settled
+from tests.records.factories import proposal_in
+from tests.reports.factories import table_issued
+from tests.wards import shared
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+BY = {"on": TODAY, "actor": SYSTEM}
+
+
+def _desk():
+    letters.ward()
+    choose()
+    desk = office()
+    desk.auditor = person(Role.AUDITOR)
+    return desk
+
+
+_rows, desk = shared(_desk)
+
+
+def rename(department, name):
+    department.valid_to = TODAY
+    department.save_as(SYSTEM, action="reorganize", reason="組織改正")
+    heir = DepartmentFactory(name=name, parent=department.parent, valid_from=TODAY)
+    Succession(before=department, after=heir, on=TODAY).save_as(SYSTEM, action="reorganize", reason="組織改正")
+
+
+def paper(row, change, issue, label, **options):
+    return SimpleNamespace(row=row, change=change, issue=issue, label=label, options=options)
+
+
+def letter():
+    row = letters.edited(letters.drafted(letters.decided().case))
+
+    def move():
+        case = type(row.case).objects.get(pk=row.case_id)
+        moved = unlock_requester(case, reason="転居", actor=SYSTEM) | {"address": "練馬区見本町九丁目9番9号"}
+        edit_requester(case, person=moved, lock=case.lock, actor=SYSTEM)
+
+    return paper(row, move, lambda row: issue_letter(row, lock=row.lock, **BY), "宛先")
+
+
+def statement():
+    row = statements.complete(statements.drafted(kind=StatementKind.NOTICE))
+    issue = partial(statements.issued, on=TODAY)
+    return paper(row, partial(edited, row.incident, "150名分"), issue, "通知の対象者")
+
+
+def audit_paper():
+    AuditItemFactory()
+    settled_audit(planned(DepartmentFactory(name="住宅課")))
+    drafter = DepartmentFactory(name="公開課")
+    row = audit_papers.filled(audit_papers.drafted(person(Role.OFFICE, drafter)))
+    return paper(row, partial(rename, drafter, "情報政策課"), audit_papers.issued, "発出者")
+
+
+def convocation():
+    row = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室", starts_at=time(10))
+    issue = partial(convene_meeting, actor=SYSTEM)
+    return paper(row, partial(AppointmentFactory, term=row.term), issue, "宛先の委員")
+
+
+def minutes():
+    row = settled(sitting(members=3, present=3))
+
+    def change():
+        absent = row.meeting.attendances.first()
+        absent.came = False
+        absent.save_as(SYSTEM, action="record_presence")
+
+    return paper(row, change, partial(publish_minutes, actor=SYSTEM), "出席者（委員）")
+
+
+def annual_report():
+    def issue(row, day=TODAY):
+        return issue_annual_report(2024, issued_on=day, remark="注記", lock=row.lock, **BY)
+
+    table_issued(2024)
+    return paper(
+        AnnualReport.objects.of_year(2024), partial(received, statements.KNOWN), issue, "請求件数", remark="注記"
+    )
+
+
+PAPERS = {
+    "letter": letter,
+    "statement": statement,
+    "audit-paper": audit_paper,
+    "convocation": convocation,
+    "minutes": minutes,
+    "annual-report": annual_report,
+}
+
+
+def approve(code, row, desk, options):
+    dispatch = submit_paper(code, row, options=options, on=TODAY, actor=desk.clerk)
+    return approve_dispatch(dispatch, on=TODAY, actor=desk.auditor if code == "audit-paper" else desk.head)
+
+
+@pytest.mark.parametrize("kind", kinds.every(), ids=lambda kind: kind.code)
+def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(desk, kind):
+    """What has no addressee changes in a fact that it prints. The button takes it, and a new approval is needed."""
+    one, clerk = PAPERS[kind.code](), browser(desk.clerk)
+    dispatch = approve(kind.code, one.row, desk, one.options)
+    assert Standing.of(kind, kind.get(dispatch.row)).is_approved
+    one.change()
+    with refused(FactsChanged, one.label):
+        one.issue(kind.get(dispatch.row))
+    button = kind.refresh_url(one.row, dispatch)
+    for url in (kind.url(dispatch), kind.issue_url(dispatch)):
+        page = clerk.get(url).text
+        assert (one.label in page, page.count(f'action="{button}"')) == (True, 1), url
+    assert clerk.post(button).status_code == 303
+    row = kind.get(dispatch.row)
+    assert not Standing.of(kind, row).changes
+    if kind.code == "minutes":
+        assert row.members.count("委員") == one.row.members.count("委員") - 1
+        row = settle_minutes(send_minutes(row, actor=SYSTEM), actor=SYSTEM)
+    with refused(NotApproved):
+        one.issue(row)
+
+
+def test_a_paper_is_dated_at_its_issue_and_never_before_its_approval(desk):
+    release = statements.complete(statements.drafted(kind=StatementKind.PRESS_RELEASE))
+    before = statements.texts(release)
+    approved(release, desk)
+    release = issue_statement(release, issued_on=statements.KNOWN, lock=release.lock, **BY)
+    assert (release.paper_day, release.issued_on) == (TODAY, TODAY)
+    assert {key for key, text in statements.texts(release).items() if text != before[key]} == {"when"}
+    report = annual_report()
+    approve("annual-report", report.row, desk, report.options)
+    with refused(ValidationError, "決裁日"):
+        report.issue(report.row, TODAY - timedelta(1))
+
+
+def test_a_statement_names_the_successor_and_tells_what_happened_until_its_issue(desk):
+    report = statements.edited(statements.drafted(), title="手で書いた件名")
+    rename(report.incident.department, "後継課")
+    statements.event(report.incident, "令和6年5月20日", "下書きの日付より後の経緯")
+    edited(report.incident, "101名分", title="別の件名")
+    browser(desk.clerk).post(statements.page("redraft_section", report))
+    report.refresh_from_db()
+    assert (report.issuer.endswith("後継課"), report.title, report.paper_day) == (True, "手で書いた件名", TODAY)
+    assert "下書きの日付より後の経緯" in statements.texts(report)["course"]
+
+
+def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):
+    choose(Mode.NONE)
+    AuditItemFactory()
+    audit = planned(DepartmentFactory(name="住宅課"))
+    row = audit_papers.drafted()
+    row = audit_papers.filled(row, results=f"{row.results}\n手で書いた所見")
+    add_finding(audit, item=None, text="施錠の記録がない", due_on=None, **BY)
+    settled_audit(audit)
+    browser(desk.clerk).post(reverse("refresh_dispatch", args=[row.dispatch_key]))
+    row.refresh_from_db()
+    assert row.results.splitlines()[1:] == ["区民部 住宅課｜９月１０日｜施錠の記録がない", "手で書いた所見"]
+
+
+def test_an_agenda_follows_its_proposals_and_the_organization(desk):
+    choose(Mode.NONE)
+    meeting, proposal = convocation().row, proposal_in("accepted")
+    copied = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
+    block = add_block(meeting, kind=BlockKind.OTHER, actor=SYSTEM)
+    typed = add_item(block, title="手で書いた議題", presenter=f"事務局・{proposal.department.name}", actor=SYSTEM)
+    proposal.refresh_from_db()
+    proposal.title = "新しい件名"
+    proposal.save_as(SYSTEM, action="edit_proposal")
+    rename(proposal.department, "後継課")
+    with refused(FactsChanged, "説明担当課"):
+        convene_meeting(meeting, actor=SYSTEM)
+    with pytest.raises(NotDistributable, match=REFRESH):
+        require_distributable(meeting)
+    clerk, button = browser(desk.clerk), reverse("refresh_agenda", args=[meeting.pk])
+    page = clerk.get(reverse("view_agenda", args=[meeting.pk])).text
+    assert ("現在：新しい件名" in page, button in page) == (True, True)
+    assert clerk.post(button).status_code == 303
+    assert {one.pk: (one.title, one.presenter) for one in meeting.items.all()} == {
+        copied.pk: ("新しい件名", "後継課"),
+        typed.pk: ("手で書いた議題", "事務局・後継課"),
+    }

@@ -24,6 +24,7 @@ from history.writing import Actor, SystemActor
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
 from incidents.statements.merging import merged
+from incidents.statements.services import inherit_facts
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
 from organization.present_names import successor_names
@@ -179,7 +180,8 @@ def draft_correction(old: AuditPaper, sentence: str, on: date, actor: Actor) -> 
     title, overview = f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", f"{sentence}\n{old.overview}"
     paper = AuditPaper(**kept, title=title, overview=overview, paper_day=on, token=uuid4())
     paper.full_clean()
-    return paper.save_as(actor, action="draft_audit_paper")
+    inherit_facts(paper.PAPER_KIND, old, paper.save_as(actor, action="draft_audit_paper"), actor)
+    return paper
 
 
 def unfilled(paper: AuditPaper) -> list[str]:

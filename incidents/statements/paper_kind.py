@@ -38,7 +38,6 @@ class Statements(PaperKind):
     action, route, read_action = "issue_statement", "view_statement", "view_statement"
     ways = (Way.LETTER, Way.MAIL, Way.VISIT, Way.OTHER)
     can_be_corrected = is_dated_at_issue = True
-    refresh_action = "redraft_section"
 
     def describe(self, row: Any, options: Options) -> Description:
         title, organ = f"{row.get_kind_display()}　{row.incident.title}", organ_name(form_items.sender(row))
@@ -57,7 +56,7 @@ class Statements(PaperKind):
         services.take_facts(row, actor)
 
     def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
-        return reverse(self.refresh_action, args=[vars(row)["incident_id"], row.pk])
+        return reverse("redraft_section", args=[vars(row)["incident_id"], row.pk])
 
     def set_day(self, row: Statement, day: date) -> None:
         services.set_day(row, day)

@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.db.models import Model
 
 from common.wareki import format_date
 from dispatches import errors, kinds
@@ -367,7 +368,17 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     for place, one in enumerate([first, *old.sections.filter(is_removed=False).exclude(key=first.key)]):
         words = {name: getattr(one, name) for name in ("key", "heading", "style", "text", "drafted")}
         StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
+    inherit_facts(Statement.PAPER_KIND, old, row, actor)
     return row
+
+
+def inherit_facts(kind: str, old: Model, new: Model, actor: Actor) -> None:
+    """A correction has the words of `old`, so it is made from what that was made from."""
+    approvals.note_facts(kind, new, actor=actor, action="correct_dispatch")
+    dispatch, before = of_draft(kinds.get(kind), new), Dispatch.objects.of(kind, old.pk).first()
+    if before and before.made_from and before.key_id == dispatch.key_id:
+        dispatch.made_from = before.made_from
+        dispatch.save_as(actor, action="correct_dispatch")
 
 
 def _check_section(section: StatementSection) -> None:

@@ -19,6 +19,7 @@ from disclosures.requesters.services.people import edit_requester, unlock_reques
 from dispatches import kinds
 from dispatches.errors import NotApproved
 from dispatches.models import Mode
+from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
 from history.facts import REFRESH, FactsChanged
 from history.writing import SYSTEM
@@ -195,6 +196,10 @@ def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):
     browser(desk.clerk).post(reverse("refresh_dispatch", args=[row.dispatch_key]))
     row.refresh_from_db()
     assert row.results.splitlines()[1:] == ["区民部 住宅課｜９月１０日｜施錠の記録がない", "手で書いた所見"]
+    audit_papers.issued(row)
+    planned(DepartmentFactory(name="税務課"))
+    with refused(FactsChanged, "結果概要"):
+        audit_papers.issued(correct_dispatch(Dispatch.objects.get(pk=row.dispatch_key), **BY))
 
 
 def test_an_agenda_follows_its_proposals_and_the_organization(desk):

@@ -18,7 +18,7 @@ from disclosures.letters.services import issue_letter
 from disclosures.requesters.services.people import edit_requester, unlock_requester
 from dispatches import kinds
 from dispatches.errors import NotApproved
-from dispatches.models import Mode
+from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
 from history.facts import REFRESH, FactsChanged

@@ -13,8 +13,10 @@ class DispatchesConfig(AppConfig):
         from dispatches.services import approvals, upgrade
         from dispatches.shares import register_shares
         from history import actions
+        from notices import hourly
 
         actions.register(upgrade.ACTION, "発出簿への登載")
         actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
+        hourly.register(approvals.lapse_changed, "決裁済みの書類の確認")
         register_shares()
         post_migrate.connect(upgrade.after_migrate, sender=self)

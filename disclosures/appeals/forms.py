@@ -56,15 +56,20 @@ class PersonForm(CaseForm):
         given = self.cleaned_data
         if given.get("who") == _OTHER and given.get("name") == "":
             self.add_error("name", "氏名または名称を入力してください。")
-        elif given.get("who", _OTHER) != _OTHER and (given.get("name") or given.get("address")):
+        elif given.get("who", _OTHER) != _OTHER and (given.get("name") or self.has_stray_address()):
             self.add_error("who", "氏名や住所を入力するときは、「その他の第三者」を選択してください。")
         return given
+
+    def has_stray_address(self) -> bool:
+        """Whether an address was typed that nobody would get."""
+        return bool(self.cleaned_data.get("address"))
 
     @property
     def person(self) -> Person:
         """The one who was chosen."""
         given = self.cleaned_data
-        return Person(self.heard.get(given["who"]), given["name"], given["address"]) if "who" in given else Person()
+        heard = self.heard.get(given["who"]) if "who" in given else None
+        return Person(heard, given.get("name", ""), given["address"], given.get("postcode", ""))
 
 
 class FileInactionAppealForm(CaseForm):
@@ -96,12 +101,30 @@ class FileInactionAppealForm(CaseForm):
 class FileAppealForm(PersonForm, FileInactionAppealForm):
     """審査請求の受付; a third party appeals only against a disclosure."""
 
+    postcode = forms.CharField(label="郵便番号", required=False, max_length=10)
+    optional_notes = PersonForm.optional_notes | {
+        "address": "請求者の住所が変わったとき、その他の第三者のとき",
+        "postcode": "請求者の住所が変わったとき",
+    }
+
     def __init__(self, *args: Any, about: Outcome, **kwargs: Any) -> None:
         super().__init__(*args, about=about, **kwargs)
         if about.kind in SHOWING or in_force(about).discloses:
             self.offer_persons(about.case)
         else:
-            del self.fields["who"], self.fields["name"], self.fields["address"]
+            del self.fields["who"], self.fields["name"]
+            self.optional_notes = self.optional_notes | {"address": self.optional_notes["postcode"]}
+
+    def has_stray_address(self) -> bool:
+        """The requester may have moved."""
+        return bool(self.cleaned_data["who"]) and super().has_stray_address()
+
+    def clean(self) -> dict[str, Any]:
+        """Only the requester's address has a postcode of its own."""
+        given = super().clean()
+        if given.get("postcode") and (given.get("who") or given.get("address") == ""):
+            self.add_error("postcode", "郵便番号は、請求者の新しい住所とともに入力してください。")
+        return given
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

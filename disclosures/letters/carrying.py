@@ -1,7 +1,8 @@
 """What a new draft takes over from the one that it replaces (下書きの再作成).
 
 A draft notes a digest of each part as it was drafted. So a part that the person rewrote can be told from one that the
-facts or the layout have changed since: the first is kept, the second is new but for its blanks.
+facts or the layout have changed since: the first is kept, with the new facts in place of the old ones; the second is
+new but for its blanks.
 """
 
 from hashlib import sha256
@@ -9,10 +10,12 @@ from typing import Any
 
 from disclosures.letters import blanks
 from disclosures.letters.drafting import Words
+from history.facts import Fact, changes
 from printing.letterhead import SEALS
 from printing.prose.cleaning import clean
 from printing.prose.filling import TO_FILL, letters
 
+FACTS = "facts"  # disclosures.letters.sources
 _DRAFTED = "drafted"
 _HEAD = ("title", "seal", "to_postcode", "to_address", "to_name", "issuer", "lead")
 
@@ -41,8 +44,23 @@ def carry_over(old: Words, new: Words) -> None:
             part[key] = typed if is_chosen or is_added else _with_blanks(part[key], typed)
         elif _was_edited(old, name, typed):
             is_emptied = part.get("is_required") and not letters(typed)
-            is_kept = drafted[name] == new[_DRAFTED][name] and not is_emptied
-            part[key] = typed if is_kept else _with_blanks(part[key], typed)
+            updated, as_before = _with_new_facts(typed, part[key], old, new)
+            is_kept = drafted[name] == _digest(as_before) and not is_emptied
+            part[key] = updated if is_kept else _with_blanks(part[key], typed)
+
+
+def redrafted_parts(old: Words, new: Words) -> set[str]:
+    """The parts that are drafted otherwise now, as far as `old` has their digests."""
+    drafted = old.get(_DRAFTED, {})
+    return {name for name, (part, key) in _parts(new).items() if drafted.get(name) not in (None, _digest(part[key]))}
+
+
+def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str, str]:
+    """`typed` with the new facts, and `fresh` with the old ones: its digest shows whether nothing else changed."""
+    for one in changes(old.get(FACTS), [Fact(name, *pair) for name, pair in new.get(FACTS, {}).items()]):
+        if one.before and one.after and typed.count(one.before) == fresh.count(one.after) > 0:
+            typed, fresh = typed.replace(one.before, one.after), fresh.replace(one.after, one.before)
+    return typed, fresh
 
 
 def _parts(words: Words) -> dict[str, tuple[dict[str, Any], str]]:

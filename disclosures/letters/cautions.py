@@ -6,7 +6,7 @@ from common import municipality
 from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
-from disclosures.letters import offer, reasons
+from disclosures.letters import offer, reasons, sources
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind
@@ -17,6 +17,7 @@ from organization.municipality import organ_name
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
+    yield from sources.rewordings(words)
     yield from papers.doubts(letter, words)
     yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
@@ -32,7 +33,7 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
         sent = {
             organ_name(one.organ)
             for one in letters
-            if one.kind == kind and day and one.issued_on == day and one.sent_on
+            if one.kind == kind and day and one.sent_on and one.paper_day >= day
         }
         holders = [organ_name(organ) for organ in Holders(case).of_notices()] if sent else []
         if len(holders) > 1:

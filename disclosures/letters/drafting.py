@@ -33,6 +33,7 @@ SHARED = "letter-texts"
 OWN = "letter-own-"
 RECIPIENT = "letter-recipient"
 APPEAL, CONTACT = "appeal", "contact"
+COUNTED_FROM = "counted_from"
 Words = dict[str, Any]
 
 # A citation of the Act or its 施行令, however the layouts, grounds and policies spell it.
@@ -120,7 +121,6 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
-        words["decision"] = papers.drafted_from(letter)
         papers.add_changes(letter, words["sections"])
     if pages := pages_told(letter):
         words["marks"] = pages
@@ -128,21 +128,33 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
         for section in words["sections"]:
             if section["key"] == waiting.EXECUTION:
                 section["text"] += f"\n{waiting.sentence(first)}"
-    # To another body, by its name alone.
-    if letter.kind in (LetterKind.CONSULTATION, LetterKind.TRANSFER) or letter.layout_code == RECIPIENT:
+    if not has_address(letter):
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):
         _cite_the_assembly(words, shared.get("assembly_rule") or _ASSEMBLY_RULE)
     if letter.paper_day >= ACT_BEGINS:
         label = "" if "仮" in words["form_label"] else words["form_label"]
-        words |= {"receipt": facts["receipt"], "form_label": label, "terms": terms_told(letter)}
+        words |= {"receipt": facts["receipt"], "form_label": label}
     return words
 
 
-def terms_told(letter: Letter) -> str:
-    """What a notice about the deadline was drafted from, to see whether that has changed since."""
-    case = letter.case
-    return f"{case.extension_days} {case.rest_by}" if letter.kind in (LetterKind.EXTENSION, LetterKind.MASS) else ""
+def has_address(letter: Letter) -> bool:
+    """A letter to another body goes by its name alone."""
+    return letter.kind not in (LetterKind.CONSULTATION, LetterKind.TRANSFER) and letter.layout_code != RECIPIENT
+
+
+def places_of(letter: Letter) -> dict[str, set[str]]:
+    """The placeholders of its layout, by the key of their section; those of the head under ""."""
+    layout, shared = layout_of(letter), _layout(SHARED, layout_day(letter)).wording["texts"]
+    texts = {one["key"]: one["heading"] + one["text"] for one in layout.wording["sections"]}
+    texts[""] = layout.title + layout.wording["to"] + layout.wording["lead"]
+    expanded = {key: _PLACE.sub(lambda place: shared.get(place[1], place[0]), text) for key, text in texts.items()}
+    return {key: set(_PLACE.findall(text)) for key, text in expanded.items()}
+
+
+def counted_from(letter: Letter, words: Words) -> date:
+    """The day from which its periods run: its own date, unless it repeats or corrects an earlier notice."""
+    return date.fromisoformat(words[COUNTED_FROM]) if COUNTED_FROM in words else letter.paper_day
 
 
 def sample(layout: Layout) -> Words:

@@ -27,7 +27,9 @@ from disclosures.models import (
     Appeal,
     AppealParty,
     DisclosureRequest,
+    Document,
     EventKind,
+    Ground,
     Letter,
     LetterKind,
     Method,
@@ -37,7 +39,7 @@ from disclosures.models import (
     SpecialBasis,
     Withholding,
 )
-from disclosures.redaction.letters import with_pages
+from disclosures.redaction.letters import Paged, with_pages
 from organization.models import Assignment, Department, Role
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
@@ -58,23 +60,28 @@ _RULINGS = {
 _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", "decided_on"), "")
 
 
-def facts_of(letter: Letter, person: Mapping[str, str]) -> Facts:
+def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = True) -> Facts:
     """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
     case, holders = letter.case, Holders(letter.case)
     for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party):
         if row is not None:
             row.case = case
+    paged = with_pages(letter) if names_pages else _without_pages
     return dict.fromkeys(PLACES, "") | {
         **_request(letter, person, holders),
         **senders(letter.organ, letter.paper_day),
         **_times(letter),
-        **_decision(letter, holders),
+        **_decision(letter, holders, paged),
         **_request_to_correct(letter),
         **_recipient(letter),
         **_third_party(letter),
         **_appeal(letter, person, holders),
-        **_after_ruling(letter),
+        **_after_ruling(letter, paged),
     }
+
+
+def _without_pages(document: Document | None, part: str, ground: Ground | None) -> str:
+    return part
 
 
 def apply_by(case: DisclosureRequest, day: date) -> str:
@@ -161,7 +168,7 @@ def _execution(letter: Letter) -> Facts:
     }
 
 
-def _decision(letter: Letter, holders: Holders) -> Facts:
+def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
     """The writer's documents, what of them is withheld and why; a decision without a reason has theirs."""
     outcome, case = letter.outcome, letter.case
     if outcome is None:
@@ -171,7 +178,7 @@ def _decision(letter: Letter, holders: Holders) -> Facts:
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
     no_article = TO_FILL if is_outside_the_act(case, letter.organ) else ""
-    paged, by_key = with_pages(letter), {document.pk: document for document in documents}
+    by_key = {document.pk: document for document in documents}
     parts = {row.pk: paged(by_key[row.document_id], row.opened("part"), row.ground) for row in withheld}
     rows = [
         (numbers[row.document_id], parts[row.pk], _article(row) or no_article, row.opened("reason")) for row in withheld
@@ -203,24 +210,23 @@ def _reason(letter: Letter, kind: str, own: str, rows: Iterable[tuple[int, str, 
     return "\n".join(filter(None, [own, of_parts])) if names_parts or kind == OutcomeKind.REFUSED else own or of_parts
 
 
-def _after_ruling(letter: Letter) -> Facts:
+def _after_ruling(letter: Letter, paged: Paged) -> Facts:
     """What takes the place of the first decision's facts: in the notices of a new one, and in an appeal against it."""
     if letter.appeal is None:
         return {}
     if letter.follows_ruling:
-        return _OVERTURNED | _new_decision(letter, letter.appeal)
+        return _OVERTURNED | _new_decision(letter, letter.appeal, paged)
     if letter.kind == LetterKind.RULING_TOLD and letter.layout_code.endswith(LetterKind.THIRD_PARTY_TOLD):
         return _OVERTURNED | {"decided_on": _day(waits_since(letter))}
     if (decision := redecision_appealed(letter.appeal)) and decision.appeal:
-        return _OVERTURNED | _new_decision(letter, decision.appeal) | {"decided_on": _day(decision.decided_on)}
+        return _OVERTURNED | _new_decision(letter, decision.appeal, paged) | {"decided_on": _day(decision.decided_on)}
     return {}
 
 
-def _new_decision(letter: Letter, appeal: Appeal) -> Facts:
+def _new_decision(letter: Letter, appeal: Appeal, paged: Paged) -> Facts:
     """What the decision after its ruling withholds and why; nothing where it was not entered."""
     no_article = TO_FILL if is_outside_the_act(letter.case, letter.organ) else ""
     numbers = {document: number for number, document in enumerate(documents_of(appeal), 1)}
-    paged = with_pages(letter)
     rows = [
         (numbers.get(one.document, 1), paged(*one[:3]), one.ground.article if one.ground else no_article, one.reason)
         for one in parts_after(appeal)

@@ -10,12 +10,12 @@ from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import open_day
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import offer, waiting
+from disclosures.letters import offer, sources, waiting
 from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
-from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure, terms_told
-from disclosures.letters.subjects import subjects_of
+from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
+from history.facts import summary
 from organization.municipality import organ_name, signature
 from printing.prose.filling import is_unfilled, letters
 from web.obstacles import Obstacle
@@ -50,7 +50,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Obstacle]:
         )
     blank = unfilled(words)
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
-    wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words)]
+    wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words), *sources.departures(letter, words)]
     wrong += [Obstacle.in_field(*fault) for fault in papers.faults(letter, words)]
     wrong += [Obstacle.in_field(*fault) for fault in redaction.quotations(letter, words)]
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
@@ -125,18 +125,14 @@ def why_barred(case: DisclosureRequest, kind: str) -> str:
 
 def why_outdated(letter: Letter, words: Words) -> str:
     """A sentence where editing cannot mend a draft, and it has to be drafted again; else empty."""
-    if letter.paper_day >= ACT_BEGINS and "receipt" not in words:
+    if has_old_layout(letter, words):
         return "この下書きは、以前の様式で作成されています。"
-    writers = [subject.organ for subject in subjects_of(letter.case) if subject.is_told_by(letter)]
-    if letter.layout_code and writers and letter.organ not in writers:
-        return "下書きの作成後に、情報を保有する実施機関が変わりました。"
-    if writers and words.get("decision", "") != papers.drafted_from(letter):
-        return "下書きの作成後に、裁決に基づく決定の内容が変わりました。"
-    if writers and redaction.has_wrong_pages(letter, words):
-        return "下書きの作成後に、墨塗りのあるページが変わりました。"
-    if writers and words.get("terms", terms_told(letter)) != terms_told(letter):
-        return "下書きの作成後に、決定の期限が変わりました。"
-    return ""
+    return summary(found) if (found := sources.changes_of(letter, words)) else ""
+
+
+def has_old_layout(letter: Letter, words: Words) -> bool:
+    """Whether it was drafted before letters had a letterhead."""
+    return letter.paper_day >= ACT_BEGINS and "receipt" not in words
 
 
 def _has_blank(text: str) -> bool:

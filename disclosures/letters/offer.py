@@ -30,6 +30,15 @@ def problems_of(text: str, paper_day: date) -> Iterator[str]:
             yield "終了の時刻を、開始の時刻より後にしてください"
 
 
+def opening_on(text: str, since: date, day: date) -> str:
+    """`text` of a letter that moves from `since` to `day`: a period that would have begun by then begins on `day`."""
+    lines = text.split("\n")
+    for place, line in enumerate(lines):
+        for past in [one for one in days_in(line, since) if one < day and "実施できる日" in line]:
+            lines[place] = lines[place].replace(f"{format_date(past)}から", f"{format_date(day)}から")
+    return "\n".join(lines)
+
+
 def _minutes(half: str, hour: str, minute: str, half_past: str) -> int:
     hours = int(hour) + (12 if half == "午後" and int(hour) < 12 else 0)
     return hours * 60 + (30 if half_past else int(minute or 0))

@@ -5,13 +5,15 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Value, When
+from django.urls import reverse
 
-from disclosures.letters import cautions, services
+from disclosures.letters import cautions, services, sources
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Ruling
 from disclosures.requesters.services.people import note_look
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
+from history.facts import ChangedFact
 from history.writing import Actor
 from organization.municipality import organ_name
 
@@ -25,7 +27,8 @@ class Letters(PaperKind):
     code, label, model = Letter.PAPER_KIND, "通知書等", Letter
     action, route, read_action = "issue_letter", "view_letter", "view_letter"
     ways = (Way.LETTER, Way.VISIT, Way.MAIL, Way.OTHER)
-    can_be_corrected = True
+    can_be_corrected = is_dated_at_issue = True
+    refresh_action = "redraft_letter"
 
     def get(self, key: int) -> Any:
         return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
@@ -40,6 +43,15 @@ class Letters(PaperKind):
     def page(self, row: Any, options: Options) -> str:
         row.opened_words = services.words_of(row)
         return finished_page(services.SHEET, row, row.paper_day)
+
+    def changes(self, row: Letter, dispatch: Dispatch) -> list[ChangedFact]:
+        return [] if row.case.key.erased_at else sources.changes_of(row, services.words_of(row))
+
+    def refresh_url(self, row: Any, dispatch: Dispatch) -> str:
+        return reverse(self.refresh_action, args=[row.case_id, row.pk])
+
+    def set_day(self, row: Letter, day: date) -> None:
+        services.set_day(row, day)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         services.require_ready(row, on, actor)

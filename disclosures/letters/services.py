@@ -25,8 +25,9 @@ from disclosures.cases.services.rows import WrongDay, locked, require_day
 from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.decisions.services.transfers import require_transferred
 from disclosures.execution.services.third_parties import is_told, tell_third_party
-from disclosures.letters import carrying, drafting
-from disclosures.letters.drafting import Words
+from disclosures.letters import carrying, drafting, offer, sources, waiting
+from disclosures.letters.days import EXECUTE_ON
+from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import gaps_of, unfilled, why_barred, why_outdated
 from disclosures.letters.naming import Telling, telling
@@ -40,6 +41,7 @@ from dispatches.services.afterwards import correction_sentence, note_correction
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError
+from history.facts import FactsChanged
 from history.writing import Actor
 from organization.municipality import signature
 
@@ -69,11 +71,11 @@ class Incomplete(DomainError):
         super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(headings)}")
 
 
-class Outdated(DomainError):
+class Outdated(FactsChanged):
     """A draft that no longer fits its request or today's layouts."""
 
     def __init__(self, why: str) -> None:
-        super().__init__(f"{why}「下書きを再作成」を押してください。")
+        DomainError.__init__(self, f"{why}通知書のページで、下書きを最新の内容にしてください。")
 
 
 class AuthorityLost(DomainError):
@@ -142,11 +144,18 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
         raise NothingToTell
     subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
     replaced = _replaced_by(old)
+    approvals.void(Letter.PAPER_KIND, old, actor=actor, action="redraft_letter")
     issues.drop(old, actor=actor, action="redraft_letter")
     if (there := _standing_draft(old.case, subject)) is not None:
         return there
-    new, words = _new_letter(old.case, subject, old.paper_day, actor)
-    carrying.carry_over(words_of(old), words)
+    typed = words_of(old)
+    if replaced is not None:
+        sources.keep_periods(typed, replaced.paper_day)
+    new, words = _new_letter(old.case, subject, counted_from(old, typed), actor)
+    if replaced is not None:
+        sources.keep_periods(words, new.paper_day)
+        _move(new, words, old.paper_day)
+    carrying.carry_over(typed, words)
     if replaced is not None and replaced.citation not in words["lead"]:
         words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
@@ -166,14 +175,14 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
         raise NothingToTell
     if _standing_draft(case, subject) is not None:
         raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
-    new, words = _new_letter(case, subject, old.paper_day, actor)
     typed = words_of(old)
+    new, words = _new_letter(case, subject, counted_from(old, typed), actor)
     if earlier := Dispatch.objects.of(Letter.PAPER_KIND, old.pk).exclude(replaces=None).first():
         typed["lead"] = typed["lead"].replace(correction_sentence(earlier.replaces), "").strip()
     carrying.carry_over(typed, words)
-    if words["issuer"] == signature(new.organ, old.paper_day):
-        words["issuer"] = signature(new.organ, on)
-    new.paper_day, words["lead"] = on, f"{sentence}\n{words['lead']}"
+    sources.keep_periods(words, new.paper_day)
+    _move(new, words, on)
+    words["lead"] = f"{sentence}\n{words['lead']}"
     _seal(new, words)
     new.full_clean()
     return new.save_as(actor, action="draft_letter")
@@ -189,7 +198,51 @@ def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, acto
     letter = subject.letter(case)
     letter.paper_day, letter.layout_code = paper_day, drafting.choose_code(letter)
     person = look_at_requester(case, purpose=f"{letter.get_kind_display()}の作成", actor=actor)
-    return letter, carrying.with_digests(drafting.draft(letter, person))
+    return letter, sources.with_snapshot(letter, carrying.with_digests(drafting.draft(letter, person)), person)
+
+
+def _move(letter: Letter, words: Words, day: date) -> None:
+    """Give an unsaved draft another date; its signer and the days that are counted from it follow."""
+    before, signed = _counted_days(letter, words), signature(letter.organ, letter.paper_day)
+    letter.paper_day = day
+    after, signs = _counted_days(letter, words), signature(letter.organ, day)
+    if words["issuer"] == signed:
+        words["issuer"] = signs
+    if (stored := words.get(carrying.FACTS)) and stored["signature"][1] == signed:
+        stored["signature"][1] = signs
+    for section in words["sections"]:
+        if old := before.get(section["key"]):
+            section["text"] = section["text"].replace(old, after[section["key"]])
+
+
+def _counted_days(letter: Letter, words: Words) -> dict[str, str]:
+    """By the key of the section that prints each."""
+    first = waiting.execution_day(letter, waiting.waits_since(letter)) if letter.is_to_third_party else None
+    application = apply_by(letter.case, counted_from(letter, words))
+    return {"application": application, EXECUTE_ON: format_date(first) if first else ""}
+
+
+def set_day(letter: Letter, day: date) -> None:
+    """For `issues.issue`: date an approved draft, unsaved. Raises DomainError where its text does not fit `day`."""
+    words, drafted_on = words_of(letter), letter.paper_day
+    letter.paper_day = day
+    try:
+        _check_day(letter)
+    except (OtherDay, ValidationError):  # the request has it as told on the draft's day
+        sources.keep_periods(words, drafted_on)
+    letter.paper_day = drafted_on
+    _move(letter, words, day)
+    for section in words["sections"]:
+        if section["key"] == waiting.EXECUTION:
+            section["text"] = offer.opening_on(section["text"], drafted_on, day)
+    drafting.layout_of(letter)
+    if unfit := [one.label for one in gaps_of(letter, words) or sources.changes_of(letter, words)]:
+        raise DomainError(
+            f"{format_date(day)}付けでは、「{'」「'.join(dict.fromkeys(unfit))}」の記載が合わなくなります。"
+            "書類の日付とその項目を編集して、改めて決裁を受けてください。"
+        )
+    _seal(letter, words)
+    letter.opened_words = words  # the PDF is printed from these
 
 
 def _refuse_barred(case: DisclosureRequest, kind: str) -> None:
@@ -222,14 +275,11 @@ def edit_letter(
     words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
     if "title" in head and carrying.has_own_title(words):
         words["title"] = head["title"]
-    if paper_day != row.paper_day and words["issuer"] == signature(row.organ, row.paper_day):
-        words["issuer"] = signature(row.organ, paper_day)
-    before, after = (apply_by(row.case, day) for day in (row.paper_day, paper_day))
     for section in words["sections"]:
         section["text"] = texts.get(section["key"], section["text"])
-        if section["key"] == "application" and before:
-            section["text"] = section["text"].replace(before, after)
-    row.number, row.paper_day = number, paper_day
+    if paper_day != row.paper_day:
+        _move(row, words, paper_day)
+    row.number = number
     drafting.layout_of(row)  # a day without a layout could not be printed
     _seal(row, words)
     row.full_clean()
@@ -241,8 +291,9 @@ def edit_letter(
 def issue_letter(
     letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: Particulars = NO_PARTICULARS
 ) -> Letter:
-    """通知書等の発出 on the day that the paper bears; `on` is today. What it tells counts as told once it is sent.
+    """通知書等の発出 on the day that the paper bears, which an approval moves (`set_day`); `on` is today.
 
+    What it tells counts as told once it is sent.
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
     AuthorityLost, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, NotApproved, ValidationError, and
     what the told step raises.

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -10,6 +11,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
+from common.views import go_to
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
@@ -17,10 +19,10 @@ from disclosures.cases.steps.progress import TO_EDITOR, TO_ISSUE
 from disclosures.cases.views.answering import RequestFormView, admit, find_request
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
-from disclosures.letters import cautions, services
+from disclosures.letters import cautions, services, sources
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
-from disclosures.letters.gaps import gaps_of, why_barred, why_outdated
+from disclosures.letters.gaps import gaps_of, has_old_layout, why_barred, why_outdated
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
@@ -31,6 +33,7 @@ from disclosures.requesters.views.guarding import ConfidentialMixin, confidentia
 from dispatches.models import Mode, approval_mode
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
+from history.facts import summary
 from organization import rules
 from organization.municipality import organ_name
 from printing import glyphs, output, pdf
@@ -95,6 +98,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "mark": LETTERS.marks([letter.pk]).get(letter.pk, ""),
         "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
+        "new_addressee": sources.new_addressee(letter, letter.opened_words),
         "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
         **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),
     }
@@ -125,6 +129,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
     return {
         "gaps": _gaps(letter, words),
         "outdated": why_outdated(letter, words),
+        "has_old_layout": has_old_layout(letter, words),
         "telling": telling,
         "notes": notes,
         "warnings": list(cautions.warnings_of(letter, words)),
@@ -148,7 +153,19 @@ def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 @require_GET
 def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """宛名の印刷 for a window envelope."""
-    return _print(request, _find(request, "print_address", pk, number), ADDRESS, "宛名の印刷")
+    letter = _find(request, "print_address", pk, number)
+    return _refusal(request, letter) or _print(request, letter, ADDRESS, "宛名の印刷")
+
+
+def _refusal(request: HttpRequest, letter: Letter) -> HttpResponse | None:
+    """A label or an enclosure bears no mark of a draft, so none is printed from facts that have changed."""
+    if letter.case.key.erased_at:
+        return None
+    words = services.words_of(letter)
+    if not (found := sources.changes_of(letter, words) or sources.new_addressee(letter, words)):
+        return None
+    messages.error(request, f"{summary(found)}通知書を最新の内容にしてから、出力してください。")
+    return go_to(request, letter.get_absolute_url())
 
 
 @confidential
@@ -168,6 +185,8 @@ def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     letter = _find(request, "print_enclosure", pk, number)
     if not (kind := enclosure_of(letter)):
         raise Http404
+    if refusal := _refusal(request, letter):
+        return refusal
     words = services.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
 
     def printed(allow_missing: bool) -> bytes:

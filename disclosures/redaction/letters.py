@@ -13,6 +13,7 @@ from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import quoted
 from disclosures.redaction.parts import part_key
 
+Paged = Callable[[Document | None, str, Ground | None], str]
 _QUOTING = ("documents", "withheld", "reason", "purpose")  # the sections in which the office describes the records
 _SHORTEST_RANGE = 3
 
@@ -30,7 +31,7 @@ def pages_told(letter: Letter) -> list[list[int]]:
     return [row for draft in _drafts(letter) if not draft.unfinished for row in draft.named_pages]
 
 
-def with_pages(letter: Letter) -> Callable[[Document | None, str, Ground | None], str]:
+def with_pages(letter: Letter) -> Paged:
     """A function that puts 「1、3ページ」 before the wording of a part."""
     told = pages_told(letter)
 

@@ -1,7 +1,7 @@
 """決裁: asked for, given, returned, withdrawn, voided by an edit, or recorded as made elsewhere."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from functools import cached_property
 from hashlib import sha256
 from typing import Any
@@ -12,6 +12,7 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils.html import strip_tags
 
+from common import failures
 from common.wareki import format_date
 from dispatches import kinds
 from dispatches.errors import NotApprover, OtherStage
@@ -280,6 +281,12 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
         save(dispatch, SYSTEM, LAPSE)
 
 
+def lapse_changed(now: datetime) -> None:
+    """Each hour, so that an approver is notified though nobody touches the paper."""
+    approved = Dispatch.objects.filter(status=Status.DRAFT, approval=Approval.APPROVED, key__erased_at=None)
+    failures.each(list(approved), lapse_if_changed)
+
+
 def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
     """For a service that has saved a new draft: store what it was made from. Submitting does so at the latest."""
     dispatch = of_draft(kinds.get(kind), row)
@@ -295,6 +302,8 @@ def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
     kind = dispatch.paper_kind
     if dispatch.status != Status.DRAFT:
         raise OtherStage("下書きではないため、最新の内容は反映できません。")
+    if kind.refresh_action != "refresh_dispatch":
+        raise OtherStage(f"{kind.label}のページで、最新の内容を反映してください。")
     if kind.changes(row, dispatch):
         void(kind.code, row, actor=actor, action="refresh_dispatch")
         kind.take_facts(row, on, actor)

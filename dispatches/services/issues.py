@@ -104,6 +104,8 @@ def _day_at_issue(standing: Standing, given: Particulars, on: date) -> date | No
     dispatch, drafted = standing.dispatch, standing.kind.describe(standing.row, standing.options).day
     if dispatch.approved_on is None:
         return None
+    if dispatch.approval == Approval.RECORDED and not (given.sent_on or given.sends_later):
+        return None  # it is said to have left as dated, and refused if that is before the approval
     if drafted >= dispatch.approved_on and (dispatch.approval != Approval.APPROVED or given == NO_PARTICULARS):
         return None
     day = on if given.sends_later else min(given.sent_on or on, on)

@@ -127,7 +127,8 @@ DISCLOSURES |= {
     "read_request_subject": Rule(
         "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=READS
     ),
-    "edit_requester": Rule("請求者の氏名・住所の編集", _NOT_CLOSED, only=EDITS),
+    # Letters still go out after the closing.
+    "edit_requester": Rule("請求者の氏名・住所の編集", _office(OPEN, DECIDED, WITHDRAWN, CLOSED), only=EDITS),
     "record_request_fee": Rule("開示請求の手数料の登録", _NOT_CLOSED, only=EDITS),
     "ask_request_correction": Rule("補正の求め", _office(OPEN), reverse="take_back_request_correction"),
     "settle_request_correction": Rule("補正の完了", _office(OPEN), only=EDITS),

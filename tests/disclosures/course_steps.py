@@ -1,5 +1,6 @@
 """The steps of a request's state machine (tests/courses.py)."""
 
+import re
 from datetime import timedelta
 
 from django.db import transaction
@@ -22,12 +23,13 @@ from disclosures.letters import services as letters
 from disclosures.letters.subjects import course_subjects
 from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
-from disclosures.requesters.services import representation
+from disclosures.requesters.services import people, representation
 from dispatches.models import Approval
 from dispatches.services import approvals
 from dispatches.services.issues import Particulars
 from printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
+from tests.disclosures.factories import PERSON
 from tests.disclosures.steps import answered, asked, decided, documented, executed, name_withheld
 from tests.dispatches.sending import WHY, Sending, dispatches
 
@@ -76,6 +78,14 @@ def some_documents(case, which):
 
 def said(letter):
     return letter.number, letter.paper_day, str(letters.words_of(letter))
+
+
+def undated(letter):
+    """What is approved: the date is set at the issue, and the days counted from it follow."""
+    words = letters.words_of(letter)
+    texts = {one["key"]: one["text"] for one in words["sections"]}
+    texts |= {key: re.sub(r"令和\d+年\d+月\d+日", "", texts[key]) for key in {"application", "execute_on"} & set(texts)}
+    return letter.number, [words[name] for name in letters.HEAD], texts
 
 
 class RequestSteps(Sending, Course):
@@ -130,6 +140,12 @@ class RequestSteps(Sending, Course):
     def record_request_fee(self, case, paid):
         given = {"request_fee": 300, "fee_waived": None, "waiver_reason": "", "lock": case.lock}
         fees.record_request_fee(case, fee_paid_on=self.day if paid else None, **given, **self.by)
+
+    @step(when=lambda case: not case.erased_on, weight=1.5, address=["転居先町9-9-9", PERSON["address"]])
+    def edit_requester(self, case, address):
+        """A change of address, and back."""
+        person = PERSON if case.erased_on else people.person_of(case)
+        people.edit_requester(case, person=person | {"address": address}, lock=case.lock, actor=self.actor)
 
     @step(lambda course: course.ward.departments)
     def refer_request(self, department):
@@ -303,7 +319,7 @@ class RequestSteps(Sending, Course):
     @step(dispatches, lambda row: row.stage == Approval.REQUESTED, weight=8)
     def approve_dispatch(self, dispatch):
         approvals.approve_dispatch(dispatch, on=self.today, actor=self.approver)
-        self.memory.approved[dispatch.row] = said(self.papers().get(pk=dispatch.row))
+        self.memory.approved[dispatch.row] = undated(self.papers().get(pk=dispatch.row))
 
     @step(dispatches, lambda row: row.stage in (Approval.REQUESTED, Approval.APPROVED))
     def return_dispatch(self, dispatch):

@@ -6,14 +6,17 @@ from types import SimpleNamespace
 import pytest
 
 from disclosures.cases.holders import Holders
+from disclosures.letters.drafting import draft
+from disclosures.letters.services import words_of
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, Proves, RequestStatus, Ruling
-from disclosures.requesters.services.people import Proof
+from disclosures.requesters.services.people import Proof, person_of
 from dispatches.models import Status
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role
+from printing.prose.filling import TO_FILL
 from tests.courses import every_write_refused
-from tests.disclosures.course_steps import RequestSteps, said
+from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
 from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
@@ -32,7 +35,8 @@ REFUSED = f"{FOUND} decide_request:kind=refused notify_outcome"
 HEARD = f"{REFUSED} file_appeal consult_appeal report_appeal"
 OPPOSED = "disclosure edit_documents ask_third_party answer_third_party decide_request:kind=full notify_outcome"
 DRAFTED = "disclosure decide_request:kind=existence_refused draft_letter"
-ISSUED = f"{DRAFTED} submit_dispatch approve_dispatch issue_letter:later=True"
+APPROVED = "submit_dispatch approve_dispatch"
+ISSUED = f"{DRAFTED} {APPROVED} issue_letter:later=True"
 
 
 def _ward():
@@ -66,6 +70,7 @@ class RequestCourse(RequestSteps):
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
         f"{DRAFTED} drop_letter",
         f"{ISSUED} cancel_dispatch",
+        f"{DRAFTED} {APPROVED} edit_requester redraft_letter {APPROVED} issue_letter",
         f"{ISSUED} record_sending correct_dispatch edit_letter submit_dispatch approve_dispatch issue_letter",
         *(f"disclosure decide_request:kind={kind}" for kind in ("absent", "dismissed", "transferred")),
         *(f"correction decide_request:kind={kind}" for kind in ("accepted", "partly_accepted", "declined")),
@@ -122,10 +127,22 @@ class RequestCourse(RequestSteps):
         assert papers.browser(self.ward.people["office"]).get(self.case.get_absolute_url()).status_code == 200
 
     def issued_letters_were_approved_and_stay(self, case):
-        now = {one.pk: said(one) for one in case.letters.filter(status=LetterStatus.ISSUED)}
-        assert now == {pk: self.memory.approved.get(pk) for pk in now}
+        issued = list(case.letters.filter(status=LetterStatus.ISSUED))
+        now = {one.pk: said(one) for one in issued}
+        for letter in (one for one in issued if one.pk not in self.memory.issued):
+            assert undated(letter) == self.memory.approved.get(letter.pk)
+            assert letter.paper_day >= papers.dispatch_of(letter).approved_on
+            self.it_was_issued_with_the_present_facts(letter)
         assert self.memory.issued.items() <= now.items()
         self.memory.issued = now
+
+    def it_was_issued_with_the_present_facts(self, letter):
+        """Against a fresh draft, and not by the comparison that the services use."""
+        fresh, words = draft(letter, person_of(letter.case)), words_of(letter)
+        assert [words[name] for name in ("to_name", "to_address")] == [fresh["to_name"], fresh["to_address"]]
+        known = {one["key"]: one["text"] for one in fresh["sections"] if one["key"] in ("subject", "documents", "due")}
+        typed = {one["key"]: one["text"] for one in words["sections"]}
+        assert {key: text for key, text in known.items() if TO_FILL not in text}.items() <= typed.items()
 
     def decided_documents_stay(self, case):
         now = {outcome.pk: [] for outcome in case.outcomes.standing()}

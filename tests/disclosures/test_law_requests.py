@@ -460,7 +460,7 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     letter = edited(drafted(case, LetterKind.EXTENSION, ON))
     assert text(letter, "due") == "10日間延長し、令和6年7月13日までとします。"
     extend_request(case, extension_days=20, lock=case.lock, **given)
-    with pytest.raises(letters.Outdated, match="期限が変わりました"):
+    with pytest.raises(letters.Outdated, match="決定の期限、延長する日数が変わりました"):
         issued(letter)
     old = letters.redraft_letter(letter, actor=SYSTEM)
     words = {name: value for name, value in letters.words_of(old).items() if name not in ("receipt", "terms")}

@@ -80,7 +80,7 @@ def test_only_what_the_head_has_approved_goes_out(desk):
         approve_dispatch(dispatch, seen="another page", on=TODAY, actor=desk.head)
     approve_dispatch(dispatch, on=TODAY, actor=desk.head)
     assert lead(desk.letter).button.label == "通知書を発出"
-    assert issue(desk.letter).sent_on == desk.letter.paper_day == notified_on(desk.letter)
+    assert issue(desk.letter).sent_on == TODAY == notified_on(desk.letter)
 
 
 def test_whatever_touches_the_draft_voids_its_approval(desk):

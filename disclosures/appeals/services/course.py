@@ -16,6 +16,7 @@ from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
+from disclosures.requesters.services.people import move_requester
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -38,6 +39,7 @@ def file_appeal(
 ) -> Appeal:
     """審査請求の受付, by the requester unless `appellant` is another; `organ`: against which of several holders.
 
+    An address of the requester replaces the one that the request has, so that every later letter goes there.
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
@@ -49,6 +51,9 @@ def file_appeal(
     appellant = appellant or Person()
     if not appellant.is_requester and not in_force(outcome, filed_on).discloses:
         raise ValidationError({"who": "第三者の審査請求は、開示する決定について登録します。"})
+    if appellant.is_requester and appellant.address.strip():
+        move_requester(outcome.case, appellant.postcode, appellant.address, actor, "file_appeal")
+        appellant = Person()
     appeal = Appeal(case=outcome.case, outcome=outcome, filed_on=filed_on, organ=organ)
     return _file(appeal, appellant, {"claim": claim, "grounds": grounds}, actor, "file_appeal")
 

@@ -31,6 +31,7 @@ class Person:
     third_party: ThirdParty | None = None
     name: str = ""
     address: str = ""
+    postcode: str = ""  # of the requester
 
     @property
     def is_requester(self) -> bool:

@@ -87,7 +87,7 @@ class Progress:
         """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
         issued = self._letters(subject, LetterStatus.ISSUED)
-        if not any(paper_day in (None, one.paper_day) for one in issued):  # a correction bears a later day
+        if not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval moves its date on
             issued = []
         if sent := [one.sent_on for one in issued if one.sent_on]:
             shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)

@@ -5,7 +5,7 @@ from common.wareki import format_date
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import APPLICATION, OPINION, blank_form
 from disclosures.decisions.outcomes import SHOWING
-from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
+from disclosures.letters.drafting import CONTACT, Words, counted_from, tells_disclosure
 from disclosures.letters.facts import apply_by
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from organization.municipality import organ_name
@@ -34,7 +34,9 @@ def enclosure_html(letter: Letter, words: Words) -> str:
         "organ": organ_name(letter.organ),
         "notice": f"{format_date(letter.paper_day)}付け　{letter.number}",
         "information": texts.get("information") or "\n".join(cells[min(1, len(cells) - 1)] for cells in rows),
-        "reply_by": texts.get("answer_by", "") if kind == OPINION else apply_by(letter.case, letter.paper_day),
+        "reply_by": texts.get("answer_by", "")
+        if kind == OPINION
+        else apply_by(letter.case, counted_from(letter, words)),
         "reply_to": texts.get(CONTACT, ""),
         "number": letter.case.number,
     }

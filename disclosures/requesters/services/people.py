@@ -86,6 +86,16 @@ def edit_requester(
     return case.save_as(actor, action="edit_requester")
 
 
+def move_requester(case: DisclosureRequest, postcode: str, address: str, actor: Actor, action: str) -> None:
+    """A new address, for a service that has locked the request. Raises ValidationError, CaseKeyErased."""
+    person = person_of(case)
+    if address.strip() != person["address"] or postcode not in ("", person["postcode"]):
+        del person["birth_date"]
+        write_person(case, person | {"postcode": postcode, "address": address}, actor, action)
+        case.check_lock(case.lock)  # an editor that is open with the old address gets a conflict
+        case.save_as(actor, action=action)
+
+
 def read_data_subject(case: DisclosureRequest, *, purpose: str, actor: Actor, action: str) -> dict[str, str]:
     """Name, reading, address and birth date of the person whose data is asked for; never of a representative.
 
@@ -112,6 +122,11 @@ def _note_look(case: DisclosureRequest, purpose: str, actor: Actor, action: str,
 
 def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reason: str = "") -> dict[str, str]:
     _note_look(case, purpose, actor, action, reason)
+    return person_of(case)
+
+
+def person_of(case: DisclosureRequest) -> dict[str, str]:
+    """PERSON in clear, for a comparison. No look is logged: whoever shows any of it logs one. Raises CaseKeyErased."""
     identity = RequesterIdentity.objects.get(case=case)
     identity.case = case
     return {name: identity.opened(name) for name in PERSON}

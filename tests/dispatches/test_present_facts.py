@@ -1,0 +1,212 @@
+"""A letter follows the facts that it was made from, and is dated at its issue."""
+
+import json
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from disclosures.cases.services.closing import close_request
+from disclosures.deadlines.services.extending import extend_request
+from disclosures.decisions.services.deciding import notify_outcome
+from disclosures.letters.cautions import warnings_of
+from disclosures.letters.facts import apply_by
+from disclosures.letters.gaps import why_outdated
+from disclosures.letters.services import Incomplete, issue_letter, redraft_letter, words_of
+from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
+from disclosures.requesters.services.people import edit_requester, person_of
+from dispatches.errors import NotApproved, OtherStage
+from dispatches.models import Mode
+from dispatches.services.afterwards import correct_dispatch
+from dispatches.services.approvals import approve_dispatch, lapse_changed
+from dispatches.services.issues import Particulars
+from history.errors import DomainError
+from history.facts import Fact, FactsChanged, changes, snapshot
+from history.writing import SYSTEM
+from notices.models import Notice
+from tests.disclosures import steps
+from tests.disclosures.dump import whole_database
+from tests.disclosures.factories import received
+from tests.disclosures.letters import asked, decided, drafted, edited, text, ward
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.incidents.pages import boxes
+from tests.printing.papers import fold, text_of
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+DAY, NEW = timedelta(days=1), "転居先町9-9-9"
+
+
+def _letter_and_desk():
+    ward()
+    choose()
+    desk = office()
+    desk.letter = edited(drafted(decided(OutcomeKind.FULL).case), purpose="健康相談のため")
+    return desk
+
+
+_rows, desk = shared(_letter_and_desk)
+
+
+def moved(case, **person):
+    case = DisclosureRequest.objects.get(pk=case.pk)
+    edit_requester(case, person=person_of(case) | (person or {"address": NEW}), lock=case.lock, actor=SYSTEM)
+
+
+def issue(letter, on=TODAY, **particulars):
+    letter = Letter.objects.get(pk=letter.pk)
+    return issue_letter(letter, lock=letter.lock, on=on, actor=SYSTEM, particulars=Particulars(**particulars))
+
+
+def url(route, letter):
+    return reverse(route, args=[letter.case_id, letter.pk])
+
+
+def lapses(user):
+    return Notice.objects.filter(user=user, text__contains="決裁が無効").count()
+
+
+def test_a_personal_snapshot_has_only_digests_and_compares_nothing_after_the_erasure(desk):
+    key, before, after = desk.letter.case.key, [Fact("to", "宛先", "旧住所")], [Fact("to", "宛先", NEW)]
+    stored = snapshot(before, key)
+    assert "旧住所" not in str(stored)
+    assert [(one.label, one.after) for one in changes(stored, after, key)] == [("宛先", "")]
+    assert changes(stored, [*before, Fact("later", "後の版の項目", "値")], key) == changes({}, after, key) == []
+    key.erase(timezone.now())
+    assert changes(stored, after, key) == []
+
+
+def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_address(desk):
+    clerk, old = browser(desk.clerk), desk.letter
+    approved(old, desk)
+    form = boxes(clerk, url("issue_letter", old))
+    moved(old.case)
+    for page in (clerk.get(url(route, old)).text for route in ("view_letter", "issue_letter")):
+        assert (f"現在：{NEW}" in page, page.count(url("redraft_letter", old))) == (True, 1)
+    for route in ("print_address", "print_enclosure"):
+        assert clerk.get(url(route, old))["Location"] == old.get_absolute_url()
+    assert lapses(desk.head) == 0
+    assert clerk.post(url("issue_letter", old), form).status_code == 422
+    assert (old.stage, lapses(desk.head), lapses(desk.clerk)) == ("draft", 1, 1)
+    assert clerk.post(url("redraft_letter", old)).status_code == 303
+    new = old.case.letters.get(status="draft")
+    assert (words_of(new)["to_address"], text(new, "purpose"), new.number) == (NEW, "健康相談のため", old.number)
+    with refused(NotApproved):
+        issue(new)
+    approved(new, desk)
+    assert issue(new).stage == "sent"
+    assert NEW not in whole_database()
+
+
+def test_a_letter_that_differs_is_neither_submitted_nor_approved_nor_issued(desk):
+    dispatch = submitted(desk.letter, desk)
+    moved(desk.letter.case, name="見本　改姓")
+    with refused(OtherStage, "宛先の氏名"):
+        approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    with refused(FactsChanged, "宛先の氏名"):
+        submitted(desk.letter, desk)
+    choose(Mode.NONE)
+    with refused(FactsChanged, "宛先の氏名"):
+        issue(desk.letter)
+
+
+def test_the_approver_is_notified_once_whatever_ends_the_approval(desk):
+    approved(desk.letter, desk)
+    moved(desk.letter.case, phone="00-0000-9999")  # which the letter does not print
+    lapse_changed(timezone.now())
+    assert (desk.letter.stage, lapses(desk.head)) == ("approved", 0)
+    for change in (edited, lambda row: redraft_letter(row, actor=SYSTEM), lambda row: moved(row.case)):
+        with rolled_back():
+            change(desk.letter)
+            lapse_changed(timezone.now())
+            lapse_changed(timezone.now())
+            assert (dispatch_of(desk.letter).approval, lapses(desk.head)) == ("", 1)
+
+
+def test_a_rewritten_section_keeps_its_words_and_takes_the_new_fact(desk):
+    given = {"extended_on": desk.letter.paper_day, "extension_reason": "確認のため。", "on": TODAY, "actor": SYSTEM}
+    case = asked()
+    case = extend_request(case, extension_days=10, lock=case.lock, **given)
+    letter = drafted(case, LetterKind.EXTENSION)
+    letter = edited(letter, reason=f"{text(letter, 'reason')}ご了承ください。")
+    extend_request(case, extension_days=10, lock=case.lock, **given | {"extension_reason": "大量のため。"})
+    assert text(redraft_letter(letter, actor=SYSTEM), "reason") == "大量のため。ご了承ください。"
+
+
+def test_a_draft_of_an_earlier_release_is_stale_only_where_it_proves_it(desk):
+    letter = Letter.objects.get(pk=desk.letter.pk)
+    words = {name: value for name, value in words_of(letter).items() if name not in ("facts", "fixed")}
+    letter.seal(words=json.dumps(words))
+    approved(letter.save_as(SYSTEM, action="edit_letter"), desk)
+    with rolled_back():
+        assert issue(letter).stage == "sent"
+    moved(letter.case)
+    assert "宛先の住所" in why_outdated(letter, words)
+    assert why_outdated(letter, {name: value for name, value in words.items() if name != "drafted"}) == ""
+
+
+def test_an_issued_letter_stays_and_warns_of_a_move_until_it_is_sent(desk):
+    approved(desk.letter, desk)
+    letter, clerk = issue(desk.letter, sends_later=True), browser(desk.clerk)
+    moved(letter.case)
+    assert f"現在：{NEW}" in clerk.get(letter.get_absolute_url()).text
+    assert clerk.get(url("print_address", letter)).status_code == 303
+    assert NEW not in str(words_of(Letter.objects.get(pk=letter.pk)))
+
+
+def test_a_letter_is_dated_at_its_issue_and_its_periods_follow_without_a_second_approval(
+    desk, django_capture_on_commit_callbacks
+):
+    first = desk.letter.paper_day
+    day, offer = first + 3 * DAY, "・事務所で実施できる日　{}から{}まで"
+    letter = edited(desk.letter, execution=offer.format(format_date(first), format_date(first + 9 * DAY)))
+    approve_dispatch(submitted(letter, desk, first), on=day, actor=desk.head)
+    with refused(DomainError, "合わなくなります"):
+        issue(letter, on=first + 10 * DAY)
+    with rolled_back():
+        assert issue(letter, on=day + 2 * DAY, sent_on=day + DAY).paper_day == day + DAY
+    with django_capture_on_commit_callbacks(execute=True):
+        letter = issue(letter, on=day)
+    dispatch = dispatch_of(letter)
+    assert {letter.paper_day, letter.issued_on, dispatch.paper_day, dispatch.issued_on, dispatch.sent_on} == {day}
+    assert text(letter, "execution") == offer.format(format_date(day), format_date(first + 9 * DAY))
+    printed = fold(text_of(browser(desk.clerk).get(url("print_letter", letter)).getvalue()))
+    assert fold(f"{apply_by(letter.case, day)}までに") in printed
+    assert fold(format_date(first)) not in printed
+
+
+def test_a_correction_mends_a_slip_and_adds_no_document(desk):
+    choose(Mode.NONE)
+    old = issue(desk.letter)
+    new = correct_dispatch(dispatch_of(old), on=old.paper_day + 2 * DAY, actor=desk.clerk)
+    new, listed = redraft_letter(new, actor=SYSTEM), text(old, "documents")
+    assert text(new, "application") == text(old, "application")
+    for other in (
+        f"{listed}\n3｜催告の記録｜5枚",
+        listed.replace("3枚", "5枚"),
+        listed.replace("健康相談の記録", "催告書"),
+    ):
+        edited(new, documents=other)
+        with refused(Incomplete, "開示する保有個人情報"):
+            issue(new)
+    new = edited(new, documents=listed.replace("受付票", "受付表"))
+    assert "誤記の訂正に限って" in "".join(warnings_of(new, words_of(new)))
+    assert issue(new).stage == "sent"
+
+
+def test_an_appellant_who_moved_after_the_closing_gets_the_letters_at_the_new_address(desk):
+    outcome, clerk = steps.decided(received(), OutcomeKind.ABSENT, reason="作成していないため。"), browser(desk.clerk)
+    notify_outcome(outcome, notified_on=outcome.decided_on, on=TODAY, actor=SYSTEM)
+    case = close_request(outcome.case, retention_years=1, on=TODAY, actor=SYSTEM)
+    page = reverse("file_appeal", args=[case.pk, outcome.pk])
+    form = boxes(clerk, page) | {"postcode": "100-0000"}
+    assert clerk.post(page, form).status_code == 422
+    assert clerk.post(page, form | {"address": NEW}).status_code == 303
+    letter = drafted(DisclosureRequest.objects.get(pk=case.pk), LetterKind.DEFENCE, TODAY)
+    words = words_of(letter)
+    assert (words["to_postcode"], words["to_address"], NEW in text(letter, "appellant")) == ("100-0000", NEW, True)
+    moved(case, address="再転居町1-1")
+    assert "宛先の住所" in why_outdated(letter, words)

@@ -47,10 +47,14 @@ def distribution_obstacles(
     """What is missing or a draft: of the one `paper`, else of the whole packet."""
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
-    if paper is None and (found := agenda_changes(meeting)):
-        words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
-        missing.insert(0, Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
     return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
+
+
+def outdated_agenda(meeting: Meeting) -> Iterator[Obstacle]:
+    """Items that no longer say what their proposals and the organization say."""
+    if found := agenda_changes(meeting):
+        words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
+        yield Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda")
 
 
 def unnumbered(parts: Sequence[Part]) -> list[Line]:

@@ -13,7 +13,7 @@ from councils.agenda import agenda
 from councils.keeping import PAPERS
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers.packet_contents import contents_digest
-from councils.papers.readiness import distribution_obstacles
+from councils.papers.readiness import distribution_obstacles, outdated_agenda
 from files import services as files
 from files.models import StoredFile
 from history.errors import DomainError
@@ -206,7 +206,8 @@ def distribute(
 
 def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -> None:
     """Raise NotDistributable for what is missing or a draft: of the one `paper`, else of the whole packet."""
-    if remarks := distribution_obstacles(meeting, agenda.read(meeting), paper):
+    outdated = () if paper else outdated_agenda(meeting)
+    if remarks := [*outdated, *distribution_obstacles(meeting, agenda.read(meeting), paper)]:
         raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
 
 

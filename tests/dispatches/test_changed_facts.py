@@ -15,7 +15,6 @@ from councils.minutes.services.minutes import publish_minutes, send_minutes, set
 from councils.models import BlockKind
 from councils.papers.services import NotDistributable, require_distributable
 from disclosures.letters.services import issue_letter
-from disclosures.requesters.services.people import edit_requester, unlock_requester
 from dispatches import kinds
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch, Mode
@@ -36,6 +35,7 @@ from tests.councils.sittings import sitting
 from tests.disclosures import letters
 from tests.disclosures.factories import received
 from tests.dispatches.desk import TODAY, approved, browser, choose, office
+from tests.dispatches.test_present_facts import moved
 from tests.incidents import test_statements as statements
 from tests.incidents.factories import edited
 from tests.organization.factories import DepartmentFactory, person
@@ -73,13 +73,7 @@ def paper(row, change, issue, label, **options):
 
 def letter():
     row = letters.edited(letters.drafted(letters.decided().case))
-
-    def move():
-        case = type(row.case).objects.get(pk=row.case_id)
-        moved = unlock_requester(case, reason="転居", actor=SYSTEM) | {"address": "練馬区見本町九丁目9番9号"}
-        edit_requester(case, person=moved, lock=case.lock, actor=SYSTEM)
-
-    return paper(row, move, lambda row: issue_letter(row, lock=row.lock, **BY), "宛先")
+    return paper(row, partial(moved, row.case), lambda row: issue_letter(row, lock=row.lock, **BY), "宛先")
 
 
 def statement():
@@ -155,7 +149,7 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
     row = kind.get(dispatch.row)
     assert not Standing.of(kind, row).changes
     if kind.code == "minutes":
-        assert row.members.count("委員") == one.row.members.count("委員") - 1
+        assert row.members.split("、") == one.row.members.split("、")[1:]
         row = settle_minutes(send_minutes(row, actor=SYSTEM), actor=SYSTEM)
     with refused(NotApproved):
         one.issue(row)
@@ -198,8 +192,9 @@ def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):
     assert row.results.splitlines()[1:] == ["区民部 住宅課｜９月１０日｜施錠の記録がない", "手で書いた所見"]
     audit_papers.issued(row)
     planned(DepartmentFactory(name="税務課"))
+    correction = correct_dispatch(Dispatch.objects.get(pk=row.dispatch_key), **BY)
     with refused(FactsChanged, "結果概要"):
-        audit_papers.issued(correct_dispatch(Dispatch.objects.get(pk=row.dispatch_key), **BY))
+        audit_papers.issued(correction, issued_on=TODAY, on=TODAY)
 
 
 def test_an_agenda_follows_its_proposals_and_the_organization(desk):

@@ -219,3 +219,15 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
         copied.pk: ("新しい件名", "後継課"),
         typed.pk: ("手で書いた議題", "事務局・後継課"),
     }
+
+
+def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections_prove(desk, monkeypatch):
+    with monkeypatch.context() as earlier:
+        earlier.setattr("dispatches.services.approvals.note_facts", lambda *args, **kwargs: None)
+        report = statements.drafted()
+    clerk, button = browser(desk.clerk), statements.page("redraft_section", report)
+    assert (report.dispatch_key, button in clerk.get(report.get_absolute_url()).text) == (None, False)
+    edited(report.incident, "150名分")
+    assert button in clerk.get(report.get_absolute_url()).text
+    clerk.post(button)
+    assert "150名分" in statements.texts(report)["lost"]

@@ -61,7 +61,7 @@ def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Wo
         if name in placed.get(one["key"], ()) and (known := stored[name][1])
         if (name != "copy_cost" or "円" in known) and _says(letter, name, known, one["text"])
     }
-    return words | {carrying.FACTS: stored, "fixed": fixed}
+    return words | {carrying.FACTS: stored} | ({"fixed": fixed} if fixed else {})
 
 
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:

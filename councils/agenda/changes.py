@@ -1,7 +1,9 @@
 """What has changed in the proposals and the organization since the items were put on an agenda."""
 
+from collections.abc import Sequence
 from operator import attrgetter
 
+from councils.agenda.agenda import Part, read
 from councils.models import AgendaItem, Meeting, MeetingStatus
 from history.facts import ChangedFact
 from organization.present_names import successor_names
@@ -10,32 +12,32 @@ from records.models import Proposal
 _LABELS = {"presenter": "説明担当課", "title": "件名"}
 
 
-def outdated_fields(meeting: Meeting) -> list[tuple[AgendaItem, str, str]]:
-    """(Item, field, present value), until the meeting opens.
+def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
+    """(Item, field, present value), until the meeting opens; `parts` is its agenda, if read already.
 
     Words that the proposal once had were copied from it; any others were typed, and stay.
     """
     if meeting.status not in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         return []
-    items = meeting.items.filter(is_removed=False).select_related("proposal__department")
-    former = set(
-        Proposal.history.filter(id__in=items.values("proposal")).values_list("id", "title", "department__name")
-    )
+    items = [line.item for part in (read(meeting) if parts is None else parts) for line in part.lines]
+    keys = [item.proposal.pk for item in items if item.proposal]
+    present = dict(Proposal.objects.filter(pk__in=keys).values_list("pk", "department__name"))
+    former = set(Proposal.history.filter(id__in=keys).values_list("id", "title", "department__name"))
     titles, departments = {(pk, title) for pk, title, _ in former}, {(pk, name) for pk, _, name in former}
     renamed, found = successor_names(meeting.held_on, attrgetter("name"), "・"), []
     for item in items:
         title, presenter = item.title, item.presenter
         if proposal := item.proposal:
             title = proposal.title if (proposal.pk, title) in titles else title
-            presenter = proposal.department.name if (proposal.pk, presenter) in departments else presenter
+            presenter = present[proposal.pk] if (proposal.pk, presenter) in departments else presenter
         now = {"presenter": renamed(presenter)[:200], "title": title}
         found += [(item, name, value) for name, value in now.items() if value != getattr(item, name)]
     return found
 
 
-def agenda_changes(meeting: Meeting) -> list[ChangedFact]:
+def agenda_changes(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[ChangedFact]:
     """`outdated_fields`, to be shown."""
     return [
         ChangedFact(f"議題「{item}」の{_LABELS[name]}", getattr(item, name), value)
-        for item, name, value in outdated_fields(meeting)
+        for item, name, value in outdated_fields(meeting, parts)
     ]

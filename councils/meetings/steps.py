@@ -141,7 +141,7 @@ class MeetingSteps:
             links.append(Link("一括処理の状況", reverse("view_job", args=[job.pk])))
         if job is not None and job.is_unfinished:
             return Step(title, note="作成中です。完了すると、ここにPDFを表示します。", links=links)
-        if obstacles := [*outdated_agenda(self.meeting), *distribution_obstacles(self.meeting, self.parts)]:
+        if obstacles := [*outdated_agenda(self.meeting, self.parts), *distribution_obstacles(self.meeting, self.parts)]:
             note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
             return Step(title, optional=self.has_opened, note=note, links=links, button=self._remedy(obstacles[0]))
         has_failed = job is not None and job.state == JobState.FAILED

@@ -11,14 +11,14 @@ _TYPING = ("edit_minutes", "abandon_minutes_correction")
 
 
 def outdated_headings(minutes: Minutes) -> dict[str, str]:
-    """Their present values. The trail tells which a person typed or imported; those stay."""
+    """Their present values, where known. The trail tells which a person typed or imported; those stay."""
     trail = list(Minutes.history.filter(id=minutes.pk).order_by("history_id"))
     if not trail or trail[0].action != "begin_minutes":
         return {}
     found = {}
     for name, now in headings_of(minutes.meeting).items():
         writes = [row.action for last, row in pairwise(trail) if getattr(last, name) != getattr(row, name)]
-        if now != getattr(minutes, name) and not (writes and writes[-1] in _TYPING):
+        if now and now != getattr(minutes, name) and not (writes and writes[-1] in _TYPING):
             found[name] = now
     return found
 

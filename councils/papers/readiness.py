@@ -50,9 +50,9 @@ def distribution_obstacles(
     return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
 
 
-def outdated_agenda(meeting: Meeting) -> Iterator[Obstacle]:
+def outdated_agenda(meeting: Meeting, parts: Sequence[Part] | None = None) -> Iterator[Obstacle]:
     """Items that no longer say what their proposals and the organization say."""
-    if found := agenda_changes(meeting):
+    if found := agenda_changes(meeting, parts):
         words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
         yield Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda")
 

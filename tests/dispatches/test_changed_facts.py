@@ -146,7 +146,7 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
         page = clerk.get(url).text
         assert (one.label in page, page.count(f'action="{button}"')) == (True, 1), url
     assert clerk.post(button).status_code == 303
-    row = kind.get(dispatch.row)
+    row = one.row.case.letters.get(status="draft") if kind.code == "letter" else kind.get(dispatch.row)
     assert not Standing.of(kind, row).changes
     if kind.code == "minutes":
         assert row.members.split("、") == one.row.members.split("、")[1:]
@@ -227,7 +227,7 @@ def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections
         report = statements.drafted()
     clerk, button = browser(desk.clerk), statements.page("redraft_section", report)
     assert (report.dispatch_key, button in clerk.get(report.get_absolute_url()).text) == (None, False)
-    edited(report.incident, "150名分")
+    edited(report.incident, "101名分", summary="後で分かった概要")
     assert button in clerk.get(report.get_absolute_url()).text
     clerk.post(button)
-    assert "150名分" in statements.texts(report)["lost"]
+    assert statements.texts(report)["overview"] == "後で分かった概要"

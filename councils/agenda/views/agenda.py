@@ -306,7 +306,7 @@ def _board(
         "parts": [(part, _rows(part, parts)) for part in parts],
         "order": ordering.written(order),
         "remarks": remarks(meeting, parts),
-        "changes": agenda_changes(meeting),
+        "changes": agenda_changes(meeting, parts),
         "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
         "is_ahead": meeting.status in UNDER_WAY,
         "may": rules.allowed(request.user, _ACTIONS, meeting),

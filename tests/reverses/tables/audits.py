@@ -156,6 +156,7 @@ PAIRS = [
         draft_paper,
         lambda w: papers.drop_audit_paper(w.result, reason=REASON, actor=w.office),
         stays={"AuditPaper gained status=dropped *": KEPT, "Dispatch gained status=dropped *": KEPT},
+        stays_again=dict.fromkeys(["Dispatch.status: * -> 'dropped'", "Dispatch gained status=draft *"], KEPT),
     ),
     Pair(
         "submit_dispatch",
@@ -163,7 +164,9 @@ PAIRS = [
         submit,
         give_back,
         stays=returned(
-            "Dispatch gained status=draft * approval=returned *", "task papers_to_send of office gained state=差戻し *"
+            "Dispatch.approval: '' -> 'returned'",
+            *(f"Dispatch.{name}: *" for name in ("department_id", "requested_by_id", "digest", "comment")),
+            "task papers_to_send of office gained state=差戻し *",
         ),
     ),
     Pair(

@@ -118,6 +118,9 @@ PAIRS = [
             ["Statement gained status=dropped *", "StatementSection gained *", "Dispatch gained status=dropped *"],
             "nothing is deleted: the draft stays, marked as dropped",
         ),
+        stays_again=dict.fromkeys(
+            ["Dispatch.status: * -> 'dropped'", "Dispatch gained status=draft *"], "each draft has its own dispatch"
+        ),
     ),
     Pair(
         "close_incident",

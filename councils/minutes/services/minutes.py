@@ -80,6 +80,7 @@ def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
     rules.require(actor, "begin_minutes", meeting)
     if (there := Minutes.objects.filter(meeting=meeting).first()) is not None:
         return there
+    meeting = Meeting.objects.select_related("body", "term").get(pk=meeting.pk)  # the caller's may be outdated
     minutes = Minutes(meeting=meeting, **headings_of(meeting))
     minutes.full_clean()
     try:

@@ -6,10 +6,12 @@ from django.urls import reverse
 
 from common.wareki import format_date
 from councils.agenda.agenda import Line, Part, fullwidth
+from councils.agenda.changes import agenda_changes
 from councils.agenda.lawful import CITATION, looks_like_a_case
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
+from history.facts import REFRESH, summary
 from records.states import SETTLED, Status
 from web.obstacles import Obstacle
 
@@ -46,6 +48,13 @@ def distribution_obstacles(
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
     return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
+
+
+def outdated_agenda(meeting: Meeting, parts: Sequence[Part] | None = None) -> Iterator[Obstacle]:
+    """Items that no longer say what their proposals and the organization say."""
+    if found := agenda_changes(meeting, parts):
+        words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
+        yield Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda")
 
 
 def unnumbered(parts: Sequence[Part]) -> list[Line]:

@@ -115,8 +115,11 @@ PAIRS = [
         ),
         lambda w: statements.drop_statement(w.result, reason=REASON, actor=w.office),
         stays=dict.fromkeys(
-            ["Statement gained status=dropped *", "StatementSection gained *"],
+            ["Statement gained status=dropped *", "StatementSection gained *", "Dispatch gained status=dropped *"],
             "nothing is deleted: the draft stays, marked as dropped",
+        ),
+        stays_again=dict.fromkeys(
+            ["Dispatch.status: * -> 'dropped'", "Dispatch gained status=draft *"], "each draft has its own dispatch"
         ),
     ),
     Pair(

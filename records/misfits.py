@@ -5,19 +5,24 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
 from file_register.models import FileActivity, PersonalFile
+from history.facts import REFRESH, summary
 from organization.models import Department
+from records.contracts import yearly_contracts
 from records.contracts.partner_names import PartnerBook, partner_key
-from records.models import Proposal
+from records.models import OutsourcingVersion, Proposal, RecordVersion
 from records.models.outsourcings import Renewal
 from records.models.record_versions import end_in_effect
 from records.planning.recipient_lists import is_listed
+from records.register import facts
+from records.register.fact_filters import may_differ
 from records.register.present_names import business_fields, names_of, with_successors
+from records.register.services.revisions import START_FIELDS
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import UNDECIDED, WAITING, Status
@@ -231,6 +236,74 @@ class ExpiredContracts(RecordRule):
 
 
 register(ExpiredContracts, OUTSOURCING)
+
+
+class PendingRenewals(RecordRule):
+    """A contract that has left the task 年度更新 for a procedure which has put nothing into force yet."""
+
+    code, label, audited_in = "renewal", "契約の更新が未了", "outsourcings"
+
+    def rows(self, day: date) -> QuerySet:
+        expired = ExpiredContracts(self.kind).rows(day).filter(pk=OuterRef("pk"))
+        return yearly_contracts.pending(day).filter(~Exists(expired))
+
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+        for contract in yearly_contracts.with_last_days(rows, day):
+            row, last, is_over = contract.record, contract.last_day, contract.last_day < day
+            words = f"契約期間が{format_date(last)}に満了{'しました' if is_over else 'します'}。"
+            misfit = Misfit(self, row, words, [last, is_over], last + timedelta(days=1))
+            if misfit.row.is_being_changed:
+                misfit.words += "変更または終了の案件が手続中です。受理または決定まで進めてください。"
+                yield misfit
+            elif is_over:
+                misfit.words += "年度更新が課長の承認待ちです。"
+                yield misfit
+
+
+register(PendingRenewals, OUTSOURCING)
+
+
+class ChangedFacts(RecordRule):
+    """A sheet that was prepared before its first day, and differs from the facts of that day (`register.facts`)."""
+
+    label = "作成後の変更"
+
+    def __init__(self, kind: RecordKind) -> None:
+        super().__init__(kind)
+        self.code, self.audited_in = f"facts-{kind.code}", _AUDITED_IN[kind.code]
+
+    def rows(self, day: date) -> QuerySet:
+        created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
+        ahead = Exists(created.filter(history_date__date__lt=OuterRef("valid_from")))
+        recent = Q()
+        for name in sorted({*START_FIELDS, "linked_on"}.intersection(self.kind.editable)):
+            recent |= Q((f"{name}__start__gt", (day - facts.RECENT).isoformat()))
+        undecided = Q(recent, status__in=UNDECIDED, valid_from=None, ends_on=None)
+        approved = _not_over(day) & ~Q(status=Status.MIGRATED) & Q(ahead) & self.not_ended(day)
+        rows: QuerySet = self.model.objects.filter(undecided | approved, may_differ(self.kind))
+        return rows
+
+    def pages(self) -> Mapping[type[Model], str]:
+        return {self.model: "pk", Proposal: "proposal"}
+
+    def misfits(self, rows: Sequence[RecordVersion], day: date) -> Iterator[Misfit]:
+        for row, values in zip(rows, facts.outdated(rows, day), strict=True):
+            if not (found := facts.changes(row, values)):
+                continue
+            first = row.valid_from or self.kind.period(row)[0]
+            misfit = Misfit(self, row, summary(found), found, None if row.status == Status.DRAFT else first)
+            if row.valid_from is None:
+                misfit.words += f"記録票のページで「{REFRESH}」を押すまで、承認や受理はできません。"
+            elif row.valid_from > day:
+                misfit.words += f"{format_date(row.valid_from)}に効力が生じる前に、「{REFRESH}」を押してください。"
+            else:
+                misfit.words += "作成時の内容のまま効力が生じました。変更の案件または正誤で修正してください。"
+                self.offer_change(misfit, remedy("正誤を登録", "correct_record", row, self.kind))
+            yield misfit
+
+
+for _kind in KINDS.values():
+    register(ChangedFacts, _kind)
 
 
 class UnlistedRecipients(RecordRule):

@@ -84,6 +84,7 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/revise/", records.ReviseRecordView.as_view(), name="revise_record"),
         path("records/<kind:kind>/<int:pk>/ending/", endings.AnswerEndingView.as_view(), name="answer_ending"),
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
+        path("records/<kind:kind>/<int:pk>/refresh/", records.RefreshRecordView.as_view(), name="refresh_record"),
         path("records/<kind:kind>/migrate/", migration.MigrateRecordView.as_view(), name="migrate_record"),
         path("records/<kind:kind>/<int:pk>/complete/", migration.CompleteRecordView.as_view(), name="complete_record"),
         path(

@@ -345,6 +345,14 @@ RECORDS["record_contract"] = Rule(
     {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)},
     reverse="undo_contract",
 )
+RECORDS["refresh_record"] = Rule(
+    "記録票への最新の内容の反映",
+    {
+        **dict.fromkeys((Role.CLERK, Role.HEAD), own(DRAFT, AWAITING_HEAD, SUBMITTED, *_IN_FORCE)),
+        Role.OFFICE: ward(SUBMITTED, *_IN_FORCE),
+    },
+    only=EDITS,
+)
 RECORDS["confirm_data_categories"] = Rule(
     "要配慮個人情報・特定個人情報の確認", RECORDS["record_contract"].grants, only=EDITS
 )

@@ -1,17 +1,24 @@
 """The contracts that a department has to renew (年度更新), and when each of them runs out."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
+from copy import copy
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
+from zlib import crc32
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.utils import timezone
 
 from common import fiscal_year
+from history.facts import ChangedFact
 from organization.models import Department
 from organization.models.departments import with_predecessors
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
-from records.models.renewals import OPEN, RenewalChoice
+from records.models.record_versions import end_in_effect
+from records.models.renewals import OPEN, BatchStatus, RenewalChoice
+from records.register import facts
+from records.register.services.revisions import set_start
 from records.states import UNDECIDED, Status
 
 AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
@@ -44,6 +51,19 @@ class Contract:
 
 def candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
+    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"))
+    return _running_out(day).filter(~Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
+
+
+def pending(day: date) -> QuerySet[OutsourcingVersion]:
+    """Those that have left the task 年度更新 for an undecided change or end, or for the head's approval."""
+    undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
+    lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
+    is_requested = Exists(lines) & Exists(candidates(day).filter(pk=OuterRef("pk")))
+    return _running_out(day).filter(Exists(undecided.exclude(end_in_effect())) | is_requested)
+
+
+def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
     since, until = day - _YEAR, day + AHEAD
     may_end = (
         Q(contract_renewal=Renewal.YEARLY)
@@ -52,12 +72,10 @@ def candidates(day: date) -> QuerySet[OutsourcingVersion]:
     )
     # What was over when it was migrated is asked of nobody.
     lasted = Q(valid_to__gt=since) & (Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to")))
-    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"))
     answers = PeriodEnd.objects.filter(outsourcingversion=OuterRef("pk"), until=OuterRef("valid_to"))
     return OutsourcingVersion.objects.filter(
         may_end,
         Q(valid_to=None) | lasted,
-        ~Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])),
         ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
         valid_from__isnull=False,
     ).exclude(contract_renewal=Renewal.NONE)
@@ -70,7 +88,11 @@ def runs_out_for_renewal(day: date) -> Q:
 
 def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
     """Of the `candidates` in `rows`, those that run out soon or have done so, the earliest first; one query."""
-    records = rows.select_related("proposal__department__parent", "transferred_to__parent")
+    return with_last_days(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
+
+
+def with_last_days(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
+    """The same of records that are read already."""
     found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
     return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
 
@@ -139,6 +161,30 @@ def note_exclusions(lines: Iterable[RenewalLine], department: Department, day: d
             line.exclusion = "" if last_days[line.record_id] == line.last_day else "契約期間の末日が変わっています。"
 
 
-def version_of(batch: RenewalBatch, lines: Collection[RenewalLine]) -> str:
-    """What the head has seen: the batch as it was saved, and which of its lines are left out."""
-    return "-".join(map(str, [batch.lock, *(line.pk for line in lines if line.exclusion)]))
+def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict[int, list[ChangedFact]]:
+    """By record, what the sheet that follows it on that first day would print otherwise, where there is any."""
+    sheets = [copy(record) for record in starts]
+    for sheet, (record, first) in zip(sheets, starts.items(), strict=True):
+        sheet.pk, sheet.replaces, sheet.valid_from = None, record, None
+        set_start(sheet, first)
+    found = zip(starts, facts.outdated(sheets, day), strict=True)
+    return {record.pk: facts.changes(record, values) for record, values in found if values}
+
+
+def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[ChangedFact]]:
+    """The same for the lines that get a new sheet."""
+    going_on = (line for line in lines if line.choice != RenewalChoice.END and not line.exclusion)
+    return coming_changes({line.record: line.starts_on for line in going_on if line.starts_on}, day)
+
+
+def digest(changes: Mapping[int, list[ChangedFact]]) -> str:
+    """For a page to say which of them it showed; empty for none."""
+    return f"{crc32(repr(sorted(changes.items())).encode()):08x}" if changes else ""
+
+
+def version_of(
+    batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
+) -> str:
+    """What the head has seen: the batch as it was saved, which of its lines are left out, and their `changes_of`."""
+    seen = digest(changes_of(lines, timezone.localdate()) if changes is None else changes)
+    return "-".join(map(str, [batch.lock, *(line.pk for line in lines if line.exclusion), *filter(None, [seen])]))

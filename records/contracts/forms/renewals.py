@@ -13,10 +13,11 @@ from common.forms import WardForm
 from common.validators import reason_text
 from common.values.dates import Around, Side
 from common.wareki import PartialDate, format_date
+from history.facts import ChangedFact
 from records.contracts.services.renewals import Mark, field_key
-from records.contracts.yearly_contracts import Contract
+from records.contracts.yearly_contracts import Contract, coming_changes, digest
 from records.importing.services.completing import missing_fields
-from records.models import RenewalBatch, RenewalLine
+from records.models import OutsourcingVersion, RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
 from web.forms import area
 
@@ -38,6 +39,7 @@ class RenewalForm(WardForm):
     """The fields of a row are named after its record: 「choice_12」."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
+    facts = forms.CharField(label="表示した変更", widget=forms.HiddenInput, required=False)
     renews_rest = forms.BooleanField(label="未選択の契約は、すべて「そのまま更新」とする", required=False)
 
     def __init__(
@@ -47,8 +49,11 @@ class RenewalForm(WardForm):
         self.contracts = contracts
         self.fields["lock"].initial = batch.lock if batch else 0
         saved = {line.record_id: line for line in batch.lines.all()} if batch else {}
+        self.starts: dict[OutsourcingVersion, date] = {}
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
+        self.changes = coming_changes(self.starts, today)
+        self.fields["facts"].initial = digest(self.changes) or "none"
         if any(one.next_period[0] < today for one in contracts):
             self.fields["late_reason"] = forms.CharField(
                 label="事後届出の理由",
@@ -65,6 +70,7 @@ class RenewalForm(WardForm):
         if line is None or line.last_day != contract.last_day:
             first, last = contract.next_period
             line = RenewalLine(starts_on=first, ends_on=last)
+        self.starts[contract.record] = line.starts_on or contract.next_period[0]
         row: dict[str, forms.Field] = {
             "choice": forms.ChoiceField(choices=RenewalChoice.choices),
             "contract_number": forms.CharField(max_length=100),
@@ -87,6 +93,8 @@ class RenewalForm(WardForm):
         data: Any = self.data.copy()  # type: ignore[attr-defined]
         for key in _keys(pk for choice, pk in shown.items() if choice not in sent):
             data[key] = self.fields[key].initial or ""
+        present = self.fields["facts"].initial
+        self.has_other_facts, data["facts"] = data.get("facts", present) != present, present
         self.data = data
 
     def clean(self) -> dict[str, Any]:
@@ -95,12 +103,18 @@ class RenewalForm(WardForm):
             raise forms.ValidationError(
                 "この画面を開いた後に、対象の契約が変わりました。表を確認して、もう一度操作してください。"
             )
+        if self.has_other_facts:
+            raise forms.ValidationError(
+                "この画面を開いた後に、新しい記録票の内容が変わりました。表を確認して、もう一度操作してください。"
+            )
         return self.cleaned_data
 
-    def rows(self) -> list[tuple[Contract, list[str], list[BoundField]]]:
-        """Each contract, what its migrated sheet lacks (the next one would too), and its fields."""
+    def rows(self) -> list[tuple[Contract, list[str], list[ChangedFact], list[BoundField]]]:
+        """Each contract, what its migrated sheet lacks (the next one would too), what changes, and its fields."""
         return [
-            (one, missing_fields(one.record), [self[key] for key in _keys([one.record.pk])]) for one in self.contracts
+            (one, missing_fields(one.record), self.changes.get(pk, []), [self[key] for key in _keys([pk])])
+            for one in self.contracts
+            for pk in [one.record.pk]
         ]
 
     def arguments(self) -> dict[str, Any]:

@@ -10,7 +10,6 @@ from django.utils import timezone
 from common.wareki import BLANK, PartialDate
 from history.errors import DomainError
 from organization.models import Department, User
-from organization.models.departments import successors_on
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Proposal, RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
 from records.proposals.services.errors import RecordContradictory
@@ -18,6 +17,7 @@ from records.proposals.services.locks import lock_proposal
 from records.proposals.services.routes import suggested_route
 from records.proposals.services.steps import move
 from records.proposals.services.undoing import CannotUndo, end_force
+from records.register import facts
 from records.register.services.amending import copy_for_change
 from records.register.services.endings import answer_of
 from records.register.services.record_ends import add_end
@@ -32,7 +32,20 @@ _UNDO = "undo_renewal"
 
 
 def next_version(line: Any, proposal: Proposal, position: int = 1) -> OutsourcingVersion:
-    """The unsaved sheet of the new contract. A record without an end, or with a later one, keeps it."""
+    """The unsaved sheet of the new contract, with the facts of its first day."""
+    return next_versions([line], proposal, position)[0]
+
+
+def next_versions(lines: Sequence[RenewalLine], proposal: Proposal, position: int = 1) -> list[OutsourcingVersion]:
+    """The same for several lines, from `position` on."""
+    drafts = [_copy(line, proposal, number) for number, line in enumerate(lines, start=position)]
+    for draft, values in zip(drafts, facts.outdated(drafts, timezone.localdate()), strict=True):
+        facts.take(draft, values)
+    return drafts
+
+
+def _copy(line: Any, proposal: Proposal, position: int) -> OutsourcingVersion:
+    """A record without an end, or with a later one, keeps it."""
     draft: Any = copy_for_change(line.record, proposal, position=position)
     draft.partner_id = line.record.partner_id
     set_start(draft, line.starts_on)
@@ -41,9 +54,6 @@ def next_version(line: Any, proposal: Proposal, position: int = 1) -> Outsourcin
         draft.period_to = last
     draft.contract_from, draft.contract_to = PartialDate.of(line.starts_on), last
     draft.contract_number, draft.clauses_signed_on = line.contract_number, BLANK
-    owner = proposal.department
-    if not owner.exists_on(line.starts_on) and len(heirs := successors_on(owner, line.starts_on)) == 1:
-        draft.department_name, draft.responsible = heirs[0].full_name, heirs[0].head_title
     return draft  # type: ignore[no-any-return]
 
 
@@ -72,8 +82,8 @@ class Effects:
     def _renew(self, lines: Sequence[RenewalLine]) -> None:
         note = "年度更新のため、課長の承認により届出済となりました。"
         proposal = self._proposal(f"外部委託の{self.batch}（{self.department.name}）", Status.NOTIFIED, note)
-        for position, line in enumerate(lines, start=1):
-            line.proposal, record = proposal, next_version(line, proposal, position)
+        for line, record in zip(lines, next_versions(lines, proposal), strict=True):
+            line.proposal = proposal
             record.status, record.route = Status.NOTIFIED, Route.NOTIFICATION
             try:
                 if problems := contradictions(record):

@@ -214,12 +214,11 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     if not lines:
         raise RenewalRefused("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
     proposal = Proposal(department=batch.department)
-    faults: dict[str, str] = {}
-    for line in lines:
-        found = dict(_faults(line))
-        if not found and line.choice == RenewalChoice.RENEW:
-            found["choice"] = "".join(contradictions(renewal_effects.next_version(line, proposal)))
-        faults |= {field_key(name, line.record_id): words for name, words in found.items() if words}
+    faults = {field_key(name, line.record_id): words for line in lines for name, words in _faults(line)}
+    renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]
+    for line, sheet in zip(renewed, renewal_effects.next_versions(renewed, proposal), strict=True):
+        if problems := contradictions(sheet):
+            faults[field_key("choice", line.record_id)] = "".join(problems)
     if faults:
         raise ValidationError(faults)
     return lines

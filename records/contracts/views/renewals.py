@@ -115,12 +115,14 @@ def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
     lines, today = yearly_contracts.marked_lines(batch), timezone.localdate()
     if batch.status in OPEN:
         yearly_contracts.note_exclusions(lines, heir_for(user, batch.department, today), today)
+    coming = yearly_contracts.changes_of(lines, today) if batch.status in OPEN else {}
     starts = [line.starts_on for line in lines if line.choice == "renew" and not line.exclusion and line.starts_on]
     context = {
         "batch": batch,
         "lines": lines,
+        "rows": [(line, coming.get(line.record_id)) for line in lines],
         "summary": renewals.summary(lines),
-        "version": yearly_contracts.version_of(batch, lines),
+        "version": yearly_contracts.version_of(batch, lines, coming),
         "is_late": any(day < (batch.approved_on or today) for day in starts),
         "may": rules.allowed(user, _STEPS, batch),
         "entries": changes.entries([batch]),

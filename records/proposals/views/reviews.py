@@ -17,6 +17,7 @@ from records.proposals.services import settling, steps
 from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import WrittenByAnother
 from records.proposals.views.step_base import StepView
+from records.register.facts import require_current
 from records.review.checks.places import by_place
 from records.review.checks.running import Checks, check_file
 from records.review.commenting import as_reason, take_typed_reason
@@ -72,6 +73,7 @@ class CheckedStepView(CommentedStepView):
         """Raise what the service would."""
         if self.checks.stops:
             require_complete(self.records)
+        require_current(self.records)
 
     def get_remedy(self) -> Link | None:
         """A reviewer edits no sheet."""

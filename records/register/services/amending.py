@@ -19,6 +19,7 @@ from records.proposals.services.drafting import create_proposal
 from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
 from records.proposals.services.locks import lock_record
 from records.proposals.services.routes import offered_routes
+from records.register import facts
 from records.register.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
 from records.register.services.revisions import set_start
 from records.register.services.validity import put_into_force, require_later
@@ -71,6 +72,7 @@ def add_change(
     draft = copy_for_change(record, proposal, position=position)
     if starts_on is not None:
         set_start(draft, starts_on)
+        facts.take(draft, facts.outdated([draft], timezone.localdate())[0])
     kind_of(record).derive(draft)
     draft.full_clean()
     return draft.save_as(actor, action=action, reason=reason)

@@ -12,6 +12,8 @@ from records.sheets.kinds import LINKAGE, kind_of
 START_FIELDS = frozenset({"changed_on", "period_from", "continues_from", "applied_on"})
 # What a 年度更新 writes into a draft before anybody has opened it.
 _NEW_CONTRACT = frozenset({"period_to", "contract_from", "contract_to", "contract_number", "clauses_signed_on"})
+# What a later version never takes from a correction of the one before.
+OWN_FIELDS = START_FIELDS | _NEW_CONTRACT | {"linked_until", "continuing_clause"}
 UNTOUCHED = "変更前と同じ内容です。変更する項目を修正してください。"
 
 

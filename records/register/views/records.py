@@ -20,6 +20,7 @@ from printing.answering import answer_pdf
 from records.contracts.services import contracts
 from records.contracts.services.supervision import is_supervised
 from records.importing.services.completing import missing_labels
+from records.misfits import ChangedFacts
 from records.models import RecordVersion
 from records.proposals.late_filings import late_filing
 from records.proposals.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
@@ -31,13 +32,14 @@ from records.register.errata import errata
 from records.register.forms.revisions import BeginChangeForm
 from records.register.impact import partner_slug
 from records.register.present_names import name_changes, with_present_names
-from records.register.services import amending
+from records.register.services import amending, refreshes
 from records.register.views import reversals
 from records.review.services.remarks import remarks
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import refuse
 from registry.misfits import queries as misfits
+from web.editing import ActionView
 
 
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
@@ -50,6 +52,10 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
+    found = misfits.marks(request.user, record, today)
+    changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
+    has_begun = record.valid_from is not None and record.valid_from <= today
+    may_refresh = changed and not has_begun and rules.may_on(request.user, "refresh_record", record)
     context = {
         "record": record,
         "kind": kind,
@@ -57,7 +63,10 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "marks": marks,
         "partner_slug": partner_slug(kind),
         "row_tables": row_tables(record),
-        "misfits": misfits.marks(request.user, record, today),
+        "misfits": found,
+        "changed_facts": changed[0].fact if changed else [],
+        "has_begun": has_begun,
+        "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
         "entries": entries,
@@ -138,6 +147,15 @@ class ReviseRecordView(RecordFormView):
             return result
         place = f"?{urlencode({'field': names}, doseq=True)}#{self.editor[names[0]].focus_id}" if names else ""
         return editor_url(records[0]) + place
+
+
+class RefreshRecordView(ActionView):
+    service = refreshes.refresh_record
+    success_message = "最新の内容を反映しました。"
+
+    def get_object(self) -> RecordVersion:
+        record: RecordVersion = self.find(records_of(self.kwargs["kind"]))
+        return record
 
 
 class CorrectRecordView(RecordFormView):

@@ -3,6 +3,7 @@
 from records.models import RecordVersion
 from records.proposals.services.criteria import require_open
 from records.proposals.services.errors import NothingToSubmit, RecordContradictory, RecordIncomplete
+from records.register.facts import require_current
 from records.review.services.contradictions import contradictions
 from records.sheets.kinds import kind_of, sheet_name
 from records.sheets.kinds.base import is_empty
@@ -23,7 +24,7 @@ def missing_labels(record: RecordVersion) -> list[str]:
 
 
 def require_complete(records: list[RecordVersion]) -> None:
-    """Raise NothingToSubmit, RecordIncomplete, CriteriaClosed or RecordContradictory unless every sheet is in order."""
+    """Raise NothingToSubmit, RecordIncomplete, CriteriaClosed, RecordContradictory or FactsChanged, if need be."""
     if not records:
         raise NothingToSubmit
     if missing := [f"{sheet_name(record)}の「{label}」" for record in records for label in missing_labels(record)]:
@@ -31,3 +32,4 @@ def require_complete(records: list[RecordVersion]) -> None:
     require_open(records)
     if problems := [f"{sheet_name(record)}：{problem}" for record in records for problem in contradictions(record)]:
         raise RecordContradictory(problems)
+    require_current(records)

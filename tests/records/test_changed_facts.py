@@ -1,0 +1,277 @@
+"""A sheet that is not yet in force follows the facts that it was made from."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from bench.timing import statements
+from common.wareki import PartialDate
+from history.facts import FactsChanged
+from history.writing import SYSTEM
+from organization.models import Department, OrganizationChange, Role
+from organization.moves.cancellations import cancel_change
+from organization.reorganizing import NewDepartment, reorganize
+from organization.rules import NotPermitted
+from records.contracts.services import partners, renewals, successions
+from records.importing.businesses import Business
+from records.misfits import ChangedFacts
+from records.models import OutsourcingVersion
+from records.proposals.services import settling, steps
+from records.register.services import amending
+from records.register.services.refreshes import NotRefreshable, refresh_record
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.states import Route
+from registry.corrections import correct_activity
+from registry.misfits import queries
+from registry.services import register_activity
+from registry.transfers.services import transfer_activity, undo_activity_transfer
+from tests.home.dashboards import groups
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
+from tests.records.test_renewals import TABLE, WHY, successor, table_of
+from tests.registry.factories import registered_activity, submitted_change_of
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import nothing_written, refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+OLD, NEW, MAY = "見本甲株式会社", "見本乙株式会社", NEXT + timedelta(days=40)
+
+
+def build():
+    seed_layouts(SYSTEM)
+    own, other = made.section("収納課"), made.section("保育課")
+    activity = registered_activity(own, name="収納の業務", number_as_printed="9004-06")
+    old, new = (
+        partners.create_partner(values={"name": name, "address": f"{name}の住所"}, token=made.token(), actor=SYSTEM)
+        for name in (OLD, NEW)
+    )
+    values = {name: made.OUTSOURCING_VALUES[name] for name in ("work", "items", "protection")}
+    values |= {"partner_name": OLD, "partner_address": old.address, "responsible": own.head_title}
+    record = contract(own, "封入の委托", business=Business(activity.activity_id, activity.name, "9004-06"), **values)
+    people = {"clerk": person(Role.CLERK, own), "head": person(Role.HEAD, own), "office": person(Role.OFFICE)}
+    return SimpleNamespace(own=own, other=other, activity=activity, old=old, new=new, record=record, **people)
+
+
+_rows, ward = shared(build)
+
+
+def fresh(row):
+    return type(row).objects.get(pk=row.pk)
+
+
+def renew(ward, choice="renew"):
+    renewals.approve_renewal(requested(fresh(ward.own), ward.clerk, {ward.record: choice}), actor=ward.head)
+    return successor(ward.record)
+
+
+def merge(ward, on=LAST):
+    successions.succeed_partner(ward.old, successor=ward.new, on=on, reason=WHY, actor=ward.office)
+
+
+def unmerge(ward):
+    successions.undo_partner_succession(ward.old, reason=WHY, actor=ward.office)
+
+
+def edit_partner(ward, **values):
+    partners.edit_partner(ward.old, values=values, lock=fresh(ward.old).lock, on=TODAY, actor=ward.office)
+
+
+def rename_section(ward):
+    reorganize([ward.own], [NewDepartment("納税課", ward.own.parent, "納税課長")], on=NEXT, actor=SYSTEM, reason=WHY)
+
+
+def transfer(ward, on=NEXT):
+    return transfer_activity(ward.activity, department=ward.other, on=on, reason=WHY, actor=SYSTEM)
+
+
+def correct(ward, record, **values):
+    given = {"reason": WHY, "evidence": "契約書", "lock": fresh(record).lock}
+    amending.correct_record(record, values=values, **given, actor=ward.office)
+
+
+def tasks(user, day=None):
+    return {task.url: task for group in groups(user, day, only="misfits") for task in group.rows}
+
+
+def differences(day=TODAY):
+    found = [one for one in queries.of_departments(None, day, SYSTEM) if one.rule.code.startswith("facts-")]
+    return {change.label: change.after.replace("\u3000", " ") for one in found for change in one.fact}
+
+
+def test_the_table_and_the_head_see_the_successor_and_the_new_sheet_names_it(ward, client):
+    client.force_login(ward.clerk)
+    typed = table_of(client)
+    merge(ward)
+    with nothing_written():
+        page = client.post(TABLE, typed).text
+    assert ("新しい記録票の内容が変わりました" in page, f"委託先の名称：{NEW}" in page) == (True, True)
+    url = client.post(TABLE, table_of(client))["Location"]
+    client.force_login(ward.head)
+    page = client.get(url)
+    assert f"委託先の名称：{NEW}" in page.text
+    with rolled_back():
+        unmerge(ward)
+        with refused(renewals.RenewalRefused, "内容が変わりました"):
+            renewals.approve_renewal(page.context["batch"], version=page.context["version"], actor=ward.head)
+    renewals.approve_renewal(page.context["batch"], version=page.context["version"], actor=ward.head)
+    sheet = successor(ward.record)
+    assert (sheet.partner, sheet.partner_name, sheet.partner_address) == (ward.new, NEW, ward.new.address)
+    assert (fresh(ward.record).partner_name, tasks(ward.clerk), tasks(ward.clerk, MAY)) == (OLD, {}, {})
+    unmerge(ward)
+    assert differences() == {"委託先の名称": OLD, "委託先の住所": ward.old.address}
+
+
+def test_a_cancelled_reorganization_is_a_task_on_the_sheets_that_name_its_section(ward):
+    rename_section(ward)
+    sheet = renew(ward)
+    assert (sheet.responsible, differences()) == ("納税課長", {})
+    cancel_change(OrganizationChange.objects.get(), actor=SYSTEM, reason=WHY)
+    assert tasks(ward.clerk)[sheet.get_absolute_url()].day == NEXT
+    sheet = refresh_record(sheet, actor=ward.clerk)
+    assert (sheet.department_name, sheet.responsible) == (ward.record.department_name, ward.own.head_title)
+    assert tasks(ward.clerk) == {}
+
+
+def test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it(ward, client):
+    sheet = renew(ward)
+    correct(ward, sheet, items="氏名のみ")
+    correct(ward, ward.record, subject="封入の委託", items="氏名、住所", contract_number="旧第2号")
+    assert differences() == {"件名": "封入の委託"}
+    stranger = person(Role.CLERK, ward.other)
+    with refused(NotPermitted):
+        refresh_record(sheet, actor=stranger)
+    client.force_login(ward.clerk)
+    (panel,) = html.fromstring(client.get(sheet.get_absolute_url()).text).xpath("//*[@aria-labelledby='changed-facts']")
+    assert [words in panel.text_content() for words in ("作成時：封入の委托", "現在：封入の委託")] == [True, True]
+    assert "data-misfit" not in client.post(panel.xpath(".//form/@action")[0], follow=True).text
+    now = fresh(sheet)
+    assert (now.subject, now.items, now.contract_number) == ("封入の委託", "氏名のみ", sheet.contract_number)
+    assert (now.status, now.valid_from) == ("notified", NEXT)
+    with refused(NotRefreshable, "最新の内容です"):
+        refresh_record(sheet, actor=ward.clerk)
+
+
+def test_every_fact_is_compared_and_none_that_changes_after_the_first_day(ward):
+    def rename_activity(on):
+        register_activity(submitted_change_of(ward.activity, name="徴収の業務"), on=on, actor=SYSTEM)
+
+    def correct_name():
+        values = {"values": {"name": "徴収の業務"}, "lock": fresh(ward.activity).lock}
+        correct_activity(ward.activity, **values, reason=WHY, actor=ward.office)
+
+    def retitle():
+        section = Department.objects.get(pk=ward.own.pk)
+        section.head_title = "収納担当課長"
+        section.save_as(SYSTEM, action="reorganize", reason=WHY)
+
+    sheet, head = renew(ward), "個人情報保護管理責任者"
+    for change, expected in [
+        (lambda: merge(ward, NEXT), {"委託先の名称": NEW, "委託先の住所": ward.new.address}),
+        (lambda: edit_partner(ward, name="見本丙株式会社"), {"委託先の名称": "見本丙株式会社"}),
+        (lambda: edit_partner(ward, address="移転先"), {"委託先の住所": "移転先"}),
+        (lambda: rename_activity(NEXT), {"業務の名称": "徴収の業務"}),
+        (correct_name, {"業務の名称": "徴収の業務"}),
+        (lambda: rename_section(ward), {"所管課名": f"{ward.own.parent.name} 納税課", head: "納税課長"}),
+        (lambda: transfer(ward), {"所管課名": ward.other.full_name, head: ward.other.head_title}),
+        (retitle, {head: "収納担当課長"}),
+        (lambda: undo_activity_transfer(transfer(ward), reason=WHY, actor=SYSTEM), {}),
+        (lambda: (merge(ward, MAY), rename_activity(MAY)), {}),
+        (lambda: transfer(ward, MAY), {}),
+    ]:
+        with rolled_back():
+            change()
+            assert differences() == differences(MAY) == expected
+            if expected:
+                refresh_record(sheet, actor=ward.office)
+                assert differences() == {}
+
+
+def test_a_sheet_in_force_stays_as_it_was_and_keeps_its_task_until_it_is_changed(ward, client, monkeypatch):
+    sheet = renew(ward)
+    merge(ward)
+    later = timezone.now() + (MAY - TODAY)
+    monkeypatch.setattr(timezone, "now", lambda: later)
+    correct(ward, ward.record, subject="封入の委託")
+    assert (list(differences(MAY)), tasks(ward.clerk, MAY)[sheet.get_absolute_url()].day) == (
+        ["委託先の名称", "委託先の住所"],
+        NEXT,
+    )
+    with refused(NotRefreshable, "効力が生じた"):
+        refresh_record(sheet, actor=ward.clerk)
+    client.force_login(ward.clerk)
+    page = client.get(sheet.get_absolute_url()).text
+    assert (f"現在：{NEW}" in page, reverse("refresh_record", args=[OUTSOURCING, sheet.pk]) in page) == (True, False)
+    change = amending.revise_record(
+        sheet, title="変更", reason=WHY, token=made.token(), actor=ward.clerk, starts_on=MAY
+    )
+    assert made.the_record(change).partner == ward.new
+    accept(ward, change)
+    assert tasks(ward.clerk, MAY) == {}
+
+
+def accept(ward, proposal):
+    steps.approve_proposal(steps.request_approval(proposal, actor=ward.clerk), actor=ward.head)
+    settling.accept_proposal(proposal, routes={made.the_record(proposal): Route.NOTIFICATION}, actor=ward.office)
+
+
+def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward, client):
+    sheet = renew(ward, "change")
+    proposal = steps.request_approval(made.edited(sheet, responsible="見本の担当課長").proposal, actor=ward.clerk)
+    transfer(ward)
+    with refused(FactsChanged, "所管課名"):
+        steps.approve_proposal(proposal, actor=ward.head)
+    client.force_login(ward.head)
+    for url in (proposal.get_absolute_url(), reverse("approve_proposal", args=[proposal.pk])):
+        assert "作成した後に、所管課名が変わりました" in client.get(url).text
+    sheet = refresh_record(sheet, actor=ward.clerk)
+    assert (sheet.department_name.endswith("保育課"), sheet.responsible) == (True, "見本の担当課長")
+    steps.approve_proposal(proposal, actor=ward.head)
+    merge(ward)
+    with refused(FactsChanged, "委託先の名称"):
+        settling.accept_proposal(proposal, actor=ward.office)
+
+
+def test_a_use_names_the_section_that_provides_on_its_first_day(ward):
+    values = made.UNDER_THE_ACT["out-of-purpose"] | {
+        "period_from": PartialDate.of(NEXT),
+        "period_to": PartialDate.of(MAY),
+    }
+    values |= {"providing_number": "9004-06", "providing_activity_name": ward.activity.name}
+    values |= {"providing_department": ward.own, "providing_department_name": ward.own.full_name}
+    use = made.the_record(made.draft(OUT_OF_PURPOSE, department=ward.other, **values))
+    rename_section(ward)
+    assert refresh_record(use, actor=person(Role.CLERK, ward.other)).providing_department_name.endswith("納税課")
+
+
+def test_a_draft_does_not_hide_a_lapsed_contract(ward):
+    url = ward.record.get_absolute_url()
+    with rolled_back():
+        requested(ward.own, ward.clerk)
+        assert (tasks(ward.clerk), tasks(ward.clerk, MAY)[url].day) == ({}, NEXT)
+    sheet = renew(ward, "change")
+    assert [tasks(user, day)[url].day for user in (ward.clerk, ward.head) for day in (TODAY, MAY)] == [NEXT] * 4
+    assert [one.rule.code for one in queries.of_user(ward.office, MAY)] == ["renewal"]
+    accept(ward, made.edited(sheet, items="氏名").proposal)
+    assert tasks(ward.clerk, MAY) == {}
+
+
+def test_a_sheet_whose_sources_never_changed_is_not_read_and_more_that_differ_cost_no_more_queries(ward):
+    with rolled_back():
+        renew(ward)
+        assert not ChangedFacts(OUTSOURCING).rows(TODAY).exists()
+    counts = []
+    for more in (0, 3):
+        with rolled_back():
+            for number in range(more):
+                contract(ward.own, f"委託{number}", partner_name=OLD)
+            renew(ward)
+            merge(ward)
+            assert len(tasks(ward.clerk)) == OutsourcingVersion.objects.filter(valid_from=NEXT).count() == more + 1
+            counts.append(statements(lambda: queries.of_user(ward.clerk, TODAY)))
+    assert counts[0] == counts[1]

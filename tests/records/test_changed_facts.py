@@ -149,7 +149,7 @@ def test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it
     client.force_login(ward.clerk)
     (panel,) = html.fromstring(client.get(sheet.get_absolute_url()).text).xpath("//*[@aria-labelledby='changed-facts']")
     assert [words in panel.text_content() for words in ("作成時：封入の委托", "現在：封入の委託")] == [True, True]
-    assert "data-misfit" not in client.post(panel.xpath(".//form/@action")[0], follow=True).text
+    assert "data-misfit" not in client.get(client.post(panel.xpath(".//form/@action")[0])["Location"]).text
     now = fresh(sheet)
     assert (now.subject, now.items, now.contract_number) == ("封入の委託", "氏名のみ", sheet.contract_number)
     assert (now.status, now.valid_from) == ("notified", NEXT)

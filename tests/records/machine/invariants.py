@@ -10,6 +10,7 @@ from records.sheets.kinds import kind_of
 from records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
 from registry.misfits import queries
 from tests.home.dashboards import groups
+from tests.records.machine.fact_invariants import nothing_comes_into_force_that_differs_without_a_task
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
 
 DAY = timedelta(days=1)
@@ -221,6 +222,7 @@ INVARIANTS = [
     a_record_is_in_force_as_its_sheet_and_what_followed_say,
     the_sheets_are_where_their_proposal_is,
     a_sheet_says_how_it_was_settled,
+    nothing_comes_into_force_that_differs_without_a_task,
     a_proposal_and_its_meetings_agree,
     a_meeting_has_results_only_of_its_own_day,
     a_closed_meeting_that_no_longer_fits_is_a_task,
@@ -235,7 +237,7 @@ FOLLOWS = {
     "accepted": {"scheduled", *RESULTS, "notified", "withdrawn", "submitted", "draft"},
     "scheduled": {"accepted", *RESULTS, "notified", "withdrawn", "submitted"},
     **dict.fromkeys(RESULTS, (*WAITING,)),
-    "notified": {"submitted", *WAITING},
+    "notified": {"submitted", *WAITING, "withdrawn"},  # the last by the undo of a 年度更新
     "withdrawn": {*UNDECIDED},
     "migrated": {"withdrawn"},
 }

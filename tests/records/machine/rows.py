@@ -8,7 +8,7 @@ from django.utils import timezone
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from history.writing import SYSTEM
-from records.models import Paper, Partner, Proposal
+from records.models import Paper, Partner, Proposal, RenewalBatch
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import SETTLED, WAITING, Route, Status
 from registry.misfits import queries
@@ -50,6 +50,7 @@ class Rows:
     proposals = table(Proposal.objects.all())
     papers = table(Paper.objects.all())
     partners = table(Partner.objects.all())
+    batches = table(RenewalBatch.objects.all())
     meetings = table(Meeting.objects.all())
     attendances = table(Attendance.objects.all())
     minutes = table(Minutes.objects.all())

@@ -18,12 +18,12 @@ def may_differ(kind: RecordKind) -> Q:
         found |= Q((f"{original}__lock__gt", Subquery(before.values("lock")[:1])))  # every edit of a text counts a save
     for activity, unit in zip(business_fields(kind), ("proposal__department", "providing_department"), strict=False):
         versions = ActivityVersion.history.filter(activity_id=OuterRef(activity), valid_from__isnull=False)
-        found |= Exists(versions.exclude(name=OuterRef(f"{activity}_name"), department_id=OuterRef(unit)))
+        found |= Q(Exists(versions.exclude(name=OuterRef(f"{activity}_name"), department_id=OuterRef(unit))))
         edited = Department.history.filter(history_type="~")
-        found |= Exists(edited.filter(Q(id=OuterRef(unit)) | Q(id=OuterRef(f"{unit}__parent"))))
-        found |= Exists(Succession.history.filter(after_id=OuterRef(unit)))
+        found |= Q(Exists(edited.filter(Q(id=OuterRef(unit)) | Q(id=OuterRef(f"{unit}__parent")))))
+        found |= Q(Exists(Succession.history.filter(after_id=OuterRef(unit))))
     if kind is not OUT_OF_PURPOSE:
         changed = Partner.history.filter(Q(history_type="~") | Q(successor_id__isnull=False) | ~Q(former_names=[]))
-        found |= Exists(changed.filter(Q(id=OuterRef("partner")) | Q(successor_id=OuterRef("partner"))))
-        found |= Q(partner=None) & Exists(changed)
+        found |= Q(Exists(changed.filter(Q(id=OuterRef("partner")) | Q(successor_id=OuterRef("partner")))))
+        found |= Q(Exists(changed), partner=None)
     return found

@@ -82,8 +82,13 @@ def require_current(sheets: Sequence[RecordVersion]) -> None:
 
 
 def _first_day(sheet: RecordVersion, day: date) -> date | None:
-    first = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
+    first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
     return sheet.valid_from or (first if first and first > day - RECENT else None)
+
+
+def _original(sheet: RecordVersion) -> int | None:
+    pk: int | None = sheet.serializable_value("replaces")
+    return pk
 
 
 def _exists(row: Row, day: date) -> bool:
@@ -98,10 +103,10 @@ class _Sources:
         plain = (name for name in kind.editable if not kind.model._meta.get_field(name).is_relation)
         self.copied = [name for name in plain if name not in OWN_FIELDS and name not in kind.not_copied]
         self.has_partner = "partner_name" in self.copied
-        before = {one.replaces_id for one in sheets} - {None}
-        keys = Q(id__in={one.pk for one in sheets if one.pk} | before)
-        keys |= Q(id__in=kind.model.objects.filter(pk__in=before).values("replaces"))
-        columns = ["replaces_id", "valid_from", *self.copied, *["partner_id"] * self.has_partner]
+        before = {_original(one) for one in sheets} - {None}
+        keys = Q(id__in=[*before, *(one.pk for one in sheets if one.pk)])
+        keys |= Q(id__in=kind.model.history.filter(id__in=before).values("replaces_id"))
+        columns = ["replaces_id", "valid_from", *self.copied, *(["partner_id"] if self.has_partner else [])]
         self.sheets = Trail(kind.model.history.filter(keys), *columns)
         activities = {one.serializable_value(field) for one in sheets for field in business_fields(kind)} - {None}
         period = "valid_from", "valid_to"
@@ -133,7 +138,7 @@ class _Sources:
 
     def _inherited(self, sheet: RecordVersion, name: str, moment: datetime) -> object:
         """A copied text follows its original, also through a version that has not taken the correction."""
-        value, pk, source = getattr(sheet, name), sheet.pk, sheet.replaces_id
+        value, pk, source = getattr(sheet, name), sheet.pk, _original(sheet)
         while present := self.sheets.at(source, moment):
             written = self._written(pk, name).history_id
             then = [row for row in self.sheets.rows[source] if row.history_id < written]
@@ -157,7 +162,7 @@ class _Sources:
                 yield field, version.name
         if (unit := self._unit(filed, versions, day, moment)) is None:
             return
-        before = self.sheets.at(sheet.replaces_id, moment)
+        before = self.sheets.at(_original(sheet), moment)
         was = before and before.valid_from and self._unit(filed, versions, before.valid_from, moment)
         has_moved = bool(was and was.id != unit.id)
         parent = self.units.at(unit.parent_id, moment)
@@ -208,7 +213,7 @@ class _Sources:
         is_kept = texts["partner_name"] == sheet.serializable_value("partner_name")
         named = (is_kept and sheet.serializable_value("partner")) or self.by_name.get(text)
         # A successor that was taken from a merger goes with it, if that is undone.
-        earlier = [row for pk in (sheet.replaces_id, sheet.pk) for row in self.sheets.until(pk, written)]
+        earlier = [row for pk in (_original(sheet), sheet.pk) for row in self.sheets.until(pk, written)]
         linked = [(row, row.partner_id or self.by_name.get(partner_key(row.partner_name))) for row in earlier]
         merged = (pk for _, pk in linked if (heir := self._heir(pk, day, written)) and heir.id == named)
         if (partner := self._heir(next(merged, named), day, moment)) is None:

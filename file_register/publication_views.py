@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.db.models import Model
 from django.utils.functional import cached_property
 
 from common.formfields import WholeDateField
@@ -37,12 +38,11 @@ class PublishMigratedFilesView(ServiceFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"on": self.today, "seen": bulk_publishing.digest(self.candidates)}
 
-    def form_invalid(self, form: Any) -> Any:
-        """The page shows the files as they are now, so the next attempt is about those."""
-        vars(self).pop("candidates", None)
-        form.data = form.data.copy()
-        form.data["seen"] = bulk_publishing.digest(self.candidates)
-        return super().form_invalid(form)
+    def get_shown_rows(self) -> list[Model]:
+        return [one.version for one in self.candidates]
+
+    def get_own_versions(self) -> dict[str, str]:
+        return {"seen": bulk_publishing.digest(self.candidates)}
 
     def get_success_message(self, result: Any) -> str:
         return f"{len(result):,}件のファイルを公表しました。"

@@ -1,5 +1,7 @@
 """What the trail refuses, with a message for people."""
 
+from collections.abc import Sequence
+
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, models
 
@@ -41,6 +43,16 @@ class StaleEdit(DomainError):
         super().__init__(
             "編集中に、他の利用者がこの内容を保存しました。両方の内容を比較して、もう一度保存してください。"
         )
+
+
+class StalePage(DomainError):
+    """古い画面からの操作: what the page showed has changed. `changes` (history.changes.Change) say how, where known."""
+
+    words = "この画面を開いた後に、内容が変わりました。操作は未実行です。最新の内容を確認して、再度操作してください。"
+
+    def __init__(self, changes: Sequence[object] = ()) -> None:
+        self.changes = changes
+        super().__init__(self.words)
 
 
 def in_words(row: models.Model, refusal: IntegrityError) -> Exception:

@@ -8,15 +8,16 @@ from functools import cache
 from typing import Any
 
 from django.contrib.auth.backends import ModelBackend
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from common.expressions import CountOf
+from history.links import Link
 from notices.models import Notice
 from organization.models import SavedList, User
 
 
 class NoticeBackend(ModelBackend):
-    """Signing in by name and password; the person carries `unread_notices` and `has_saved_lists`."""
+    """Signing in by name and password; the person carries `unread_notices`, `has_saved_lists` and `trail_position`."""
 
     def get_user(self, user_id: Any) -> User | None:
         """The active user of a session."""
@@ -29,4 +30,5 @@ def _users() -> QuerySet:
     """Never evaluated itself, like the `queryset` of a generic view: each request filters a copy."""
     unread = Notice.objects.filter(user=OuterRef("pk"), read_at__isnull=True)
     kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
-    return User.objects.annotate(unread_notices=CountOf(unread), has_saved_lists=kept).order_by()
+    last = Subquery(Link.objects.order_by("-sequence").values("sequence")[:1])  # for web.page_versions
+    return User.objects.annotate(unread_notices=CountOf(unread), has_saved_lists=kept, trail_position=last).order_by()

@@ -6,16 +6,19 @@ from operator import attrgetter
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import resolve_url
+from django.shortcuts import render, resolve_url
 from django.views import generic
 
+from common.municipality import localize
 from common.views import answer_form, go_to
 from common.wareki import format_date
 from history import conflicts
-from history.errors import DomainError, StaleEdit
+from history.errors import DomainError, StaleEdit, StalePage
+from organization.permissions import RULES
+from web import page_versions
 from web.base import PageMixin
 from web.forms import StepForm
 from web.refusals import refusals_as_message, refusals_in
@@ -30,6 +33,8 @@ class ServiceView(PageMixin, generic.View):
     success_url      a route without arguments; else the user returns to the subject, or goes to the new row
     opens_result     whether the user goes to the service's result, also where there is a subject
     list_page        the label and the route of the list above the subject
+
+    An action of `organization.permissions.shown` responds 409 where its page showed an older version.
     """
 
     service: Callable[..., Any]
@@ -49,7 +54,35 @@ class ServiceView(PageMixin, generic.View):
         """The row is found first, so that 403 and 404 are not taken for refusals of the service."""
         if (request.method or "").lower() in self.http_method_names:
             self.object = self.get_object()
+            try:
+                self.check_version()
+            except StalePage as stale:
+                return self.respond_stale(stale)
         return super().dispatch(request, *args, **kwargs)
+
+    def get_shown_rows(self) -> list[Model]:
+        """The rows whose version the page carries."""
+        return [self.object]
+
+    def get_own_versions(self) -> dict[str, str]:
+        """The present values of the page's own version fields, which its service checks too."""
+        return {}
+
+    def check_version(self) -> None:
+        """Before validation: a page with errors carries the present version, and would hide the change."""
+        if page_versions.is_sent(self.request):
+            page_versions.check(self.request, self.get_shown_rows())
+        sent = self.request.POST
+        if sent and any(sent.get(name) not in (None, "", now) for name, now in self.get_own_versions().items()):
+            raise StalePage
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        """409: the differences, and the button again."""
+        sent = dict(self.request.POST.lists()) | {name: [now] for name, now in self.get_own_versions().items()}
+        fields = [(name, one) for name, values in sent.items() for one in values if name not in _RENEWED]
+        heading = localize(RULES[self.url_name].label)
+        context = {"view": self, "heading": heading, "stale_page": stale, "fields": fields}
+        return render(self.request, "web/stale_action.html", context, status=409)
 
     @property
     def subject(self) -> Any:
@@ -98,7 +131,12 @@ class ActionView(ServiceView):
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         """Call the service."""
         with refusals_as_message(request):
-            return self.succeed(self.perform())
+            try:
+                with page_versions.guard(request, self.get_shown_rows):
+                    result = self.perform()
+            except StalePage as stale:
+                return self.respond_stale(stale)
+            return self.succeed(result)
         return go_to(request, self.get_back_url())
 
     def perform(self) -> Any:
@@ -158,7 +196,11 @@ class ServiceFormView(ServiceView, generic.FormView):
         """Call the service."""
         with refusals_in(form):
             try:
-                return self.succeed(self.perform(form))
+                with page_versions.guard(self.request, self.get_shown_rows):
+                    result = self.perform(form)
+                return self.succeed(result)
+            except StalePage as stale:
+                return self.respond_stale(stale)
             except StaleEdit as conflict:
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
@@ -171,6 +213,17 @@ class ServiceFormView(ServiceView, generic.FormView):
     def perform(self, form: Any) -> Any:
         """The service's result for the valid `form`."""
         return self.call_service(**(form.arguments() if hasattr(form, "arguments") else form.cleaned_data))
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        """409: the page as it is now, with the differences and what was typed."""
+        form = self.get_form()
+        form.data = self.request.POST.copy()
+        for name in form.fields.keys() & form.initial.keys():
+            if name.endswith(("lock", "version", "seen")) and form[name].is_hidden:
+                form.data[name] = form.initial[name]
+        form.is_valid()
+        context = self.get_context_data(form=form, stale_page=stale)
+        return render(self.request, self.get_template_names()[0], context, status=409)
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[conflicts.Difference]:
         """Refuse the form, and list where it differs from the one that would open now."""
@@ -205,4 +258,5 @@ class ServiceFormView(ServiceView, generic.FormView):
         return answer_form(self.request, self.get_template_names()[0], context, invalid=invalid)
 
 
+_RENEWED = {"csrfmiddlewaretoken", page_versions.FIELD}
 _OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db.models import Model
 from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
@@ -48,6 +49,14 @@ class ApproveDispatchView(DispatchFormView):
         waiting = rules.permitted(Dispatch.objects.to_approve(), self.user, "approve_dispatch")
         following = waiting.exclude(requested_by=self.user).order_by("pk").first()
         return reverse("approve_dispatch", args=[following.pk]) if following else "home"
+
+    def get_shown_rows(self) -> list[Model]:
+        """The paper's fields are named only to those who may open it."""
+        may_read = rules.may_on_all(self.user, self.object.paper_kind.read_action)
+        return [self.object, self.paper] if may_read else [self.object]
+
+    def get_own_versions(self) -> dict[str, str]:
+        return {"seen": approvals.digest_of(self.object, self.object.paper_kind.page(self.paper, self.object.options))}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(seen=form.cleaned_data["seen"] or None, comment=form.cleaned_data["reason"])

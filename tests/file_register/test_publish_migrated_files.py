@@ -37,7 +37,7 @@ def test_the_files_that_the_page_showed_are_published_as_the_rule_asks(client):
     def names():
         return list(PublishedState.objects.order_by("pk").values_list("version__name", flat=True))[1:]
 
-    assert "対象のファイルが変更されました" in publish(seen=stale).text
+    assert publish(seen=stale).status_code == 409
     assert "「人数のないファイル」" in publish(with_undecided="on").context["form"].errors["on"][0]
     assert names() == []
     assert publish().status_code == 303

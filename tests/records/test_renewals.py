@@ -199,8 +199,15 @@ def test_what_happened_since_the_request_is_shown_and_left_out(client, ward):
     record_ends.end_record(ward.yearly, title="終了", ends_on=TODAY, reason=WHY, token=token(), actor=ward.clerk)
     transfer_activity(ward.business, department=ward.other, on=TODAY, reason=WHY, actor=SYSTEM)
     with nothing_written():
-        again = client.get(client.post(approve, {"version": seen})["Location"])
-    assert [words in again.text for words in ("内容が変わりました", "他の課に移管", "対象外2件")] == [True] * 3
+        refusal = client.post(approve, {"version": seen})
+    assert (refusal.status_code, "内容が変わりました" in refusal.text, "他の課に移管" in refusal.text) == (
+        409,
+        True,
+        True,
+    )
+    again = client.get(page)
+    assert ("version", again.context["version"]) in refusal.context["fields"]
+    assert [words in again.text for words in ("他の課に移管", "対象外2件")] == [True] * 2
     with rolled_back():
         amending.revise_record(ward.endless, title="変更", reason=WHY, token=token(), actor=ward.clerk)
         with refused(DomainError, "承認できる契約がありません"):

@@ -246,7 +246,7 @@ def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(clie
     steps.request_approval(proposal, actor=clerk)
     answer = send(client, "approve_proposal", proposal, seen)
     proposal.refresh_from_db()
-    assert (answer.status_code, proposal.status) == (422, Status.AWAITING_HEAD)
+    assert (answer.status_code, proposal.status) == (409, Status.AWAITING_HEAD)
     assert "この画面を開いた後に、案件の内容が変更されました" in answer.text
     assert "あとから変えた目的" in answer.text
     assert reverse("view_proposal", args=[proposal.pk]) in answer.text

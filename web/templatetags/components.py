@@ -19,6 +19,8 @@ from common.municipality import localize
 from common.templatetags import ui
 from organization import rules
 from organization.models import Role
+from organization.permissions.shown import SHOWN
+from web import page_versions
 from web.columns import Column
 from web.steps import Button, Step, current
 
@@ -96,8 +98,25 @@ def _label(label: Any, icon: str, about: Any) -> SafeString:
 
 
 def _post_form(context: Context, url: str, label: SafeString, css: str, mark: str) -> SafeString:
-    form = '<form method="post" action="{}">{}<button class="btn {}" type="submit">{}</button>{}</form>'
-    return format_html(form, url, CsrfTokenNode().render(context), css, label, mark)
+    form = '<form method="post" action="{}">{}{}<button class="btn {}" type="submit">{}</button>{}</form>'
+    return format_html(form, url, CsrfTokenNode().render(context), version_field(context, url), css, label, mark)
+
+
+@register.simple_tag(takes_context=True)
+def version_field(context: Context, url: str = "") -> str:
+    """`{% version_field %}`: the page's version, in a form whose action checks it; `url` where it posts elsewhere."""
+    request = context.get("request")
+    if request is None or _action_of(url := url or request.path) not in SHOWN:
+        return ""
+    token = page_versions.token(request, urlsplit(url).path)
+    return format_html('<input type="hidden" name="{}" value="{}">', page_versions.FIELD, token)
+
+
+def _action_of(url: str) -> str:
+    try:
+        return resolve("/" + urlsplit(url).path.removeprefix(get_script_prefix())).url_name or ""
+    except Resolver404:
+        return ""
 
 
 @register.simple_tag(takes_context=True)
@@ -126,11 +145,7 @@ def _final_words(button: Button | None) -> str:
     """Of a step's one-click button; a link leaves it to the page that it opens."""
     if button is None or not button.post or button.only_asks:
         return ""
-    try:
-        match = resolve("/" + urlsplit(button.url).path.removeprefix(get_script_prefix()))
-    except Resolver404:
-        return ""
-    reason = _why_final(match.url_name or "")
+    reason = _why_final(_action_of(button.url))
     return reason and _FINAL + reason
 
 
@@ -147,8 +162,8 @@ def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
     return format_html(section, f"panel {css}".strip(), key, key, heading, content)
 
 
-@register.inclusion_tag("web/_steps.html")
-def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
+@register.inclusion_tag("web/_steps.html", takes_context=True)
+def steps(context: Context, listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
     """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
     now, today = current(listed), timezone.localdate()
     rows = [
@@ -158,6 +173,7 @@ def steps(listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str,
             "btn-p" if step is now else "btn-s" if step.is_open else "btn-s btn-n",
             step.countdown(today),
             _final_words(step.button),
+            version_field(context, step.button.url) if step.button and step.button.post else "",
         )
         for step in listed
     ]

@@ -4,10 +4,12 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 from django.utils import timezone
 
 from common import exporting
 from common.views import answer_form, go_to
+from history.errors import StalePage
 from incidents.cases.views.answering import (
     COUNTS_COLUMN,
     KIND_COLUMN,
@@ -22,6 +24,7 @@ from incidents.publication import publishing
 from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
 from incidents.publication.services import publishing as services
 from organization import rules
+from web import page_versions
 from web.columns import Column
 from web.refusals import refusals_in
 
@@ -107,9 +110,15 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
         return exporting.answer(request, exporting.of("まとめて公表する事故", columns, lines, today), found)
     rows = list(with_parts(found))
     form = PublishBatchForm(request.POST or None, waiting=rows)
-    if period and form.is_valid():
+    stale = None
+    try:
+        page_versions.check(request, rows)
+    except StalePage as refusal:
+        stale = refusal
+    if period and form.is_valid() and not stale:
         with refusals_in(form):
-            done = services.publish_batch(period, on=today, actor=request.user, **form.arguments())
+            with page_versions.guard(request, lambda: rows):
+                done = services.publish_batch(period, on=today, actor=request.user, **form.arguments())
             messages.success(request, f"{len(done)}件を公表しました（{period.label}）。")
             return go_to(request, "publish_batch")
     context = {
@@ -121,4 +130,6 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
         "rows": rows,
         "exports": exporting.menu(request),
     }
+    if stale:
+        return render(request, "incidents/publish_batch.html", context | {"stale_page": stale}, status=409)
     return answer_form(request, "incidents/publish_batch.html", context, invalid=form.is_bound)

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 from urllib.parse import urlencode
 
+from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -14,7 +15,7 @@ from django.views.decorators.http import require_GET
 from common import fiscal_year
 from common.text import row_number
 from common.wareki.eras import FIRST_DAY
-from incidents.models import YearlyTable
+from incidents.models import Incident, YearlyTable
 from incidents.publication import sheets as sheet
 from incidents.publication import yearly
 from incidents.publication.forms.years import YearlyTableForm
@@ -103,6 +104,9 @@ class EditYearlyTableView(YearlyTableView, ServiceFormView):
 class PublishYearlyTableView(YearlyTableView, ActionView):
     service = services.publish_yearly_table
     success_message = "{result}を公表しました。"
+
+    def get_shown_rows(self) -> list[Model]:
+        return [self.object, *Incident.objects.occurred_in(self.object.fiscal_year).only("pk")]
 
     def get_back_url(self) -> str:
         """The page of this site that `next` names: the yearly report has this step too."""

@@ -11,6 +11,7 @@ from django.utils.functional import cached_property
 from common.text import row_number
 from common.views import go_to
 from history import changes
+from history.errors import StalePage
 from organization import rules
 from organization.models import Department
 from organization.models.departments import heir_for, successors_on
@@ -132,6 +133,23 @@ class ApproveRenewalView(ActionView):
     queryset = BATCHES
     service = renewals.approve_renewal
     success_message = "年度更新を承認しました。"
+
+    @cached_property
+    def lines(self) -> list[RenewalLine]:
+        lines = yearly_contracts.marked_lines(self.object)
+        yearly_contracts.note_exclusions(lines, heir_for(self.user, self.object.department, self.today), self.today)
+        return lines
+
+    def get_own_versions(self) -> dict[str, str]:
+        return {"version": yearly_contracts.version_of(self.object, self.lines)}
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        """Which contracts are left out is computed, so the trail does not tell it."""
+        seen = self.request.POST.get("version", "").split("-")[1:]
+        moved = [line for line in self.lines if bool(line.exclusion) != (str(line.pk) in seen)]
+        sides = [(line, ("対象", line.exclusion) if line.exclusion else ("対象外", "対象")) for line in moved]
+        stale.changes = [*stale.changes, *(changes.Change(str(line.record), *both) for line, both in sides)]
+        return super().respond_stale(stale)
 
     def perform(self) -> Any:
         return self.call_service(version=self.request.POST.get("version", ""))

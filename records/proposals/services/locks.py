@@ -2,20 +2,17 @@
 
 from typing import TypeVar
 
-from history.errors import DomainError
+from history.errors import StalePage
 from records.models import Proposal, RecordVersion
 from records.proposals.services.trails import last_lines
 
 Version = TypeVar("Version", bound=RecordVersion)
 
 
-class StaleStep(DomainError):
+class StaleStep(StalePage):
     """古い画面からの操作: the file, a sheet or a paper of it was changed since the page of the step was opened."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この画面を開いた後に、案件の内容が変更されました。最新の内容を確認して、もう一度操作してください。"
-        )
+    words = "この画面を開いた後に、案件の内容が変更されました。最新の内容を確認して、もう一度操作してください。"
 
 
 def file_version(proposal: Proposal) -> str:

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import BaseForm, Textarea
+from django.forms import Textarea
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.utils.functional import cached_property
@@ -19,6 +19,7 @@ from records.proposals.services.locks import file_version, require_version
 from records.review.comparing import Compared, compared
 from records.review.services import inquiries
 from records.sheets.kinds import kind_of
+from web import page_versions
 from web.editing import ServiceFormView
 
 
@@ -73,16 +74,11 @@ class StepView(ServiceFormView):
         """The version is read before the sheets, so that a write in between makes the page stale."""
         return {"version": self.version}
 
-    def form_valid(self, form: BaseForm) -> HttpResponse:
-        """After a refusal the page shows the proposal as it is now, so its form carries that version."""
-        form.data = self.request.POST.copy()
-        form.data["version"] = self.version
-        return super().form_valid(form)
-
     @transaction.atomic
     def perform(self, form: WithoutFieldsForm) -> object:
-        """On the version that the user has seen."""
-        require_version(self.proposal, form.cleaned_data["version"])
+        """A released POST has only the field `version`, which cannot say what changed."""
+        if not page_versions.is_sent(self.request):
+            require_version(self.proposal, form.cleaned_data["version"])
         return super().perform(form)
 
     def get_next_url(self, result: object) -> str:

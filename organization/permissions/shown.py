@@ -1,0 +1,43 @@
+"""The actions that are taken on what their page showed, and refused when that has changed (web/page_versions.py).
+
+Each has the parts that its page shows besides the row, as `app.Model.foreign_key`; a part comes after its parent.
+"""
+
+_PROPOSAL = (
+    "records.LinkageVersion.proposal", "records.OutOfPurposeUseVersion.proposal",
+    "records.OutsourcingVersion.proposal", "records.ProvisionVersion.proposal",
+    "records.Paper.proposal", "records.PaperSection.paper", "records.ProtectiveMeasure.paper",
+    "records.PaperAttachment.paper", "records.Attachment.proposal",
+    "records.Checklist.paper", "records.ChecklistAnswer.checklist",
+)  # fmt: skip
+_REVIEW = (*_PROPOSAL, "records.CheckAnswer.proposal", "records.Inquiry.proposal", "records.ReviewComment.proposal")
+_INCIDENT = ("incidents.IncidentDepartment.incident", "incidents.Quantity.incident")
+_STATEMENT = ("incidents.StatementSection.statement", "incidents.JointIncident.statement")
+_MINUTES = ("councils.Utterance.minutes", "councils.MinutesCorrection.minutes")
+_MEETING = ("councils.AgendaBlock.meeting", "councils.AgendaItem.meeting", "councils.Convocation.meeting")
+
+SHOWN: dict[str, tuple[str, ...]] = {
+    "register_activity": (),
+    "register_personal_file": ("file_register.FileActivity.version",),
+    "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),
+    "publish_migrated_files": (),
+    **dict.fromkeys(["request_approval", "submit_proposal", "approve_proposal", "accept_proposal"], _REVIEW),
+    **dict.fromkeys(["send_back_proposal", "return_proposal"], _REVIEW),
+    **dict.fromkeys(["decide_proposal", "reject_proposal", "report_proposal", "fulfil_conditions"], _PROPOSAL),
+    **dict.fromkeys(["withdraw_proposal", "reopen_proposal", "undo_withdrawal"], _PROPOSAL),
+    **dict.fromkeys(["undo_acceptance", "undo_decision", "undo_fulfilment"], _PROPOSAL),
+    **dict.fromkeys(["confirm_provision", "object_to_provision", "confirm_data_categories"], ()),
+    "approve_renewal": ("records.RenewalLine.batch",),
+    "convene_meeting": _MEETING,
+    **dict.fromkeys(["settle_minutes", "publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
+    "accept_incident": (*_INCIDENT, "incidents.TimelineEvent.incident"),
+    **dict.fromkeys(["settle_severity", "publish_incident", "publish_batch", "publish_yearly_table"], _INCIDENT),
+    "issue_statement": _STATEMENT,
+    **dict.fromkeys(["issue_letter", "settle_request_correction"], ()),
+    "approve_dispatch": (*_STATEMENT, *_MINUTES, *_MEETING),
+    "publish_assessment": ("assessments.AssessmentSheet.assessment",),
+    **dict.fromkeys(["issue_annual_report", "publish_errata"], ("reports.Erratum.report",)),
+    "settle_audit": ("audits.Auditor.audit", "audits.AuditAnswer.audit", "audits.AuditFinding.audit"),
+    **dict.fromkeys(["confirm_improvement", "issue_audit_paper", "confirm_remedy", "approve_access_change"], ()),
+    "approve_self_check": ("safeguards.SelfCheckAnswer.sheet",),
+}

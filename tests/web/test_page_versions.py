@@ -1,0 +1,252 @@
+"""Whoever approves, approves what they saw: a POST from an older page responds 409 with the differences."""
+
+import re
+from html import unescape
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from django.apps import apps
+from django.conf import settings
+from django.template.loader import get_template
+from django.urls import get_resolver, reverse
+
+from file_register import services as files
+from history.dependants import Relation
+from history.writing import SYSTEM
+from incidents.cases.views.case import AcceptIncidentView
+from organization.models import Role
+from organization.permissions import RULES
+from organization.permissions.shown import SHOWN
+from records.proposals.services import drafting, steps
+from records.proposals.services.locks import file_version
+from records.proposals.views.step_base import StepView
+from registry import services as activities
+from tests.audits import factories as audits
+from tests.disclosures import letters
+from tests.dispatches import desk as dispatches
+from tests.dispatches.desk import browser
+from tests.ending import end_transaction
+from tests.file_register.factories import submitted_file
+from tests.incidents import factories as incidents
+from tests.incidents import test_publication as publication
+from tests.incidents.pages import boxes
+from tests.organization.factories import person
+from tests.records.factories import proposal_in, the_record
+from tests.registry.factories import submitted_activity
+from tests.seeds import seed_layouts
+from tests.writes import nothing_written
+from web.editing import ServiceFormView, ServiceView
+from web.page_versions import FIELD
+
+BY_NAME = re.compile("(^|_)(approve|accept|register|(re)?publish|issue|confirm|settle)(_|$)")
+BY_LABEL = re.compile("(承認|決裁|受理|受付|登録|公表|公開|発出|発行|確認|確定)$")
+EXCEPTIONS = {
+    "it stores what the user types, and approves nobody's words": """
+        create_partner record_contract succeed_partner answer_ending submit_renewal create_meeting create_body
+        begin_term take_chair name_ward_side create_followup drop_followup create_amendment edit_tellings edit_measures
+        exempt_notice receive_request report_authority_loss answer_third_party file_appeal file_inaction_appeal
+        join_appeal record_appeal_event list_recipients repeat_request record_request_fee record_sending
+        receive_complaint answer_complaint register_assessed_work record_carried_over record_matter add_visit_finding
+        record_attendance import_register""",
+    "it edits a draft, which approve_copy approves": "accept_marks edit_original_page",
+    "its form carries the digest of the one file that was shown": "approve_copy",
+    "its form carries the fact that was shown": "dismiss_misfit",
+    "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
+    "it installs the defaults": "starting_choices seed_sheet_layout",
+    "it concerns a password, a second factor or the user's own notifications": """
+        issue_first_passwords mfa_activate_totp mfa_generate_recovery_codes mfa_add_webauthn read_notice
+        read_all_notices""",
+}
+REASON = {"reason": "目的を直してください。"}
+
+
+def views(patterns=None):
+    for one in get_resolver().url_patterns if patterns is None else patterns:
+        if hasattr(one, "url_patterns"):
+            yield from views(one.url_patterns)
+        else:
+            yield one.name, getattr(one.callback, "view_class", one.callback)
+
+
+def test_every_action_that_approves_is_declared_or_an_exception():
+    writing = {name: rule for name, rule in RULES.items() if rule.reverse or rule.final or rule.only}
+    approving = {
+        name
+        for name, rule in writing.items()
+        if (BY_NAME.search(name) or BY_LABEL.search(rule.label)) and (not rule.only or rule.only.name == "EDITS")
+    }
+    assert approving - SHOWN.keys() == set(" ".join(EXCEPTIONS.values()).split())
+    assert {name for name, view in views() if isinstance(view, type) and issubclass(view, StepView)} <= SHOWN.keys()
+
+
+def form_source(template):
+    """Of the nearest template in the line of `extends` that has a form to post."""
+    source = get_template(template).template.source
+    return source if 'method="post"' in source else form_source(re.search('extends "(.+?)"', source)[1])
+
+
+def test_every_declared_action_has_a_view_that_checks_and_a_form_that_carries_the_version():
+    routed = [(name, view) for name, view in views() if name in SHOWN]
+    assert {name for name, _ in routed} == SHOWN.keys()
+    for name, view in routed:
+        for label, _, key in (part.rpartition(".") for part in SHOWN[name]):
+            assert Relation(apps.get_model(label), key).target.history, name
+        if name != "publish_batch":  # a function, tested below
+            assert view.check_version is ServiceView.check_version, name
+            assert not issubclass(view, ServiceFormView) or "version_field" in form_source(view.template_name), name
+    for path in Path(settings.BASE_DIR, "templates").rglob("*.html"):
+        for name, form in re.findall(r"""<form[^>]*action="{% url '(\w+)'(.*?)</form>""", path.read_text(), re.S):
+            assert name not in SHOWN or "version_field" in form, path
+
+
+def version_in(response, url):
+    """The field of the form that posts to `url`."""
+    forms = re.findall(r'<form([^>]*method="post"[^>]*)>(.*?)</form>', response.text, re.S)
+    is_here = response.request["PATH_INFO"] == url.partition("?")[0]
+    form = next(body for tag, body in forms if f'action="{url}"' in tag or (is_here and "action=" not in tag))
+    return {FIELD: unescape(re.search(f'name="{FIELD}" value="(.+?)"', form)[1])}
+
+
+def opened(client, url, page=None):
+    end_transaction()
+    return version_in(client.get(page or url), url)
+
+
+def refusal(client, url, data):
+    end_transaction()
+    with nothing_written():
+        response = client.post(url, data)
+    assert response.status_code == 409
+    return response
+
+
+def differences(response):
+    return {one.label: (one.before, one.after) for one in response.context["stale_page"].changes}
+
+
+def activity():
+    version = submitted_activity(purpose="最初の目的")
+
+    def change():
+        clerk = person(Role.CLERK, version.department)
+        draft = activities.return_activity(version, actor=person(Role.OFFICE), **REASON)
+        draft = activities.edit_activity(draft, values={"purpose": "別の目的"}, lock=draft.lock, actor=clerk)
+        activities.submit_activity(draft, actor=SYSTEM)
+
+    return SimpleNamespace(action="register_activity", row=version, change=change, typed={"on": "R8.4.1"})
+
+
+def personal_file():
+    version = submitted_file(purpose="最初の目的")
+
+    def change():
+        draft = files.return_personal_file(version, actor=person(Role.OFFICE), **REASON)
+        draft = files.edit_personal_file(draft, values={"purpose": "別の目的"}, lock=draft.lock, actor=SYSTEM)
+        files.submit_personal_file(draft, actor=SYSTEM)
+
+    return SimpleNamespace(action="register_personal_file", row=version, change=change, typed={"on": "R8.4.1"})
+
+
+@pytest.mark.django_db
+class TestStalePosts:
+    @pytest.mark.both_engines
+    @pytest.mark.parametrize("make", [activity, personal_file])
+    def test_words_that_were_returned_changed_and_resubmitted_are_shown_before_they_are_registered(self, make):
+        case, office = make(), browser(person(Role.OFFICE))
+        url = reverse(case.action, args=[case.row.pk])
+        seen = opened(office, url)
+        case.change()
+        response = refusal(office, url, case.typed | seen)
+        assert ("最初の目的", "別の目的") in differences(response).values()
+        assert ('<span class="chg">別の目的</span>' in response.text, 'value="R8.4.1"' in response.text) == (True, True)
+        assert refusal(office, url, {"on": "日付でない"} | seen)
+        assert office.post(url, case.typed | version_in(response, url)).status_code == 303
+
+    def test_a_resubmitted_proposal_names_the_changed_field_of_its_sheet(self):
+        seed_layouts(SYSTEM)
+        proposal = proposal_in("submitted")
+        officer, clerk = person(Role.OFFICE), person(Role.CLERK, proposal.department)
+        office, url = browser(officer), reverse("accept_proposal", args=[proposal.pk])
+        seen = opened(office, url) | {"version": file_version(proposal)}
+        steps.return_proposal(proposal, actor=officer, **REASON)
+        record = the_record(proposal)
+        drafting.edit_record(record, values={"purpose": "別の目的"}, lock=record.lock, actor=clerk)
+        steps.request_approval(proposal, actor=clerk)
+        steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))
+        response = refusal(office, url, seen)
+        assert (record.purpose, "別の目的") in differences(response).values()
+        assert office.post(url, boxes(office, url) | version_in(response, url)).status_code != 409
+
+    def test_another_row_or_a_released_post_is_not_refused_but_an_invented_version_is(self):
+        case, other, office = activity(), activity(), browser(person(Role.OFFICE))
+        url, other_url = (reverse(case.action, args=[one.row.pk]) for one in (case, other))
+        seen = opened(office, url)
+        other.change()
+        for invented in ("", "0", seen[FIELD]):
+            assert differences(refusal(office, other_url, case.typed | {FIELD: invented})) == {}
+        assert office.post(url, case.typed | seen).status_code == 303
+        assert office.post(other_url, case.typed).status_code == 303
+
+    def test_a_button_among_the_steps_is_offered_again_under_the_differences(self):
+        incident, office = incidents.reported(title="誤送付"), browser(person(Role.OFFICE))
+        url = reverse("accept_incident", args=[incident.pk])
+        seen = opened(office, url, incident.get_absolute_url())
+        incidents.edited(incident, figures="30名分", title="紛失")
+        response = refusal(office, url, seen)
+        assert differences(response)["事故　件名"] == ("誤送付", "紛失")
+        assert any(label.startswith("件数・人数") for label in differences(response))
+        office.post(url, version_in(response, url))
+        incident.refresh_from_db()
+        assert incident.receipt_serial
+
+    @pytest.mark.both_engines
+    def test_a_write_just_before_the_service_has_its_lock_rolls_the_service_back(self, monkeypatch):
+        incident, office = incidents.reported(title="誤送付"), browser(person(Role.OFFICE))
+        url = reverse("accept_incident", args=[incident.pk])
+        seen = opened(office, url, incident.get_absolute_url())
+        incidents.edited(incident, figures="2名分", title="紛失")
+        monkeypatch.setattr(AcceptIncidentView, "check_version", lambda view: None)  # as if it had come too early
+        assert differences(refusal(office, url, seen))["事故　件名"] == ("誤送付", "紛失")
+
+    def test_a_part_that_was_added_is_shown(self):
+        audits.eight_items()
+        audit, office = audits.answered(audits.planned()), browser(person(Role.OFFICE))
+        url = reverse("settle_audit", args=[audit.pk])
+        seen = opened(office, url, audit.get_absolute_url())
+        audits.add_finding(audit, item=None, text="施錠の記録がない", due_on=None, actor=SYSTEM, on=audits.TODAY)
+        found = differences(refusal(office, url, seen))
+        assert [label[:8] for label, both in found.items() if both == ("", "施錠の記録がない")] == ["指摘事項（追加）"]
+
+    def test_a_batch_of_incidents_is_not_published_in_words_that_changed(self):
+        publication.criteria()
+        incident, office = publication.decided(publication.opened(occurred_on="R6.5.1")), browser(person(Role.OFFICE))
+        url = f"{reverse('publish_batch')}?period=2024-09"
+        data = {"published_on": "R6.11.1", "incidents": [incident.pk]}
+        seen = opened(office, url)
+        incident.public_summary = "別の公表文"
+        incident.save_as(SYSTEM, action="decide_publication")
+        response = refusal(office, url, data | seen)
+        assert [after for _, after in differences(response).values()] == ["別の公表文"]
+        assert office.post(url, data | version_in(response, url)).status_code == 303
+
+    def test_of_a_letter_the_difference_says_only_that_encrypted_words_changed(self):
+        letters.ward()
+        desk, letter = dispatches.office(), letters.edited(letters.drafted(letters.decided().case))
+        clerk, head = browser(desk.clerk), browser(desk.head)
+        issue = reverse("issue_letter", args=[letter.case_id, letter.pk])
+        to_issue = opened(clerk, issue) | boxes(clerk, issue)
+        dispatches.choose()
+        approve = reverse("approve_dispatch", args=[dispatches.submitted(letter, desk).pk])
+        to_approve = opened(head, approve) | {"seen": head.get(approve).context["seen"], "reason": "了解"}
+        letter = letters.edited(letter, **{letters.words_of(letter)["sections"][0]["key"]: "別の文面"})
+        dispatches.submitted(letter, desk)
+        end_transaction()
+        for client, url, data in [(clerk, issue, to_issue), (head, approve, to_approve)]:
+            response = client.post(url, data)  # the look at the letter is logged
+            assert response.status_code == 409
+            assert ("（暗号化した内容）", "変更あり（暗号化した内容）") in differences(response).values()
+            assert "別の文面" not in str(differences(response))
+        assert "了解</textarea>" in response.text
+        again = version_in(response, approve) | {"seen": response.context["seen"]}
+        assert head.post(approve, again).status_code == 303

@@ -1,0 +1,117 @@
+"""Whoever approves, approves what they saw: the version that a page carries, and what has changed since.
+
+The version is the last link of the audit trail when the request began. It is read with the user (notices/auth.py), so
+it costs no query and is never newer than what the page shows. Links are numbered in the order of the commits.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager
+
+from django.apps import apps
+from django.core.signing import BadSignature, Signer
+from django.db import transaction
+from django.db.models import Model, Q
+from django.http import HttpRequest
+
+from history import changes
+from history.dependants import Relation, with_parts
+from history.errors import StalePage
+from history.links import Link
+from history.models import Trail
+from history.sealed import STAND_IN
+from organization import rules
+from organization.middleware import page_action
+from organization.permissions.shown import SHOWN
+
+FIELD = "version_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
+
+
+def token(request: HttpRequest, path: str) -> str:
+    """The version of the page being rendered, for its form that posts to `path`."""
+    return _signer(request, path).sign(str(getattr(request.user, "trail_position", None) or 0))
+
+
+def _signer(request: HttpRequest, path: str) -> Signer:
+    """Signed, because an invented version would reveal earlier texts that the user never had before them."""
+    return Signer(salt=f"{FIELD}:{request.user.pk}:{path}")
+
+
+def is_sent(request: HttpRequest) -> bool:
+    """Whether the request has a version to check. A released POST has none."""
+    return FIELD in request.POST and page_action(request) in SHOWN
+
+
+def check(request: HttpRequest, rows: Iterable[Model]) -> None:
+    """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
+    if not is_sent(request):
+        return
+    try:
+        position = int(_signer(request, request.path).unsign(request.POST[FIELD]))
+    except BadSignature:
+        raise StalePage from None
+    newer = Link.objects.filter(sequence__gt=position)
+    if not (tables := set(newer.values_list("table", flat=True).distinct())):
+        return
+    parts = [_part(request, name) for name in SHOWN[page_action(request)]]
+    found: list[changes.Change] = []
+    for model, keys in with_parts(rows, parts).items():
+        history = model.history.model  # type: ignore[attr-defined]
+        if (table := history._meta.db_table) in tables:
+            written = set(newer.filter(table=table).values_list("row", flat=True))
+            found += _differences(history, keys, written, {part.name for part in parts if part.model is model})
+    if found:
+        raise StalePage(found)
+
+
+@contextmanager
+def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]]) -> Iterator[None]:
+    """Around a service: roll it back and raise StalePage if somebody wrote before it had its locks.
+
+    The check comes last, under the locks that the service took in its own order. It does not see the service's
+    writes, which get their links at the commit.
+    """
+    if not is_sent(request):
+        yield
+        return
+    rows = list(get_rows())
+    with transaction.atomic():
+        yield
+        check(request, rows)
+
+
+def _part(request: HttpRequest, name: str) -> Relation:
+    """A part that has a rule of its own counts only where the user may see it."""
+    label, _, key = name.rpartition(".")
+    model = apps.get_model(label)
+    if (action := f"view_{model._meta.model_name}") not in rules.RULES:
+        return Relation(model, key)
+    visible = rules.permitted(model._default_manager.all(), request.user, action)  # type: ignore[arg-type]
+    return Relation(model, key, Q(pk__in=visible.values("pk")))
+
+
+def _differences(
+    history: type[Trail], keys: Collection[int], written: set[int], parents: set[str]
+) -> Iterator[changes.Change]:
+    """Of each row with a `written` history row: the last of these against the one before the first."""
+    trail = history.objects.order_by("history_id")
+    before, after = {}, {}
+    for entry in trail.filter(id__in=trail.filter(id__in=keys, history_id__gte=min(written)).values("id")):
+        if entry.pk in written:
+            after[entry.id] = entry
+        elif entry.id not in after:
+            before[entry.id] = entry
+    pairs = [(before.get(key), entry) for key, entry in after.items()]
+    for (old, new), changed in zip(pairs, changes.between(pairs), strict=True):
+        fields = {str(field.verbose_name): field for field in new.tracked_fields}
+        subject = new.instance.trail_subject + ("" if old else "（追加）")
+        for one in changed:
+            field, label = fields[one.label], f"{subject}　{one.label}"
+            name, is_json = field.name, any(isinstance(getattr(row, field.attname, ""), dict) for row in (old, new))
+            if name in parents or name.endswith(("lock", "digest")) or (old is None and one.after == "いいえ"):
+                continue
+            if STAND_IN in (one.before, one.after):
+                yield changes.Change(label, one.before, one.after and f"変更あり{STAND_IN}")
+            elif is_json and not hasattr(field, "in_words"):
+                yield changes.Change(label, one.before and "変更前の内容", one.after and "変更あり")
+            else:
+                yield changes.Change(label, one.before, one.after)

@@ -12,13 +12,13 @@ from django.core.signing import BadSignature, Signer
 from django.db import transaction
 from django.db.models import Model, Q
 from django.http import HttpRequest
+from django.utils.text import Truncator
 
 from history import changes
 from history.dependants import Relation, with_parts
 from history.errors import StalePage
 from history.links import Link
-from history.models import Trail
-from history.sealed import STAND_IN
+from history.sealed import STAND_IN, HoldsSealed
 from organization import rules
 from organization.middleware import page_action
 from organization.permissions.shown import SHOWN
@@ -55,10 +55,9 @@ def check(request: HttpRequest, rows: Iterable[Model]) -> None:
     parts = [_part(request, name) for name in SHOWN[page_action(request)]]
     found: list[changes.Change] = []
     for model, keys in with_parts(rows, parts).items():
-        history = model.history.model  # type: ignore[attr-defined]
-        if (table := history._meta.db_table) in tables:
+        if (table := model.history.model._meta.db_table) in tables:  # type: ignore[attr-defined]
             written = set(newer.filter(table=table).values_list("row", flat=True))
-            found += _differences(history, keys, written, {part.name for part in parts if part.model is model})
+            found += _differences(model, keys, written, {part.name for part in parts if part.model is model})
     if found:
         raise StalePage(found)
 
@@ -90,10 +89,10 @@ def _part(request: HttpRequest, name: str) -> Relation:
 
 
 def _differences(
-    history: type[Trail], keys: Collection[int], written: set[int], parents: set[str]
+    model: type[Model], keys: Collection[int], written: set[int], parents: set[str]
 ) -> Iterator[changes.Change]:
     """Of each row with a `written` history row: the last of these against the one before the first."""
-    trail = history.objects.order_by("history_id")
+    trail = model.history.order_by("history_id")  # type: ignore[attr-defined]
     before, after = {}, {}
     for entry in trail.filter(id__in=trail.filter(id__in=keys, history_id__gte=min(written)).values("id")):
         if entry.pk in written:
@@ -104,10 +103,13 @@ def _differences(
     for (old, new), changed in zip(pairs, changes.between(pairs), strict=True):
         fields = {str(field.verbose_name): field for field in new.tracked_fields}
         subject = new.instance.trail_subject + ("" if old else "（追加）")
+        if old and len(keys) > 1 and not issubclass(model, HoldsSealed):
+            subject += f"「{Truncator(str(new.instance)).chars(30)}」"
         for one in changed:
             field, label = fields[one.label], f"{subject}　{one.label}"
             name, is_json = field.name, any(isinstance(getattr(row, field.attname, ""), dict) for row in (old, new))
-            if name in parents or name.endswith(("lock", "digest")) or (old is None and one.after == "いいえ"):
+            is_default = old is None and field.has_default() and getattr(new, field.attname) == field.get_default()
+            if name in parents or name.endswith(("lock", "digest")) or is_default:
                 continue
             if STAND_IN in (one.before, one.after):
                 yield changes.Change(label, one.before, one.after and f"変更あり{STAND_IN}")

@@ -17,7 +17,7 @@ _MINUTES = ("councils.Utterance.minutes", "councils.MinutesCorrection.minutes")
 _MEETING = ("councils.AgendaBlock.meeting", "councils.AgendaItem.meeting", "councils.Convocation.meeting")
 
 SHOWN: dict[str, tuple[str, ...]] = {
-    "register_activity": (),
+    "register_activity": ("registry.CollectingForm.version",),
     "register_personal_file": ("file_register.FileActivity.version",),
     "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),
     "publish_migrated_files": (),

@@ -195,7 +195,7 @@ class TestStalePosts:
         incidents.edited(incident, figures="30名分", title="紛失")
         response = refusal(office, url, seen)
         assert differences(response)["事故　件名"] == ("誤送付", "紛失")
-        assert any(label.startswith("件数・人数") for label in differences(response))
+        assert differences(response)["件数・人数（追加）　数"] == ("", "30")
         office.post(url, version_in(response, url))
         incident.refresh_from_db()
         assert incident.receipt_serial

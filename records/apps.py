@@ -8,6 +8,7 @@ class RecordsConfig(AppConfig):
     verbose_name = "案件と記録票"
 
     def ready(self) -> None:
+        from django.db.models.signals import post_migrate
         from django.utils import timezone
 
         from notices import housekeeping
@@ -17,6 +18,7 @@ class RecordsConfig(AppConfig):
         from records.papers.attaching import register_attachments
         from records.papers.sheets import register_papers
         from records.planning.offers import register_offers
+        from records.planning.services.activity_transfers import follow_transfer
         from records.planning.services.activity_undos import register_effects
         from records.planning.services.linking import link_registered
         from records.proposals.services.notifications import notify_of_business_name
@@ -28,7 +30,8 @@ class RecordsConfig(AppConfig):
         from records.sheets.kinds import KINDS
         from records.sheets.registration import register_sheets
         from records.surveys.sheets import register_survey_sheet
-        from registry.signals import activity_registered
+        from records.upgrading import after_migrate
+        from registry.signals import activity_moved, activity_registered
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
@@ -47,3 +50,5 @@ class RecordsConfig(AppConfig):
         register_effects()
         activity_registered.connect(link_registered)
         activity_registered.connect(notify_of_business_name)
+        activity_moved.connect(follow_transfer)
+        post_migrate.connect(after_migrate, sender=self)

@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from file_register.models import FileActivity, PersonalFile
-from organization.models import Department
 from records.contracts.partner_names import PartnerBook, partner_key
 from records.models import Proposal
 from records.models.outsourcings import Renewal
@@ -48,9 +47,6 @@ class RecordRule(Rule):
 
     def title_of(self, row: Any) -> str:
         return f"{self.noun}：{getattr(row, 'subject', '') or row}"
-
-    def departments_of(self, row: Any) -> list[Department]:
-        return [row.owner]
 
     def followers(self) -> QuerySet:
         """For a subquery: the changes and ends of a row."""
@@ -289,7 +285,8 @@ register(UnlistedRecipients, PROVISION)
 class UnmetConditions(Rule):
     """A condition of the council, until it is reported as met."""
 
-    code, label, noun, model, related = "conditions", "条件が未対応", "案件", Proposal, ["department__parent"]
+    code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal
+    related = ["department__parent", "transferred_to__parent"]
 
     def rows(self, day: date) -> QuerySet:
         return Proposal.objects.with_unmet_conditions().filter(status__in=[*WAITING, Status.DECIDED, Status.REPORTED])

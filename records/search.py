@@ -177,7 +177,7 @@ def _proposals(identities: Collection[int]) -> list[Document]:
             identity=row.pk,
             version=row.pk,
             title=row.title,
-            lines=[Line("件名", row.title), Line("所管課", row.department.full_name), *papers[row.pk]],
+            lines=[Line("件名", row.title), Line("所管課", row.owner.full_name), *papers[row.pk]],
         )
         for row in rows.select_for_update(of=("self",)).order_by("pk")
     ]

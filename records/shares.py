@@ -38,6 +38,7 @@ def register_shares() -> None:
             with_activity=WithActivity(transfers.proposals_of, transfers.move_proposal, transfers.carries_another),
         ),
         _share("department", "決定または報告の済んだ案件", _settled_proposals, "view_proposal"),
+        _share("transferred_to", "業務とともに移管された案件", _transferred_proposals, "view_proposal"),
     )
     reassignment.register(
         OutOfPurposeUseVersion,
@@ -94,7 +95,11 @@ def _open_proposals(departments: Collection[int], on: date) -> QuerySet:
 
 
 def _settled_proposals(departments: Collection[int], on: date) -> QuerySet:
-    return Proposal.objects.filter(department__in=departments, status__in=SETTLED).order_by("pk")
+    return Proposal.objects.filter(department__in=departments, transferred_to=None, status__in=SETTLED).order_by("pk")
+
+
+def _transferred_proposals(departments: Collection[int], on: date) -> QuerySet:
+    return Proposal.objects.filter(transferred_to__in=departments, status__in=SETTLED).order_by("pk")
 
 
 def _open_provisions(departments: Collection[int], on: date) -> QuerySet:

@@ -28,7 +28,7 @@ from records.register.services.endings import ending, reminder_days
 from records.review.inquiring import questions
 from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.states import Status
-from web.tasks import Calendar, Drafts, Due, Place, Task, TaskSource, department_names, register
+from web.tasks import Calendar, Drafts, Due, Place, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
 
 AHEAD = 366  # days for which the calendar has the ends of periods
@@ -44,7 +44,7 @@ class Proposals(TaskSource):
     """Those in a state in which the action can be taken, with their 提出日."""
 
     counted_in: str | None = "proposal_list"
-    detail, related = "{row.department.full_name}", ["department__parent"]
+    detail, related = "{row.owner.full_name}", ["department__parent", "transferred_to__parent"]
     due, day_label, counts_down = "form_date", "提出日", False
     queryset: QuerySet = Proposal.objects.all()
 
@@ -153,10 +153,10 @@ class IncompleteRecords(Proposals):
     due, day_label, button, assumed_days = "", "", "追加入力", 365
 
     def probe(self) -> QuerySet:
-        return Proposal.objects.filter(status=Status.MIGRATED, department__in=self.user.department_ids_today)
+        return Proposal.objects.filter(Proposal.owned_by(self.user.department_ids_today), status=Status.MIGRATED)
 
     def own_rows(self) -> QuerySet:
-        return incomplete_proposals(self.user, self.day).filter(department__in=self.user.department_ids_today)
+        return incomplete_proposals(self.user, self.day).filter(Proposal.owned_by(self.user.department_ids_today))
 
 
 class Endings(TaskSource):
@@ -167,7 +167,7 @@ class Endings(TaskSource):
     actions, roles, except_roles = ("answer_ending", "correct_record"), [Role.CLERK], [Role.OFFICE]
     name, day_label, button = "{row.activity_name}", "期限まで", "回答"
     calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
-    related, ordering = ["proposal__department__parent"], ["valid_to", "pk"]
+    related, ordering = ["proposal__department__parent", "transferred_to__parent"], ["valid_to", "pk"]
     limit: int | None = None
 
     @property
@@ -207,7 +207,7 @@ class Endings(TaskSource):
         return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))
 
     def dates(self, row: Any) -> Iterator[Due]:
-        return self.entry(row, title=f"{self.kind.short}：{row}", departments=department_names(row.proposal))
+        return self.entry(row, title=f"{self.kind.short}：{row}", departments=[row.owner.full_name])
 
 
 class WatchedEndings(Endings):

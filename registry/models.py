@@ -277,6 +277,10 @@ class ActivityTransferQuerySet(TrackedQuerySet):
         """Those that were not undone."""
         return self.filter(is_undone=False)
 
+    def completed(self) -> Self:
+        """Those that stand, and whose rows have moved."""
+        return self.standing().exclude(completed_on=None)
+
     def due(self, day: date) -> Self:
         """Those whose day has come and whose rows are still to move; not of a business abolished by then."""
         gone = ActivityVersion.objects.filter(

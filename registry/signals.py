@@ -3,4 +3,7 @@
 from django.dispatch import Signal
 
 activity_registered = Signal()  # version, actor; sent inside the registration's transaction
+# transfer, heirs (`transfers.holders.heirs`), write; sent when a transfer is completed, or undone after that.
+# A receiver returns the rows that it has written.
+activity_moved = Signal()
 row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row

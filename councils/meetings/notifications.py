@@ -61,7 +61,7 @@ def tell_departments(meeting: Meeting, words: str, actor: Actor, also: Iterable[
     """Notify the departments that have a proposal on the agenda or present an item, and those of `also`; each once."""
     items = [*meeting.items.filter(is_removed=False).select_related("proposal__department"), *also]
     names = [name for item in items if item.proposal is None for name in item.presenter_names]
-    departments = {item.proposal.department for item in items if item.proposal is not None}
+    departments = {item.proposal.owner for item in items if item.proposal is not None}
     departments |= set(Department.objects.filter(name__in=names))
     people = {user for one in departments for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), one)}
     for user in _others(people, actor):

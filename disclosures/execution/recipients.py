@@ -67,7 +67,7 @@ def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
     if not departments:
         return []
     concerned = of_departments(departments, day)
-    wanted = Q(activity__in=concerned.activities) | Q(proposal__department__in=concerned.departments)
+    wanted = Q(activity__in=concerned.activities) | ProvisionVersion.owned_by(concerned.departments)
     found = []
     for model, name in ((ProvisionVersion, "provision"), (LinkageVersion, "linkage")):
         listed = case.recipient_notices.standing().exclude(**{name: None})

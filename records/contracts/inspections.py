@@ -15,6 +15,7 @@ from django.urls import reverse
 from common.expressions import DayBefore, YearAfter
 from organization.department_names import full_name_of
 from records.models import OutsourcingVersion, SupervisionEntry
+from records.models.record_versions import OWNER
 from records.sheets.kinds import OUTSOURCING
 from records.sheets.regimes import is_under_act
 from registry.models import ActivityVersion
@@ -84,8 +85,8 @@ def next_inspections(records: Any, day: date) -> list[Inspection]:
     activity = ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity"))
     rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
-        owner_name=full_name_of(Coalesce("transferred_to", "proposal__department")),
-        owner_id=Coalesce("transferred_to", "proposal__department"),
+        owner_name=full_name_of(OWNER),
+        owner_id=OWNER,
         activity_owner=Subquery(activity.order_by().values("department")[:1]),
         last_on=last_inspected_on(day),
         due_on=inspection_due_on(day),

@@ -15,6 +15,7 @@ from organization.models import Department
 from records.importing.forms import CompleteRecordForm, MigrateRecordForm, form_for
 from records.importing.services import completing, migrating
 from records.models import Proposal, RecordVersion
+from records.models.proposals import PROPOSAL_OWNER
 from records.proposals.views.base import RecordFormView
 from records.sheets.kinds import kind_of
 from web.columns import Column, Kind
@@ -89,7 +90,7 @@ class IncompleteRecordListView(ListView):
     columns = [
         Column("件名", "proposal.title", link=_completion_url, expression="title"),
         Column("種類", lambda record: kind_of(record).short, "nowrap", kind=Kind.TEXT),
-        Column("所管課", "proposal.department.full_name", expression=full_name_of("department"), kind=Kind.CHOICE),
+        Column("所管課", "owner.full_name", expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE),
         Column("未記入の項目", lambda record: "、".join(completing.missing_labels(record)), kind=Kind.TEXT),
     ]
     filters = [
@@ -99,6 +100,9 @@ class IncompleteRecordListView(ListView):
 
     def get_queryset(self) -> QuerySet:
         return completing.incomplete_proposals(self.user, self.today).select_related("department__parent")
+
+    def filter_department(self, rows: QuerySet, department: Department) -> QuerySet:
+        return rows.filter(Proposal.owned_by([department.pk]))
 
     def present(self, rows: Iterable[Any]) -> Iterator[RecordVersion]:
         for proposals in batched(rows, _BATCH):

@@ -98,7 +98,7 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
     def words_for(self, party: str) -> str:
         """A party of this question by its name: 「情報公開課」, 「区民部 収納課」."""
         if party == Party.DEPARTMENT:
-            return self.proposal.department.full_name
+            return self.proposal.owner.full_name
         if party == Party.PROVIDER and self.provider is not None:
             return self.provider.full_name
         return str(Party(party).label)
@@ -108,7 +108,7 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
         """Those that wait for one of `departments`: as the department of the file, or as a providing one in sight."""
         departments = list(departments)
         seen = Proposal.objects.filter(Proposal.shared_with(departments))
-        own = Q(waits_for=Party.DEPARTMENT, proposal__department__in=departments)
+        own = Q(waits_for=Party.DEPARTMENT) & Proposal.owned_by(departments, "proposal__")
         return own | Q(waits_for=Party.PROVIDER, provider__in=departments, proposal__in=seen)
 
     @classmethod

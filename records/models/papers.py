@@ -37,7 +37,7 @@ class OfProposal(DepartmentScoped):
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """Of the department of the file."""
-        return Q(**{f"{cls.PROPOSAL}__department__in": departments})
+        return Proposal.owned_by(departments, f"{cls.PROPOSAL}__")
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

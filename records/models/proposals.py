@@ -6,7 +6,7 @@ from typing import NamedTuple, Self
 
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.db.models.functions import JSONObject
+from django.db.models.functions import Coalesce, JSONObject
 from django.urls import reverse
 
 from common.validators import long_text, reason_text
@@ -16,7 +16,7 @@ from organization.models import Department, User
 from organization.scoping import DepartmentScoped
 from records.models.record_versions import RecordVersion, taken_out
 from records.models.retention import RetentionPeriod
-from records.states import FINAL, WAITING, Route, Status
+from records.states import FINAL, UNDECIDED, WAITING, Route, Status
 from registry.models import Activity
 
 
@@ -28,6 +28,8 @@ class _Kind(NamedTuple):
 
 
 _KINDS: dict[str, _Kind] = {}
+# `Proposal.owner` as an expression.
+PROPOSAL_OWNER = Coalesce("transferred_to", "department")
 
 
 def register_kind(code: str, model: type[RecordVersion], related: tuple[str, ...]) -> None:
@@ -74,6 +76,10 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
 
     title = models.CharField("件名", max_length=200)
     department = models.ForeignKey(Department, models.PROTECT, related_name="proposals", verbose_name="所管課")
+    # 移管: who answers for a closed proposal, whose papers keep `department`. Derived as a record's; read `owner`.
+    transferred_to = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="移管先の課"
+    )
     status = models.CharField("状態", max_length=16, choices=Status, default=Status.DRAFT)
     # Who wrote it: a head may submit directly only what they wrote themselves. Null: taken over from paper.
     written_by = models.ForeignKey(
@@ -130,16 +136,33 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
     def __str__(self) -> str:
         return self.title
 
+    def save(self, *args: object, **kwargs: object) -> None:
+        """An open proposal is filed under its owner, whichever step has opened it again."""
+        if self.transferred_to is not None and self.status in UNDECIDED:
+            self.department, self.transferred_to = self.transferred_to, None
+        super().save(*args, **kwargs)
+
     def get_absolute_url(self) -> str:
         """Its page."""
         return reverse("view_proposal", args=[self.pk])
 
+    @property
+    def owner(self) -> Department:
+        """所管課: the department that filed it, or that the one activity of its sheets has gone to."""
+        return self.transferred_to or self.department
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int], path: str = "") -> Q:
+        """The rows whose `owner` is one of `departments`; `path` leads to them from another table."""
+        filed = Q((f"{path}department__in", departments), (f"{path}transferred_to", None))
+        return filed | Q((f"{path}transferred_to__in", departments))
+
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """From submission on, also the department that shall provide for a 目的外利用 sees it."""
+        """The department that filed it, and from submission on the one that shall provide for a 目的外利用."""
         uses = _KINDS["out-of-purpose"].model
         shown = uses.objects.filter(uses.shown_to_provider(departments))
-        return Q(pk__in=shown.values("proposal"))
+        return Q(department__in=departments) | Q(pk__in=shown.values("proposal"))
 
     @classmethod
     def requested_from(cls, departments: Iterable[int]) -> Q:

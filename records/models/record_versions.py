@@ -7,7 +7,8 @@ from operator import and_
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Case, Exists, F, OuterRef, Q, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from common.fields import PartialDateField
@@ -29,6 +30,10 @@ GROUND_DOCUMENTS = (
     Column("article", "条"),
     Column("force", "義務・できる規定", choices={"duty": "義務", "discretion": "できる規定"}),
 )
+# `RecordVersion.owner` as an expression.
+OWNER = Coalesce(
+    Case(When(valid_from=None, then="proposal__transferred_to"), default="transferred_to"), "proposal__department"
+)
 
 
 class RecordVersion(DepartmentScoped, VersionModel):
@@ -48,6 +53,7 @@ class RecordVersion(DepartmentScoped, VersionModel):
         Activity, models.PROTECT, null=True, blank=True, related_name="%(class)ss", verbose_name="業務"
     )
     # 移管: who answers for the record in place of the proposal's department, once it is in force. The sheet stays.
+    # Derived from `registry.transfers.holders` so that lists need no subquery; read it through `owner`.
     transferred_to = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="移管先の課"
     )
@@ -87,18 +93,20 @@ class RecordVersion(DepartmentScoped, VersionModel):
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """The rows whose `owner` is one of `departments`."""
-        filed = Q(proposal__department__in=departments) & (Q(transferred_to=None) | Q(valid_from=None))
-        return filed | Q(transferred_to__in=departments, valid_from__isnull=False)
+        filed = Q(proposal__department__in=departments)
+        own = Q(filed, transferred_to=None) | Q(transferred_to__in=departments)
+        with_proposal = Q(filed, proposal__transferred_to=None) | Q(proposal__transferred_to__in=departments)
+        return Q(own, valid_from__isnull=False) | Q(with_proposal, valid_from=None)
 
     @property
     def owner(self) -> Department:
-        """所管課: that of its proposal, unless the record has gone to another with its business."""
-        return self.transferred_to if self.transferred_to_id and self.valid_from else self.proposal.department
+        """所管課: the department that filed it, or that its activity has gone to. Until it begins, its proposal's."""
+        return (self.transferred_to or self.proposal.department) if self.valid_from else self.proposal.owner
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """Records that have been in force are open to all staff."""
-        return Q(valid_from__isnull=False)
+        """Records that have been in force are open to all staff, and any other to the department that filed it."""
+        return Q(valid_from__isnull=False) | Q(proposal__department__in=departments)
 
     @classmethod
     def once_submitted(cls) -> Q:

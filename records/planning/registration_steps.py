@@ -28,7 +28,7 @@ def registration_steps(
 
 
 def _steps(proposal: Proposal, group: Unlinked, user: User, may: set[str]) -> Iterator[Step]:
-    is_own = proposal.department_id in user.department_ids_today
+    is_own = proposal.owner.pk in user.department_ids_today
     if group.linkable:
         yield from (_linking(proposal, group, version, user, may) for version in group.linkable)
     elif under_way := [one for one in group.candidates if one.status in UNDECIDED]:

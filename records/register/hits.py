@@ -13,8 +13,11 @@ from django.urls import reverse
 from common.business_number import BusinessNumberError, parse
 from history.versions import VersionModel
 from organization import rules
-from organization.models import DepartmentKind, User
+from organization.department_names import full_name_of
+from organization.models import User
 from records.models import Proposal, RecordVersion
+from records.models.proposals import PROPOSAL_OWNER
+from records.models.record_versions import OWNER
 from records.sheets.kinds import KINDS
 from search.documents import Asked, Presented, Shown
 from search.versioned import precedence
@@ -69,7 +72,7 @@ def shown(user: User, asked: Mapping[str, Asked], day: date) -> dict[str, Presen
 # What one line of the statement holds, whatever kind it is of.
 _COLUMNS = (
     "code", "pk", "identity", "start", "end", "title", "subject", "other", "number", "typed", "state", "reason",
-    "unit", "unit_kind", "above", "above_kind",
+    "unit",
 )  # fmt: skip
 
 
@@ -93,10 +96,7 @@ def _lines(code: str, user: User, identities: Collection[int], versions: Collect
         "code": Value(code, output_field=CharField()),
         "state": F(f"{prefix}status"),
         "reason": F(f"{prefix}return_reason"),
-        "unit": F(f"{prefix}department__name"),
-        "unit_kind": F(f"{prefix}department__kind"),
-        "above": _or_empty(f"{prefix}department__parent__name"),
-        "above_kind": _or_empty(f"{prefix}department__parent__kind"),
+        "unit": full_name_of(PROPOSAL_OWNER if code == PROPOSAL else OWNER),
     }
     named = {f"line_{name}": expression for name, expression in (special | shared).items()}
     columns = ["pk" if name == "pk" else f"line_{'title_' if name == 'title' else name}" for name in _COLUMNS]
@@ -110,14 +110,13 @@ def _or_empty(path: str) -> Coalesce:
 def _of_line(row: Any, day: date) -> Shown:
     file = Proposal(status=row.state, return_reason=row.reason)
     state, words = state_of(SimpleNamespace(**vars(row), proposal=file), day)
-    in_division = row.unit_kind == DepartmentKind.SECTION and row.above_kind == DepartmentKind.DIVISION
     own = row.subject.strip() or row.title or "（業務未選択）"
     page = "view_proposal" if row.code == PROPOSAL else KINDS[row.code].view_page
     return Shown(
         title=f"{own}（{row.other}）" if row.other.strip() else own,
         url=reverse(page, args=[row.pk]),
         number=row.number or read_number(row.typed),
-        department=f"{row.above} {row.unit}" if in_division else row.unit,
+        department=row.unit,
         state=state,
         state_words=words,
     )

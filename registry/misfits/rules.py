@@ -127,7 +127,7 @@ class Rule:
 
     def departments_of(self, row: Any) -> list[Department]:
         """Those by which `model.owned_by` finds it."""
-        return [row.department]
+        return [getattr(row, "owner", None) or row.department]
 
     def audit_registers(self, row: Any) -> Iterator[str]:
         """Where they depend on the row."""

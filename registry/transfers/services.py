@@ -4,13 +4,14 @@ The business's versions are split at once, as by a reorganisation. What hangs on
 the day, and then goes as its `reassignment.Share` says.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
@@ -21,7 +22,6 @@ from notices.services import tell
 from organization import reassignment, rules
 from organization.charge_holders import holders
 from organization.models import Department, DepartmentKind, Role
-from organization.models.departments import successors_on, with_predecessors
 from organization.reassignment import Share, WithActivity
 from registry.corrections import ACTIVITIES
 from registry.departments import lasting, realign
@@ -29,7 +29,9 @@ from registry.models import UNDECIDED, ActivityTransfer, ActivityVersion
 from registry.procedure.corrections import drop_move
 from registry.procedure.effects import BuiltUpon, named
 from registry.procedure.steps import store
+from registry.signals import activity_moved
 from registry.transfers import undo_log
+from registry.transfers.holders import heirs, heirs_of, line_of, with_successors
 
 
 class NotTransferable(DomainError):
@@ -47,7 +49,7 @@ class Dependents:
 
 def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
     """What hangs on the business in `source`, under its former and later names too; each kind is read in its turn."""
-    departments = _line(source, timezone.localdate()) - {target}
+    departments = line_of(source, timezone.localdate()) - {target}
     for share, way in _ways():
         rows = list(way.rows(activity, departments, on))
         staying = [row for row in rows if way.stays and way.stays(row, activity, departments, on)]
@@ -120,6 +122,8 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
     store(transfer, write, is_undone=True)
     undo_log.reverse(transfer.undo_log.get("entries", []), write)
     activity, on = transfer.activity_id, transfer.on
+    if transfer.completed_on is not None:
+        activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs_of(activity), write=write)
     for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
         drop_move(move, write)
     # The new department may have begun a change before the day, which no log has.
@@ -166,7 +170,7 @@ def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer
     if target == current.department:
         raise ValidationError({"department": "その日の所管課と同じです。別の課を選択してください。"})
     before = lasting(activity, on - timedelta(days=1))[0]
-    if other := lasting(activity, on).exclude(department__in=_line(before.department, date.max)).first():
+    if other := lasting(activity, on).exclude(department__in=line_of(before.department, date.max)).first():
         since = format_date(other.valid_from or on)
         raise ValidationError({"on": f"{since}に所管課が変わっています。それより後の日にしてください。"})
     return before
@@ -180,7 +184,11 @@ def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
             moved.append(kind.share.label)
             for row in kind.going:
                 kind.share.with_activity.move(row, log)
-    kept = {"entries": log.entries, "held": list(_held(transfer))}
+    course = [*ActivityTransfer.objects.completed().filter(activity=transfer.activity_id), transfer]
+    answers = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
+    # Also what is over or given up: should an undo revive it, the new department has not added it.
+    held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
+    kept = {"entries": log.entries, "held": sorted(held)}
     store(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
     along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
     _notify(transfer, "は、{day}に{source}から{target}へ移管されました。" + along, write.actor)
@@ -189,9 +197,9 @@ def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
 
 def _held(transfer: ActivityTransfer) -> dict[str, str]:
     """All that hangs on the business in the new department: its key, and its title."""
-    departments = {transfer.target_id, *(one.pk for one in successors_on(transfer.target, timezone.localdate()))}
+    departments = with_successors(transfer.target)
     return {
-        f"{row._meta.label}:{row.pk}": f"{row._meta.verbose_name}：{share.text(row)}"
+        _key(row): f"{row._meta.verbose_name}：{share.text(row)}"
         for share, way in _ways()
         for row in way.rows(transfer.activity_id, departments, transfer.on)
     }
@@ -201,10 +209,8 @@ def _ways() -> list[tuple[Share, WithActivity]]:
     return [(share, share.with_activity) for share in reassignment.shares() if share.with_activity]
 
 
-def _line(department: Department, day: date) -> set[int]:
-    """The department under all the names that it has had by `day`."""
-    later: Collection[Department] = successors_on(department, day)
-    return with_predecessors([department.pk, *(one.pk for one in later)], day=day)
+def _key(row: Model) -> str:
+    return f"{row._meta.label}:{row.pk}"
 
 
 def _locked(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:

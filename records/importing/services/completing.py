@@ -81,7 +81,8 @@ def _incomplete(kind: RecordKind, today: date) -> QuerySet:
 def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
     """The one record of each migrated proposal, in their order; one query a kind."""
     by_pk = {proposal.pk: proposal for proposal in proposals}
-    found = {row.proposal_id: row for kind in KINDS.values() for row in kind.model.objects.filter(proposal__in=by_pk)}
+    kinds = (kind.model.objects.select_related("transferred_to__parent") for kind in KINDS.values())
+    found = {row.proposal_id: row for rows in kinds for row in rows.filter(proposal__in=by_pk)}
     for pk, record in found.items():
         record.proposal = by_pk[pk]
     return [found[pk] for pk in by_pk]

@@ -33,7 +33,9 @@ from records.importing.businesses import Business
 from records.importing.identifying import RecordIndex, content_fields, paper_period, subject_of
 from records.models import Partner, Proposal
 from records.models.parts import BACKWARDS_WORDS
+from records.planning.services.activity_transfers import follow_past_transfers
 from records.proposals.services.drafting import SHEET_SPACE
+from records.register.present_names import business_fields
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
 from records.sheets.regimes import derive_criterion
@@ -206,6 +208,8 @@ def save_records(records: Sequence[Any], partners: PartnerBook, *, actor: Actor,
         create_all_as(rows, actor, action=action, reason=reason)
     for rows in ([one.proposal for one in stored], stored):
         save_all_as(rows, actor, action=action, reason=reason)
+    named = {getattr(one, f"{field}_id") for one in records for field in business_fields(kind)}
+    follow_past_transfers(actor=actor, activities=named - {None})
 
 
 def _link_partners(records: Sequence[Any], partners: PartnerBook) -> list[Partner]:

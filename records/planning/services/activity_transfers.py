@@ -1,27 +1,100 @@
 """How proposals and records go with a business that is transferred.
 
-An open proposal of that business alone is filed under the new department. Any other stays, with the sheets as they were
-printed, and its records of the business get `transferred_to`.
+An open proposal of that business alone is filed under the new department. For all other rows, in whatever state,
+`registry.transfers.holders` computes who answers, and `_follow` stores that answer; what they print stays.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator, Mapping
 from datetime import date
 from functools import reduce
 from operator import or_
 from typing import Any
 
+from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
+from django.utils import timezone
 
+from history.writing import Actor, Write
 from organization.models import Department
 from organization.reassignment import Transferring
-from records.models import Inquiry, InquiryState, OutOfPurposeUseVersion, Proposal, RecordVersion
+from records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.proposals.services.drafting import SHEET_SPACE
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
+from registry.models import ActivityTransfer
+from registry.transfers.holders import heirs_of, line_of, with_successors
 
 # Nobody outside the department has seen the sheets yet, so their words may change.
 _IN_THE_DEPARTMENT = (Status.DRAFT, Status.AWAITING_HEAD)
+
+
+def follow_transfer(
+    transfer: ActivityTransfer, heirs: Mapping[int, int], write: Write, **kwargs: object
+) -> list[Proposal | RecordVersion]:
+    """Receives `activity_moved`."""
+    if transfer.is_undone:
+        _give_back(transfer, write)
+    return list(_follow(transfer.activity_id, heirs, write))
+
+
+@transaction.atomic
+def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = None) -> None:
+    """For rows that no transfer has seen: migrated ones, and those of earlier releases. None: of all businesses."""
+    moved = set(ActivityTransfer.objects.completed().values_list("activity", flat=True))
+    write = Write(actor, "complete_activity_transfer", "移管した業務の所管課に合わせるため")
+    for activity in sorted(moved if activities is None else moved.intersection(activities)):
+        list(_follow(activity, heirs_of(activity), write))
+
+
+def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[Proposal | RecordVersion]:
+    """Yields the rows that were not yet where `heirs` says."""
+    for proposal in _naming(activity):  # first, because one that is open again is filed anew
+        if activity in (named := {record.activity_id for record in proposal.records()}):
+            heir = heirs.get(proposal.department_id) if len(named) == 1 else None
+            yield from _store(proposal, "transferred_to_id", heir, write)
+    for kind in KINDS.values():
+        sheets = kind.model.objects.filter(activity=activity).select_related("proposal")
+        for record in sheets.select_for_update(of=("self",)).order_by("pk"):
+            yield from _store(record, "transferred_to_id", heirs.get(record.proposal.department_id), write)
+    # A draft may name a coming provider on purpose; the transfer itself has moved the drafts of its day.
+    for use in _uses(activity, heirs.keys()).exclude(status__in=_IN_THE_DEPARTMENT):
+        yield from _store(use, "providing_department_id", heirs[use.providing_department_id], write)
+
+
+def _give_back(transfer: ActivityTransfer, write: Write) -> None:
+    """What has come to the new department since the transfer was entered, and is in no undo log."""
+    activity, takers = transfer.activity_id, with_successors(transfer.target)
+    entered = transfer.history.earliest("history_id").history_date
+    givers = line_of(transfer.source, timezone.localdate())
+    filed = _naming(activity).filter(department__in=takers)
+    rows = [(one, "department_id") for one in filed if not carries_another(one, activity, takers, transfer.on)]
+    for row, column in [*rows, *((use, "providing_department_id") for use in _uses(activity, takers))]:
+        trail = row.history.filter(history_date__lt=entered).order_by("history_id")
+        if (before := trail.values_list(column, flat=True).last()) not in takers:
+            _store(row, column, before if before in givers else transfer.source_id, write)
+
+
+def _naming(activity: int) -> QuerySet[Proposal]:
+    """Locked: the proposals in any state that have or had a sheet of the business."""
+    sheets = (kind.model.objects.filter(activity=activity).values("proposal") for kind in KINDS.values())
+    return Proposal.objects.filter(reduce(or_, (Q(pk__in=rows) for rows in sheets))).select_for_update().order_by("pk")
+
+
+def _uses(activity: int, departments: Collection[int]) -> QuerySet:
+    """Locked: the uses in any state of the business's information that `departments` provide."""
+    rows = OutOfPurposeUseVersion.objects.filter(providing_activity=activity, providing_department__in=departments)
+    return rows.select_for_update().order_by("pk")
+
+
+def _store(
+    row: Proposal | RecordVersion, column: str, department: int | None, write: Write
+) -> list[Proposal | RecordVersion]:
+    """The row, if it had to be written."""
+    if getattr(row, column) == department:
+        return []
+    setattr(row, column, department)
+    return [row.save_as(write.actor, action=write.action, reason=write.reason)]
 
 
 def proposals_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
@@ -74,10 +147,9 @@ def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> N
 
 
 def inquiries_about(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The open 照会 with the provider, in proposals that use the business's information."""
+    """The 照会 with the provider in proposals that use the business's information; a closed one may be reopened."""
     uses = OutOfPurposeUseVersion.objects.filter(providing_activity=activity)
-    rows = Inquiry.objects.filter(provider__in=departments, proposal__in=uses.values("proposal"))
-    return rows.exclude(state=InquiryState.CLOSED).order_by("pk")
+    return Inquiry.objects.filter(provider__in=departments, proposal__in=uses.values("proposal")).order_by("pk")
 
 
 def provides_another(inquiry: Inquiry, activity: int, departments: Collection[int], on: date) -> bool:

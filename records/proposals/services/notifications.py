@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from django.db.models import Q, QuerySet
-from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
@@ -15,6 +14,7 @@ from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Department, Role
 from records.models import Partner
+from records.models.record_versions import OWNER
 from records.register.present_names import naming_businesses, naming_partners, with_predecessors
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE
 from records.states import UNDECIDED
@@ -73,7 +73,5 @@ def _departments(records: Collection[QuerySet[Any]]) -> QuerySet[Department]:
     current = is_not_over | Q(valid_from=None, status__in=UNDECIDED)
     owners = Q(pk__in=[])
     for rows in records:
-        owners |= Q(
-            pk__in=rows.filter(current).order_by().values(owner=Coalesce("transferred_to", "proposal__department"))
-        )
+        owners |= Q(pk__in=rows.filter(current).order_by().values(owner=OWNER))
     return Department.objects.filter(owners)

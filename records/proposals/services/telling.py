@@ -15,7 +15,7 @@ def tell_department(proposal: Proposal, words: str, *, actor: Actor) -> None:
 
     Nobody is told of old papers, which the system takes over.
     """
-    _notify([Role.CLERK, Role.HEAD], proposal.department, proposal, words, actor)
+    _notify([Role.CLERK, Role.HEAD], proposal.owner, proposal, words, actor)
 
 
 def ask_head(proposal: Proposal, *, actor: Actor) -> None:

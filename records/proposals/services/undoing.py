@@ -175,7 +175,7 @@ def _require_revivable(record: RecordVersion) -> None:
 def _require_same_side(proposal: Proposal, status: str, actor: Actor) -> None:
     """A department does not overturn the office's withdrawal, nor the office that of a department's draft."""
     is_submitted = status in (Status.SUBMITTED, *WAITING)
-    if not is_submitted and isinstance(actor, User) and proposal.department_id not in actor.department_ids_today:
+    if not is_submitted and isinstance(actor, User) and proposal.owner.pk not in actor.department_ids_today:
         raise CannotUndo("提出前の案件の取下げは、所管課が取り消します。")
     withdrawals = proposal.history.filter(action="withdraw_proposal").order_by("-history_id")
     who = User.objects.filter(pk=withdrawals.values_list("history_user_id", flat=True).first()).first()

@@ -9,8 +9,11 @@ from django.urls import reverse
 from common.paging import ListPage, page_of
 from exchange.states import by_number
 from organization import rules
+from organization.department_names import full_name_of
 from records.contracts.views.supervision_columns import supervision_columns
 from records.models import Proposal
+from records.models.proposals import PROPOSAL_OWNER
+from records.models.record_versions import OWNER
 from records.proposals.late_filings import MARK, was_filed_late
 from records.proposals.sheet_counts import with_sheet_counts
 from records.register import narrowing
@@ -43,11 +46,11 @@ def _numbers_of_sheets(proposal: Any) -> list[str]:
 class ProposalListView(ListView):
     title = "案件"
     caption = "案件の一覧。新しい順。"
-    queryset = Proposal.objects.select_related("department__parent")
+    queryset = Proposal.objects.select_related("department__parent", "transferred_to__parent")
     ordering = ["-pk"]
     columns = [
         Column("件名", "title", link=link_to("view_proposal")),
-        Column("所管課", "department.full_name"),
+        Column("所管課", "owner.full_name", expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE),
         words_column("記録票", _numbers_of_sheets, kind=Kind.TEXT),
         Column("提出日", "form_date", "num"),
         state_column(expression=_STATE, choices=dict(Status.choices) | {"returned": "差戻し"}),
@@ -73,7 +76,7 @@ class RecordListView(BatchListView):
     ordering = [by_number("activity__number"), "pk"]
     has_as_of = keyset = True
     print_route = "print_records"
-    department = record_columns.OWNER
+    department = OWNER
 
     def setup(self, request: HttpRequest, *, kind: RecordKind) -> None:
         super().setup(request, kind=kind)

@@ -26,6 +26,7 @@ from records.proposals.self_approvals import self_approver, self_approver_of
 from records.proposals.services import copying, drafting
 from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from records.review.inquiring import of_file
+from records.review.services.inquiries import sides_of
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
 from registry.misfits.queries import marks, with_marks
@@ -66,14 +67,14 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
         "rights": rights,
-        "may_ask": "ask_inquiry" in rights,
+        "may_ask": "ask_inquiry" in rights and (not proposal.transferred_to_id or sides_of(request.user, proposal)),
         "may_copy": is_own and rules.may(request.user, "copy_proposal"),
     }
     return render(request, "records/proposal.html", context)
 
 
 def _is_own(user: Any, proposal: Proposal) -> bool:
-    return proposal.department_id in user.department_ids_today and rules.may(user, "find_procedures")
+    return proposal.owner.pk in user.department_ids_today and rules.may(user, "find_procedures")
 
 
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:

@@ -33,7 +33,7 @@ from registry.models import ActivityVersion
 # What the new version does not take over from the one that ends: its place in the procedure.
 _OWN = frozenset(
     {"id", "proposal", "position", "status", "route", "replaces", "valid_from", "valid_to", "lock", "reported_on"}
-)
+) | {"transferred_to"}
 
 
 def records_of_activity(activity: ActivityVersion, day: date, *, actor: Actor) -> list[RecordVersion]:

@@ -23,9 +23,11 @@ from records.proposals.services.errors import (
     RecordContradictory,
     SamePairInForce,
 )
+from records.proposals.services.notifications import notify
 from records.sheets.kinds import kind_of
 from records.states import Status
 from registry.models import Activity
+from registry.transfers.holders import heirs_of
 
 
 def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
@@ -49,6 +51,9 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     # Two files about one business may be decided at the same moment: the second waits, and sees the first.
     if record.activity_id is not None:
         Activity.objects.select_for_update().filter(pk=record.activity_id).first()
+    # The sheet may have been given its activity only after that was transferred.
+    heirs = heirs_of(record.activity_id) if record.activity_id is not None else {}
+    record.transferred_to_id = heirs.get(record.proposal.department_id)
     require_only_one(record, start, own_end)
     if (replaced := record.replaces) is not None:
         require_later(start, replaced)
@@ -95,11 +100,17 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     The caller has seen to it that nothing follows the record.
     """
     was_in_force, replaced = record.valid_from is not None, record.replaces
+    until = replaced.valid_to if replaced is not None else None
     record.valid_from, record.valid_to, record.is_superseded = None, None, False
     record.full_clean()
     record.save_as(actor, action=action, reason=reason)
     if replaced is not None and (was_in_force or record.is_end):
         _end_on(replaced, period_on_paper(replaced)[1], actor=actor, action=action, reason=reason)
+    # The step itself notifies the department of its proposal or batch, which may be another.
+    if record.transferred_to is not None and (was_in_force or (replaced is not None and replaced.valid_to != until)):
+        outcome = "変更・終了の前の内容に戻りました" if replaced else "効力がなくなりました"
+        text = f"移管された業務の記録票「{replaced or record}」は、{outcome}。理由：{reason}"
+        notify([record.transferred_to], text, replaced.get_absolute_url() if replaced else "", actor=actor)
 
 
 def is_barred(record: RecordVersion) -> bool:

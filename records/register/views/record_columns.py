@@ -16,6 +16,7 @@ from organization.department_names import full_name_of
 from records.importing.identifying import subject_of
 from records.models.grounds import NumberData, SensitiveData
 from records.models.parts import GROUND_CODES
+from records.models.record_versions import OWNER
 from records.proposals import late_filings
 from records.register.hits import state_of
 from records.register.present_names import renamed_business, renamed_partner
@@ -104,7 +105,6 @@ COLUMNS = {
         _ROUTE,
     ],
 }  # fmt: skip
-OWNER = Coalesce("transferred_to", "proposal__department")  # as `RecordVersion.owner`, of a record that has begun
 # By group, the fields that can be asked about; each kind offers those that it has.
 _ASKED = {
     "内容": ("purpose", "work", "linkage_form", "ground_law", "foreign_country", "volume", "consultation_number"),

@@ -71,7 +71,7 @@ class Participant:
         """「所管課（区民部 収納課）」."""
         name = self.provider.full_name if self.provider else ""
         if self.party == Party.DEPARTMENT:
-            name = proposal.department.full_name
+            name = proposal.owner.full_name
         return f"{self.party.label}（{name}）" if name else str(self.party.label)
 
 
@@ -94,7 +94,7 @@ def sides_of(actor: User, proposal: Proposal) -> list[Participant]:
 def _speaks_for(actor: User, own: set[int], proposal: Proposal, one: Participant) -> bool:
     if one.party in _ROLES:
         return bool(actor.roles_today & set(_ROLES[one.party]))
-    department = one.provider.pk if one.provider else proposal.department_id
+    department = one.provider.pk if one.provider else proposal.owner.pk
     return department in own
 
 
@@ -255,7 +255,7 @@ def people_of(inquiry: Inquiry, party: str, day: date) -> list[User]:
     """Who speaks on `day` for a side of the question."""
     if party in _ROLES:
         return holders(_ROLES[Party(party)], day)
-    department: Any = inquiry.provider if party == Party.PROVIDER else inquiry.proposal.department
+    department: Any = inquiry.provider if party == Party.PROVIDER else inquiry.proposal.owner
     return holders(DEPARTMENT_ROLES, day, department)
 
 

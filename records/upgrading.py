@@ -1,0 +1,22 @@
+"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+
+import logging
+
+from django.db import DEFAULT_DB_ALIAS
+
+from common import newer
+from history.keys import WrongKeys
+from history.writing import SYSTEM
+from records.planning.services.activity_transfers import follow_past_transfers
+
+logger = logging.getLogger(__name__)
+
+
+def after_migrate(using: str, **kwargs: object) -> None:
+    """Receiver of `post_migrate`. Up to 0.3.0, a transfer left behind whatever was over or given up on its day."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+        return
+    try:
+        follow_past_transfers(actor=SYSTEM)
+    except WrongKeys:  # a restore is rehearsed without the ward's keys
+        logger.warning("鍵が合わないため、記録票の所管課は更新していません。鍵を設定して migrate を実行してください。")

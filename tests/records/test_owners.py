@@ -1,0 +1,195 @@
+"""Whose a record, a proposal or a consent is after its activity has moved, whatever state it was in on that day."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from organization import rules
+from organization.models import Role
+from organization.reorganizing import NewDepartment, reorganize
+from records import upgrading
+from records.contracts.services import renewals
+from records.importing.businesses import Business
+from records.models import Proposal
+from records.models.record_versions import OWNER
+from records.proposals.services import steps, undoing
+from records.register.services import amending, record_ends
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.states import Route
+from registry.signals import activity_moved
+from registry.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
+from tests.home.dashboards import groups
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
+from tests.records.factories import section, the_record, token
+from tests.records.test_comments import signed_in
+from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+NUMBER, REASON = "9004-06", "見本の理由"
+WHY = {"reason": REASON, "actor": SYSTEM}
+
+
+def build():
+    old, new = section("収納課"), section("税務課")
+    version = registered_activity(old, number_as_printed=NUMBER)
+    business = Business(version.activity_id, version.name, NUMBER)
+    giver, record = person(Role.CLERK, old), the_record(made.migrated(department=old, business=business))
+    end = record_ends.end_record(
+        record, title="終了", ends_on=TODAY - timedelta(days=10), reason=REASON, token=token(), actor=giver
+    )
+    return SimpleNamespace(
+        old=old,
+        new=new,
+        version=version,
+        business=business,
+        giver=giver,
+        taker=person(Role.CLERK, new),
+        office=person(Role.OFFICE),
+        ended=record,
+        end=made.accepted_under_the_act(end, Route.NOTIFICATION),
+    )
+
+
+_rows, ward = shared(build)
+
+
+def fresh(row):
+    return type(row).objects.get(pk=row.pk)
+
+
+def move(ward, to=None, on=TODAY):
+    return transfer_activity(ward.version, department=to or ward.new, on=on, **WHY)
+
+
+def who_may(ward, action, row):
+    return [name for name in ("giver", "taker") if rules.may_on(fresh(getattr(ward, name)), action, row)]
+
+
+def told(user, words):
+    return [notice.url for notice in user.notices.filter(text__contains=words)]
+
+
+def owner(record):
+    """As the row, the lists' expression and the permission filter all say."""
+    record, rows = fresh(record), type(record).objects.filter(pk=record.pk)
+    assert rows.filter(record.owned_by([record.owner.pk])).values_list(OWNER, flat=True).get() == record.owner.pk
+    return record.owner
+
+
+def test_the_contract_that_an_undone_renewal_revives_is_the_new_departments(ward, monkeypatch):
+    earlier, head = contract(ward.old, "移管する委託", business=ward.business), person(Role.HEAD, ward.old)
+    staying = contract(ward.old, "業務のない委託")
+    batch = renewals.approve_renewal(requested(ward.old, ward.giver), actor=head)
+    move(ward, on=NEXT)
+    assert who_may(ward, "end_record", earlier) == ["giver"]
+    then = timezone.now() + (NEXT - TODAY) + timedelta(days=9)
+    monkeypatch.setattr(timezone, "now", lambda: then)
+    complete_due_transfers(timezone.localdate())
+    renewals.undo_renewal(batch, reason=REASON, actor=fresh(head))
+
+    assert (owner(earlier), owner(staying)) == (ward.new, ward.old)
+    assert told(ward.taker, "前の内容に戻りました") == [earlier.get_absolute_url()]
+    for user in (ward.taker, ward.giver):
+        (group,) = groups(fresh(user), only="renewals")
+        assert [(task.day, "外部委託1件" in task.detail) for task in group.rows] == [(LAST, True)]
+    page = reverse("end_record", args=[OUTSOURCING, earlier.pk])
+    assert [signed_in(user).get(page).status_code for user in (ward.taker, ward.giver)] == [200, 403]
+
+
+def test_the_record_whose_end_is_undone_is_the_new_departments_and_so_is_the_end(ward):
+    move(ward)
+    undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)
+    assert (fresh(ward.ended).in_force(TODAY), owner(ward.ended)) == (True, ward.new)
+    assert [len(told(user, "受理が取り消されました")) for user in (ward.giver, ward.taker)] == [0, 1]
+    assert who_may(ward, "withdraw_proposal", ward.end) == ["taker"]
+    steps.withdraw_proposal(ward.end, reason=REASON, actor=ward.taker)
+    for action in ("revise_record", "end_record"):
+        page = reverse(action, args=[LINKAGE, ward.ended.pk])
+        assert [signed_in(user).get(page).status_code for user in (ward.taker, ward.giver)] == [200, 403]
+
+
+def test_a_closed_proposal_is_the_new_departments_and_stays_in_sight_of_the_one_that_filed_it(ward):
+    move(ward)
+    assert (fresh(ward.end).department, owner(the_record(ward.end))) == (ward.old, ward.new)
+    assert who_may(ward, "number_proposal", ward.end) == ["taker"]
+    ask = reverse("ask_inquiry", args=[ward.end.pk])
+    for user in (ward.giver, ward.taker):
+        client = signed_in(user)
+        page = client.get(ward.end.get_absolute_url()).text
+        assert ("移管後の所管課" in page, ask in page) == (True, user == ward.taker)
+        assert client.get(the_record(ward.end).get_absolute_url()).status_code == 200
+    listed = client.get(reverse("proposal_list")).context["rows"]
+    assert {row.owner for row in listed} == {ward.new}
+
+
+def test_what_was_withdrawn_goes_on_with_the_new_department_and_the_new_provider(ward):
+    draft = made.draft(department=ward.old, activity_number=NUMBER, partner_name="別の相手方")
+    use = made.withdrawn(OUT_OF_PURPOSE, providing_number=NUMBER, providing_department=ward.old)
+    steps.withdraw_proposal(draft, reason=REASON, actor=ward.giver)
+    move(ward)
+    assert who_may(ward, "undo_withdrawal", draft) == ["taker"]
+    assert undoing.undo_withdrawal(draft, reason=REASON, actor=ward.taker).department == ward.new
+    undoing.undo_withdrawal(use, reason=REASON, actor=ward.office)
+    assert who_may(ward, "confirm_provision", the_record(use)) == ["taker"]
+
+
+def test_an_undone_transfer_gives_back_what_was_revived_or_given_up_meanwhile(ward):
+    use = made.withdrawn(OUT_OF_PURPOSE, providing_number=NUMBER, providing_department=ward.old)
+    lasting = the_record(made.migrated(department=ward.old, business=ward.business, partner_name="別の相手方"))
+    transfer = move(ward)
+    undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)
+    change = amending.revise_record(lasting, title="変更", reason=REASON, token=token(), actor=ward.taker)
+    steps.withdraw_proposal(change, reason=REASON, actor=ward.taker)
+    undo_activity_transfer(transfer, **WHY)
+    assert {owner(ward.ended), fresh(ward.end).owner, fresh(change).owner} == {ward.old}
+    assert the_record(use).providing_department == ward.old
+
+
+def test_a_department_that_never_had_the_activity_keeps_what_it_has_filed(ward):
+    others = dict.fromkeys((section("学務課"), ward.new))
+    for one in others:
+        others[one] = the_record(made.decided(department=one, activity_number=NUMBER, partner_name=one.name))
+    transfer = move(ward)
+    assert [owner(record) for record in others.values()] == list(others)
+    undo_activity_transfer(transfer, **WHY)
+    assert [owner(record) for record in others.values()] == list(others)
+
+
+def test_it_follows_through_a_renaming_and_further_transfers(ward):
+    week = timedelta(days=7)
+    (renamed,) = reorganize([ward.old], [NewDepartment("納税課", ward.old.parent)], on=TODAY - 2 * week, **WHY)
+    move(ward, on=TODAY - week)
+    onward = move(ward, third := section("学務課"))
+    assert (owner(ward.ended), fresh(ward.end).owner) == (third, third)
+    undo_activity_transfer(onward, **WHY)
+    assert owner(ward.ended) == ward.new
+    move(ward, renamed)
+    assert who_may(ward, "number_proposal", ward.end) == ["giver"]
+
+
+def test_what_the_old_department_files_or_is_migrated_under_it_later_is_the_new_departments(ward):
+    move(ward)
+    late = made.decided(department=ward.old, activity_number=NUMBER, partner_name="別の相手方")
+    assert owner(the_record(late)) == ward.new
+    migrated = made.migrated(OUTSOURCING, department=ward.old, business=ward.business, subject="見本の委託")
+    assert (owner(the_record(migrated)), who_may(ward, "complete_record", migrated)) == (ward.new, ["taker"])
+
+
+def test_an_upgrade_brings_along_what_an_earlier_release_left_behind(ward, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(activity_moved, "send", lambda *args, **kwargs: [])
+        move(ward)
+    undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)
+    assert owner(ward.ended) == ward.old
+    upgrading.after_migrate("default")
+    assert (owner(ward.ended), Proposal.objects.get(pk=ward.end.pk).department) == (ward.new, ward.new)
+    with nothing_written():
+        upgrading.after_migrate("default")

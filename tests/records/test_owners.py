@@ -116,6 +116,7 @@ def test_the_record_whose_end_is_undone_is_the_new_departments_and_so_is_the_end
         assert [signed_in(user).get(page).status_code for user in (ward.taker, ward.giver)] == [200, 403]
 
 
+@pytest.mark.usefixtures("layouts")
 def test_a_closed_proposal_is_the_new_departments_and_stays_in_sight_of_the_one_that_filed_it(ward):
     move(ward)
     assert (fresh(ward.end).department, owner(the_record(ward.end))) == (ward.old, ward.new)

@@ -8,7 +8,7 @@ from councils.models import BlockKind, MeetingStatus, MinutesStatus, Result
 from file_register.kinds import FileStatus
 from records.states import UNDECIDED, Route, Status
 from registry.models import ActivityStatus
-from tests.records.machine import meeting_steps, proposal_steps, register_steps  # noqa: F401
+from tests.records.machine import meeting_steps, move_steps, proposal_steps, register_steps  # noqa: F401
 from tests.records.machine.meeting_steps import AHEAD
 from tests.records.machine.rows import has_effect
 from tests.records.machine.steps import STEPS

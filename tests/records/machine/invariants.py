@@ -10,6 +10,7 @@ from records.sheets.kinds import kind_of
 from records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
 from registry.misfits import queries
 from tests.home.dashboards import groups
+from tests.records.machine import owners
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
 
 DAY = timedelta(days=1)
@@ -68,17 +69,17 @@ def an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone(ward, rows)
 def an_activity_is_where_its_transfers_have_taken_it(ward, rows):
     standing = sorted((one for one in rows.transfers if not one.is_undone), key=lambda one: one.on)
     for activity, transfers in grouped(standing, lambda one: one.activity_id).items():
-        assert all(before.target_id == after.source_id for before, after in pairwise(transfers))
+        assert all(rows.heir(before.target_id) == rows.heir(after.source_id) for before, after in pairwise(transfers))
         for version in rows.courses["activity", activity]:
             for day in (version.valid_from, version.last_day or date.max):
-                owners = [transfers[0].source_id, *(one.target_id for one in transfers if one.on <= day)]
-                assert version.department_id == owners[-1], (version, day)
+                holders = [transfers[0].source_id, *(one.target_id for one in transfers if one.on <= day)]
+                assert version.department_id == rows.heir(holders[-1], day), (version, day)
 
 
 def a_change_is_with_a_department_that_has_its_activity_or_will(ward, rows):
     for change in (one for one in rows.activities if one.status in UNDECIDED and one.replaces_id):
         lasting = [one for one in rows.course(change) if (one.valid_to or date.max) > rows.today]
-        assert change.department_id in [one.department_id for one in lasting], change.pk
+        assert rows.heir(change.department_id) in [rows.heir(one.department_id) for one in lasting], change.pk
 
 
 def a_record_is_in_force_as_its_sheet_and_what_followed_say(ward, rows):
@@ -214,6 +215,7 @@ def nothing_hangs_on_what_is_abolished_without_a_task(ward, rows):
 
 INVARIANTS = [
     no_two_versions_overlap,
+    *owners.INVARIANTS,
     no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,
     an_activity_is_where_its_transfers_have_taken_it,

@@ -12,7 +12,7 @@ from tests.records.machine.rows import identity
 
 COLUMNS = [
     "status", "name", "responsible", "department_id", "section_name", "valid_from", "valid_to", "abolished_on", "moved",
-    "registered_on", "activity_id", "providing_department_id", "transferred_to_id", "consent_ends_on", "ends_on",
+    "registered_on", "activity_id", "providing_department_id", "owner", "consent_ends_on", "ends_on",
     "council_date", "consultation_number", "change_consultation_number", "reported_on", "conditions",
     "report_conditions", "conditions_met_on", "deferred_on", "held_on", "lacked_quorum", "result", "successor_id",
     "published_on", "removed_on", "on",

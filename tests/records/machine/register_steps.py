@@ -7,7 +7,6 @@ from file_register.kinds import PublicRegister
 from registry import corrections
 from registry import services as activities
 from registry.misfits import services as misfits
-from registry.transfers import services as transfers
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -112,21 +111,6 @@ def create_activity(ward, beside):
 @step("activities", weight=2, after=["create_activity"])
 def edit_activity(ward, version):
     return partial(activities.edit_activity, version, values={"name": ward.word("業務")}, lock=version.lock)
-
-
-@step("activities", when=goes_on, weight=1.5, undo=by(transfers.undo_activity_transfer, result))
-def transfer_activity(ward, version):
-    target = ward.one_of(*(one for one in ward.departments if one.pk != version.department_id))
-    return partial(transfers.transfer_activity, version, department=target, on=ward.day(), reason=REASON)
-
-
-plain(
-    transfers.undo_activity_transfer,
-    "transfers",
-    when=lambda rows, transfer: not transfer.is_undone,
-    asked=lambda transfer: transfer.activity,
-    after=["transfer_activity"],
-)
 
 
 @step("activities", asked=department, weight=0.3, undo=by(files.withdraw_personal_file, result))

@@ -13,6 +13,7 @@ from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import SETTLED, WAITING, Route, Status
 from registry.misfits import queries
 from registry.models import ActivityTransfer, ActivityVersion
+from tests.records.machine.owners import OrganizationRows
 
 
 def table(rows):
@@ -40,7 +41,7 @@ def route_of(item):
     return Route.CONSULTATION if item.block.kind == "consultation" else Route.REPORT
 
 
-class Rows:
+class Rows(OrganizationRows):
     activities = table(ActivityVersion.objects.select_related("activity"))
     transfers = table(ActivityTransfer.objects.all())
     files = table(PersonalFileVersion.objects.all())

@@ -26,6 +26,7 @@ from tests.ending import end_transaction
 from tests.records.machine import invariants, lists, pages
 from tests.records.machine.goals import KINDS_OF_STEP, WAYS, ended
 from tests.records.machine.open_cases import open_cases
+from tests.records.machine.owners import has_no_staff_yet
 from tests.records.machine.start import prepare
 from tests.records.machine.steps import STEPS
 from tests.records.machine.ward import BEFORE_THE_ACT, OPENS, UNDER_THE_ACT, Ward
@@ -191,6 +192,7 @@ class Walk:
         assert is_allowed, "the permission table does not allow it"
         self.tally.taken[step.name] += bool(written)
         self.check(before)
+        listed = None if has_no_staff_yet(result, self.ward.today) else listed
         if listed is not None and lists.lines(self.ward.rows) != listed and (reverse := step.undo(row, result)):
             self.the_reverse_leads_back(reverse, listed, told)
         return bool(written)

@@ -15,6 +15,7 @@ from tests.councils.factories import AppointmentFactory, TermFactory, internal_m
 from tests.file_register import factories as files
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import ensure_criteria
+from tests.records.machine.owners import follow_the_organization
 from tests.records.machine.rows import Rows
 from tests.registry.factories import registered_activity
 
@@ -47,7 +48,12 @@ class Ward:
         }
         elsewhere = DepartmentFactory(name="情報公開課", parent=first.parent)
         self.office, self.secretary = (person(role, elsewhere, role.value) for role in (Role.OFFICE, Role.SECRETARIAT))
-        self.people = [*self.staff.values(), self.office, self.secretary]
+        self.people = [
+            person(Role.ADMIN, elsewhere, Role.ADMIN.value),
+            *self.staff.values(),
+            self.office,
+            self.secretary,
+        ]
 
         since = self.today - timedelta(days=400)
         for number, department in enumerate(self.departments, start=1):
@@ -66,6 +72,7 @@ class Ward:
 
     def look(self):
         self.rows = Rows()
+        follow_the_organization(self)
 
     def set_clock(self, day, at):
         self.now = datetime.combine(day, at, timezone.get_default_timezone())

@@ -185,7 +185,7 @@ def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
             for row in kind.going:
                 kind.share.with_activity.move(row, log)
     course = [*ActivityTransfer.objects.completed().filter(activity=transfer.activity_id), transfer]
-    answers = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
+    answers: list[Any] = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
     # Also what is over or given up: should an undo revive it, the new department has not added it.
     held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
     kept = {"entries": log.entries, "held": sorted(held)}

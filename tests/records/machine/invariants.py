@@ -73,7 +73,8 @@ def an_activity_is_where_its_transfers_have_taken_it(ward, rows):
         for version in rows.courses["activity", activity]:
             for day in (version.valid_from, version.last_day or date.max):
                 holders = [transfers[0].source_id, *(one.target_id for one in transfers if one.on <= day)]
-                assert version.department_id == rows.heir(holders[-1], day), (version, day)
+                then = max(day, transfers[0].on)  # the first source may have succeeded an earlier department
+                assert rows.heir(version.department_id, then) == rows.heir(holders[-1], then), (version, day)
 
 
 def a_change_is_with_a_department_that_has_its_activity_or_will(ward, rows):

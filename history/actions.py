@@ -19,6 +19,10 @@ class Action:
     needs_reason: bool
 
 
+class Untyped(str):
+    """An action's name that stands in for a reason. The same words, typed by somebody, are a reason."""
+
+
 _ACTIONS: dict[str, Action] = {}
 
 
@@ -41,4 +45,10 @@ def reason_or_label(code: str, reason: str) -> str:
     text = reason.strip()
     if action.needs_reason and not text:
         raise ReasonRequired(label(code))
-    return text or label(code)
+    return text or Untyped(label(code))
+
+
+def typed_reason(code: str, action_label: str, reason: str) -> str:
+    """A stored reason, unless it is the stand-in; an action that demands a reason never has one."""
+    is_demanded = code in _ACTIONS and _ACTIONS[code].needs_reason
+    return reason if is_demanded or reason != action_label else ""

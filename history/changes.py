@@ -11,7 +11,7 @@ from django.db import models
 from common import fiscal_year
 from common.templatetags.ui import moment_text
 from common.wareki import format_date
-from history import deleted
+from history import actions, deleted
 
 
 @dataclass(frozen=True)
@@ -37,6 +37,11 @@ class Entry:
     subject: str
     changes: list[Change]
 
+    @property
+    def typed_reason(self) -> str:
+        """Empty where nobody gave one."""
+        return actions.typed_reason(self.action, self.action_label, self.reason)
+
 
 # Columns that follow from the write itself; a reader wants the fields of the form.
 UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage"}
@@ -49,7 +54,7 @@ def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] |
     Names behind foreign keys are asked only where `rows` do not bring them along (`select_related`).
     """
     rows = list(rows)
-    trails = _trails(rows)
+    trails = trails_of(rows)
     found: list[tuple[datetime, int, str, Entry]] = []
     for row in rows:
         trail = trails[type(row), row.pk]
@@ -80,7 +85,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     return [[change for change in changes if change.before or change.after] for changes in told]
 
 
-def _trails(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
+def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
     """The history rows of each row, oldest first."""
     keys: dict[Any, list[Any]] = {}
     for row in rows:
@@ -114,7 +119,7 @@ def _joined(parts: list[Entry]) -> Entry:
         change if set(where) == set(subjects) else replace(change, label=f"{'、'.join(where)}　{change.label}")
         for change, where in told.items()
     ]
-    reason = next((part.reason for part in parts if part.reason != part.action_label), parts[0].reason)
+    reason = next((part.reason for part in parts if part.typed_reason), parts[0].reason)
     return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
 
 

@@ -144,7 +144,7 @@ def _before(rows: Sequence[Assignment]) -> list[Any]:
 
 
 def _require_allowed(row: Assignment, before: Any, write: Write) -> None:
-    if write.reason == actions.label(write.action):  # what stands in for a reason that nobody typed
+    if isinstance(write.reason, actions.Untyped):
         raise ReasonRequired(f"役割「{row.title}」の付与・変更")
     # A reorganisation carries the roles that people hold over to the successor, and its cancellation back.
     is_carried = write.action in (REORGANIZE, "cancel_reorganization")

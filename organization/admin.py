@@ -12,7 +12,6 @@ from django.shortcuts import redirect
 from django_tasks_db.models import DBTaskResult
 
 from common.municipality import KINDS, MODEL_WARD, NEUTRAL, localize_lazy
-from history import actions
 from organization import access_changes, accounts, services
 from organization.admin_base import ReferenceAdmin
 from organization.models import (
@@ -166,11 +165,7 @@ class AssignmentForm(forms.ModelForm):
     def clean(self) -> dict[str, Any]:
         """As `access_changes.watch_assignments` asks, beside the field."""
         values = super().clean()
-        reason = values.get("change_reason")
-        if values.get("role") in access_changes.WATCHED_ROLES and reason in {
-            "",
-            actions.label(OrganizationAdmin.action),
-        }:
+        if values.get("role") in access_changes.WATCHED_ROLES and values.get("change_reason") == "":
             self.add_error("change_reason", "この役割を付与する理由を入力してください。")
         return values
 

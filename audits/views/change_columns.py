@@ -10,6 +10,7 @@ from django.utils.text import Truncator
 from audits.models import IndexedChange
 from audits.trail import registers
 from audits.trail.searching import change_lines
+from history.actions import typed_reason
 from web.columns import DATE, Column, Kind, extra_column
 
 
@@ -18,7 +19,8 @@ def _second_line(text: str) -> str:
 
 
 def _reason(row: IndexedChange) -> str:
-    return "" if row.reason == row.action_label else _second_line(Truncator(row.reason).chars(80))
+    reason = typed_reason(row.action, row.action_label, row.reason)
+    return reason and _second_line(Truncator(reason).chars(80))
 
 
 def _summary(row: IndexedChange) -> SafeString:

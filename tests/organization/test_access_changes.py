@@ -10,9 +10,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from history import actions
 from history.errors import ReasonRequired
 from history.models import Link
 from organization.access_changes import ApprovalRequired
+from organization.admin import OrganizationAdmin
 from organization.models import AccessChange, Assignment, Role, User
 from organization.services import assign
 from organization.staffing import hand_over
@@ -76,6 +78,7 @@ def test_a_role_that_reads_needs_a_reason_and_another_does_not(admin, department
         assign(user, department, Role.CLERK, actor=admin)
     assert add_role(admin, user, department, Role.IT).status_code == 302
     assert (roles(user), AccessChange.objects.count()) == ({"it"}, 0)
+    assert add_role(admin, user, department, change_reason=actions.label(OrganizationAdmin.action)).status_code == 302
 
 
 def test_the_only_administrator_gets_the_role_and_everybody_is_told_that_it_is_backdated(admin, auditor, department):

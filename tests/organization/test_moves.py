@@ -242,3 +242,8 @@ def test_a_follower_previews_saves_and_undoes(w, monkeypatch):
     assert (roster, change.details) == ({}, "名簿：見本を削除")
     cancel_change(change, **BY)
     assert roster == {"900": w.tax.pk}
+
+
+def test_the_name_of_the_action_is_a_reason_when_it_is_typed(w):
+    move_staff([Line(w.a, w.care)], on=ON, actor=person(Role.ADMIN), reason="一括異動")
+    assert held(w.a) == [("介護課", "clerk")]

@@ -6,6 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from history import changes
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization import reassignment
@@ -249,6 +250,12 @@ def test_page_carries_out_what_was_shown(tax, sign_in):
     collection = Department.objects.get(name="収納課")
     assert (answer.status_code, answer.headers["Location"]) == (303, reverse("view_department", args=[collection.pk]))
     assert (collection.parent, collection.head_title) == (tax.parent, "収納課長")
+
+
+def test_the_name_of_the_action_is_a_reason_when_it_is_typed(tax, sign_in):
+    clerk, client = person(Role.CLERK, tax), sign_in(person(Role.ADMIN))
+    assert client.post(reverse("reorganize"), form_data(tax, step="carry_out", reason="組織改正")).status_code == 303
+    assert changes.entries([clerk.assignments.latest("pk")])[0].typed_reason == "組織改正"
 
 
 def test_page_asks_where_each_row_of_a_split_goes_and_keeps_what_was_chosen(tax, sign_in):

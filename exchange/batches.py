@@ -110,13 +110,16 @@ def register(batch: Batch) -> None:
     )
 
 
-def prepare(batch: Batch, rows: Iterable[Any], *, today: date) -> list[Prepared]:
-    """Each of `rows` (from Batch.rows) as HTML, or why not; the statements do not grow with the rows."""
+def prepare(batch: Batch, rows: Iterable[Any], *, today: date, as_of: date | None = None) -> list[Prepared]:
+    """Each of `rows` (from Batch.rows) as HTML, or why not; the statements do not grow with the rows.
+
+    A sheet is marked where it is not in force today, or on a past `as_of`.
+    """
     sheet, rows = sheets.get(batch.sheet), list(rows)
     if sheet.complete is not None:
         sheet.complete(rows, today)
     layouts = sheets.Layouts(sheet)
-    return [_prepared(batch, sheet, layouts, row, today) for row in rows]
+    return [_prepared(batch, sheet, layouts, row, today, min(as_of or today, today)) for row in rows]
 
 
 def volume(batch: Batch, count: int, *, today: date) -> Volume:
@@ -144,23 +147,28 @@ def print_at_once(batch: Batch, prepared: Sequence[Prepared], *, missing: str, t
     return made.finish()
 
 
-def start(batch: Batch, pks: Sequence[int], *, missing: str, owner: User, today: date) -> Job:
+def start(
+    batch: Batch, pks: Sequence[int], *, missing: str, owner: User, today: date, as_of: date | None = None
+) -> Job:
     """まとめた印刷の依頼: the rows in this order, in the background."""
+    days = {"today": today.isoformat(), "as_of": (as_of or today).isoformat()}
     return jobs.start(
         KIND,
         title=f"{batch.title}の印刷（{len(pks):,}件）",
         owner=owner,
-        arguments={"code": batch.code, "pks": list(pks), "missing": missing, "today": today.isoformat()},
+        arguments={"code": batch.code, "pks": list(pks), "missing": missing, **days},
     )
 
 
-def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: str, today: str) -> None:
+def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: str, today: str, as_of: str = "") -> None:
     """まとめた印刷: the job. Each sheet that cannot be printed is named; the rest becomes one stored PDF."""
     batch, day = _BATCHES[code], date.fromisoformat(today)
     made, done = volume(batch, len(pks), today=day), 0
     parts = list(chunks(pks, CHUNK))
     with Press() as press:
-        entries = (_entries(job, progress, batch, part, missing, day) for part in parts)
+        entries = (
+            _entries(job, progress, batch, part, missing, day, date.fromisoformat(as_of or today)) for part in parts
+        )
         for part, lost in zip(parts, made.add_each(entries, press), strict=True):
             for entry in lost:
                 progress.fail(f"{entry.number}　{entry.name}".strip(), f"{UNEXPECTED}（印刷していません）")
@@ -177,10 +185,12 @@ def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: st
         job.result_url = reverse("download_file", args=[stored.pk])
 
 
-def _entries(job: Job, progress: Progress, batch: Batch, pks: Sequence[int], missing: str, day: date) -> list[Entry]:
+def _entries(
+    job: Job, progress: Progress, batch: Batch, pks: Sequence[int], missing: str, day: date, as_of: date
+) -> list[Entry]:
     """The sheets of some rows; what cannot be printed, or not as it is, is noted."""
     found = {row.pk: row for row in batch.rows(job.owner, pks)}
-    prepared = prepare(batch, [found[pk] for pk in pks if pk in found], today=day)
+    prepared = prepare(batch, [found[pk] for pk in pks if pk in found], today=day, as_of=as_of)
     for one in prepared:
         if one.problem:
             left = "" if one.entry is not None and missing == GETA else "（印刷していません）"
@@ -190,10 +200,13 @@ def _entries(job: Job, progress: Progress, batch: Batch, pks: Sequence[int], mis
     return settled(prepared, missing)
 
 
-def _prepared(batch: Batch, sheet: sheets.Sheet, layouts: sheets.Layouts, row: Any, today: date) -> Prepared:
+def _prepared(
+    batch: Batch, sheet: sheets.Sheet, layouts: sheets.Layouts, row: Any, today: date, as_of: date
+) -> Prepared:
     words = batch.words(row)
     try:
-        fragment = sheets.render_fragment(sheet, sheet.values(row), layouts.of(row, today=today))
+        layout, mark = layouts.of(row, today=today), sheet.standing(row, as_of)
+        fragment = sheets.render_fragment(sheet, sheet.values(row), layout, standing=mark)
     except DomainError as refusal:
         return Prepared(words, None, reason=str(refusal))
     except Exception:

@@ -11,6 +11,7 @@ from exchange import batches
 from exchange.batches import Batch
 from file_register.kinds import FileKind, WithheldPart
 from file_register.models import PersonalFileVersion
+from printing import standing
 from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
 
@@ -69,6 +70,11 @@ def has_sheet(version: PersonalFileVersion) -> bool:
     return version.valid_to is None or version.valid_to > FIRST_DAY
 
 
+def _standing(version: PersonalFileVersion, day: date) -> str:
+    state = "公表した内容の控え" if version.is_published_copy else version.get_status_display()
+    return standing.mark(version, day, state)
+
+
 BATCH = Batch(
     code="file-entries",
     sheet=CODE,
@@ -96,5 +102,6 @@ def register_sheets() -> None:
             context=context,
             form_date=form_date,
             label=lambda version: f"{version.section_name} {version.name}".strip(),
+            standing=_standing,
         )
     )

@@ -49,7 +49,10 @@ def _print_row(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) 
 
 def _print_fragments(sheet: sheets.Sheet, rows: Sequence[Any], today: date, allow_missing: bool) -> bytes:
     fragments = [
-        sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today)) for row in rows
+        sheets.render_fragment(
+            sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today), standing=sheet.standing(row, today)
+        )
+        for row in rows
     ]
     title = f"{sheet.title} {sheet.label(rows[0])}" if len(rows) == 1 else sheet.title
     pictures = {digest: content for row in rows for digest, content in pictures_of(sheet, row).items()}

@@ -31,7 +31,7 @@ __all__ = [
 
 
 def render_fragment(
-    sheet: Sheet, values: Values, layout: Layout | SheetLayout, baseline: Values | None = None
+    sheet: Sheet, values: Values, layout: Layout | SheetLayout, baseline: Values | None = None, *, standing: str = ""
 ) -> SafeString:
     """The sheet as HTML, the same for screen, preview, comparison and paper; what differs from `baseline` is marked.
 
@@ -42,7 +42,7 @@ def render_fragment(
     mapping = layout if isinstance(layout, Mapping) else layout.as_mapping()
     in_use.note_shown(mapping["code"])
     try:
-        return render_to_string(sheet.template, sheet.context(values, mapping, baseline))
+        return render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
     except WORDING_ERRORS as error:
         if refusal := in_use.refusal_of(mapping):
             raise refusal from error

@@ -14,6 +14,7 @@ from common.business_number import BusinessNumberError, parse
 from common.wareki import PartialDate, format_date
 from exchange import batches
 from exchange.batches import Batch
+from printing import standing
 from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
 from registry import links
@@ -138,6 +139,7 @@ def register_sheets() -> None:
             form_date=_form_date,
             label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
             complete=complete,
+            standing=lambda version, day: standing.mark(version, day, version.get_status_display()),
         )
     )
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.limits import holds_overlong_text
 from common.paging import ListPage
 from common.progress import OutOfTime
-from common.views import go_to, url_with
+from common.views import as_of, go_to, url_with
 from exchange import batches
 from exchange.batches import AT_ONCE, GETA, LEAVE, Batch
 from exchange.slow_requests import time_limit
@@ -62,11 +62,11 @@ def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str)
     missing = request.POST.get("missing", "")
     if len(pks) > AT_ONCE:
         return print_as_job(request, batch, pks, back=back)
-    today = timezone.localdate()
+    today, day = timezone.localdate(), as_of(request).day
     found = {row.pk: row for row in batch.rows(request.user, pks)}
     if any(map(holds_overlong_text, found.values())):
         return print_as_job(request, batch, pks, back=back)
-    prepared = batches.prepare(batch, [found[pk] for pk in pks if pk in found], today=today)
+    prepared = batches.prepare(batch, [found[pk] for pk in pks if pk in found], today=today, as_of=day)
     problems = [one for one in prepared if one.problem]
     absent = len(pks) - len(found)
     if (problems or absent) and missing not in {GETA, LEAVE}:
@@ -75,7 +75,7 @@ def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str)
         with time_limit(request):
             pdf = batches.print_at_once(batch, prepared, missing=missing or GETA, today=today)
     except OutOfTime:
-        job = batches.start(batch, pks, missing=missing or GETA, owner=request.user, today=today)
+        job = batches.start(batch, pks, missing=missing or GETA, owner=request.user, today=today, as_of=day)
         return go_to(request, "view_job", pk=job.pk)
     response = HttpResponse(pdf, content_type="application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="{batch.sheet}-{len(found)}.pdf"'
@@ -87,7 +87,8 @@ def print_as_job(request: HttpRequest, batch: Batch, pks: list[int], *, back: st
     missing = request.POST.get("missing", "")
     if missing not in {GETA, LEAVE}:
         return _ask(request, batch, pks, back, {"problems": [], "absent": 0, "in_background": True}, status=200)
-    job = batches.start(batch, pks, missing=missing, owner=request.user, today=timezone.localdate())
+    today, day = timezone.localdate(), as_of(request).day
+    job = batches.start(batch, pks, missing=missing, owner=request.user, today=today, as_of=day)
     return go_to(request, "view_job", pk=job.pk)
 
 

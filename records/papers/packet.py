@@ -19,6 +19,7 @@ from records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from records.papers.figures import for_print
 from records.papers.sheets import PAPER
 from records.sheets.kinds import KINDS, kind_of
+from records.states import Status
 
 DISCARDED = "保存年限が経過したため、廃棄しました。"
 
@@ -176,4 +177,7 @@ def _record(record: RecordVersion, today: date, prefix: str) -> _Own:
     if sheet.complete is not None:
         sheet.complete([record], today)
     layout = sheets.layout_for(sheet, record, today=today)
-    return _Own(f"{sheet.title}　{record}", sheets.render_fragment(sheet, sheet.values(record), layout), {}, prefix)
+    # What is laid before the council prints as it was then.
+    mark = sheet.standing(record, today) if record.status == Status.WITHDRAWN else ""
+    fragment = sheets.render_fragment(sheet, sheet.values(record), layout, standing=mark)
+    return _Own(f"{sheet.title}　{record}", fragment, {}, prefix)

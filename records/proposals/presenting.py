@@ -175,7 +175,9 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-def sheet_fragment(record: RecordVersion, values: Any = None, *, marks_changes: bool = False) -> SafeString:
+def sheet_fragment(
+    record: RecordVersion, values: Any = None, *, marks_changes: bool = False, on_paper: bool = False
+) -> SafeString:
     """The official sheet of a record as HTML, from its own values or from those being typed.
 
     With `marks_changes` what a 変更 changes is bold and underlined, and the sheet says from which contents.
@@ -183,7 +185,10 @@ def sheet_fragment(record: RecordVersion, values: Any = None, *, marks_changes: 
     sheet = sheets.get(kind_of(record).sheet_code)
     layout = sheets.layout_for(sheet, record, today=timezone.localdate())
     baseline = baseline_of(record) if marks_changes else None
-    return sheets.render_fragment(sheet, sheet.values(record) if values is None else values, layout, baseline)
+    mark = sheet.standing(record, timezone.localdate()) if on_paper else ""
+    return sheets.render_fragment(
+        sheet, sheet.values(record) if values is None else values, layout, baseline, standing=mark
+    )
 
 
 def baseline_of(record: RecordVersion) -> Mapping[str, Any] | None:
@@ -198,7 +203,7 @@ def baseline_of(record: RecordVersion) -> Mapping[str, Any] | None:
 
 def print_changes(record: RecordVersion, allow_missing: bool) -> bytes:
     """変更箇所を示した印刷: the sheet with its changes marked. Raises MissingGlyphs."""
-    fragments = output.checked([sheet_fragment(record, marks_changes=True)], allow_missing=allow_missing)
+    fragments = output.checked([sheet_fragment(record, marks_changes=True, on_paper=True)], allow_missing=allow_missing)
     return pdf.render(fragments, title=f"{sheets.get(kind_of(record).sheet_code).title} {record}（変更箇所）")
 
 

@@ -6,11 +6,13 @@ from typing import Any
 
 from exchange import batches
 from exchange.batches import Batch
+from printing import standing
 from printing.sheets import Sheet, register
 from records.models import RecordVersion
 from records.sheets import linkage, out_of_purpose, outsourcing, provision
 from records.sheets.kinds import KINDS
 from records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
+from records.states import SETTLED, WAITING, Route
 
 
 def _form_date(record: RecordVersion) -> date | None:
@@ -20,6 +22,21 @@ def _form_date(record: RecordVersion) -> date | None:
 
 def _label(record: RecordVersion) -> str:
     return f"{record.department_name} {record}".strip()
+
+
+def _standing(record: RecordVersion, day: date) -> str:
+    """An end has no period of its own: it is marked until it takes effect.
+
+    A sheet that waits for the council is the council's paper, and prints as the form is, unless a result was undone.
+    """
+    has_effect = record.status in SETTLED or (record.status in WAITING and record.route == Route.REPORT)
+    if not has_effect and record.status in WAITING:
+        is_undone = record.history.filter(action="undo_decision").exists()
+        return standing.mark(record, day, "結果の取消し") if is_undone else ""
+    if not has_effect:
+        return standing.mark(record, day, record.get_status_display())
+    cause = "効力発生前に変更" if record.is_superseded else "同意の撤回"
+    return "" if record.is_end else standing.mark(record, day, cause)
 
 
 # The module of each kind's sheet, and what turns a version into its texts.
@@ -61,5 +78,6 @@ def register_sheets() -> None:
                 context=module.context,
                 form_date=_form_date,
                 label=_label,
+                standing=_standing,
             )
         )

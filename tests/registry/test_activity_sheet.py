@@ -75,7 +75,7 @@ def test_prints_every_box_in_the_order_of_the_form_on_one_page(full):
         "外部委託□有☑無目的外利用□有☑無外部提供□有☑無電算結合□有☑無個人情報ファイル□有☑無"
     )
     pdf = printed(full)
-    assert fold(text_of(pdf)) == fold(expected)
+    assert fold(text_of(pdf)) == fold(f"{expected}失効(令和5年3月31日まで有効)")
     assert len(pages_of(pdf)) == 1
 
 

@@ -19,6 +19,8 @@ T = TypeVar("T")
 _TABLE = re.compile(r'(?:FROM|JOIN) "(\w+)"')
 _MOST_KEYS = 128
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
+# Untracked tables that no longer change once the database is set up.
+CONSTANT_TABLES: set[str] = set()
 # The tables read for the innermost result that is being looked up.
 _READ: ContextVar[set[str]] = ContextVar("memo_read")
 
@@ -99,5 +101,5 @@ def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
     trails = {
         one._meta.db_table: table for table, model in chain.tables().items() for one in (model, model.instance_type)
     }
-    position = last if read <= trails.keys() else None
+    position = last if read - CONSTANT_TABLES <= trails.keys() else None
     return _Kept(position, {trails.get(table, "") for table in read}, result, read)

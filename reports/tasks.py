@@ -1,10 +1,15 @@
-"""What waits of the correspondence with the Commission."""
+"""What waits of the correspondence with the Commission, and of a published 正誤表."""
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.urls import reverse_lazy
 
-from reports.models import CommissionMatter, VisitFinding
+from history.memo import CONSTANT_TABLES
+from reports import errata
+from reports.corrections import corrections
+from reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
 from web.tasks import Calendar, Place, Task, TaskSource, register
+
+CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # or every dashboard would count an erratum's year again
 
 
 @register
@@ -30,3 +35,22 @@ class VisitFindings(TaskSource):
     calendar = Calendar("visit_findings", title, 101)
     related = ["department__parent"]
     queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)
+
+
+@register
+class OutdatedErrata(TaskSource):
+    """Settled by withdrawing the line, or by publishing the present figure in its place."""
+
+    code, title, order = "errata", "現在の記録と異なる正誤表", 124
+    actions, counted_in, button = ("withdraw_errata",), "annual_report", "確認"
+    is_computed, memo = True, code
+    name, detail = "{row.report}の正誤表", "「{row.place}」が、現在の記録と異なります。"
+    due, day_label, counts_down = "published_on", "掲載日", False
+    queryset = Erratum.objects.filter(is_computed=True, withdrawn_on=None)
+
+    def read(self, rows: QuerySet) -> list[Erratum]:
+        reports = AnnualReport.objects.filter(pk__in=rows.values("report"))
+        return [row for one in reports for row in errata.outdated(corrections(one), errata.standing(one))[:1]]
+
+    def task(self, row: Erratum) -> Task:
+        return self.line(row, state=("submitted", "公表中"))

@@ -18,6 +18,8 @@ from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport
 from reports.services.errata import publish_errata, withdraw_errata
+from tests.ending import end_transaction
+from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of
 from tests.public.factories import public_policy
@@ -98,6 +100,22 @@ def test_a_figure_that_changes_again_is_marked_and_its_new_line_replaces_the_old
     assert [row.right for row in errata.standing(report)] == ["3件"]
     withdraw_errata(2024, rows=second, reason="誤って掲載した", on=TODAY, actor=SYSTEM)
     assert errata.standing(report) == first
+
+
+def test_a_line_that_the_records_no_longer_bear_out_is_a_task_of_the_office(report, django_assert_max_num_queries):
+    def tasks(user):
+        return [task.url for group in groups(user, only="errata") for task in group.rows]
+
+    user, auditor = person(Role.OFFICE), person(Role.AUDITOR)
+    publish_errata(2024, chosen=corrections(report), typed=[TYPED], on=TODAY, actor=SYSTEM)
+    assert tasks(user) == []
+    registered_activity(on=date(2024, 7, 1), name="さらに登録した業務")
+    end_transaction()
+    assert (tasks(user), tasks(auditor)) == ([report.get_absolute_url()], [])
+    with django_assert_max_num_queries(3):  # the year is not counted again
+        tasks(user)
+    publish_errata(2024, chosen=corrections(report), on=TODAY, actor=SYSTEM)
+    assert tasks(user) == []
 
 
 def test_what_cannot_be_published_or_withdrawn_is_refused_with_its_cause(report, office):

@@ -1,27 +1,38 @@
 """How a 個人情報ファイル stops fitting (`registry.misfits`). What the law asks of its entry is in `duties`."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet, Subquery
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
 from file_register.kinds import UNDECIDED
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.misfits.leftovers import Leftovers
-from registry.misfits.rules import Misfit, register, remedy
+from registry.misfits.rules import Misfit, Rule, register, remedy
 from registry.models import ActivityVersion
 
 
+class FileRule(Rule):
+    """A rule about a version, shown on the page of its file."""
+
+    noun, model, case_field = "個人情報ファイル", PersonalFileVersion, "file"
+    related = ["department__parent"]
+
+    def pages(self) -> Mapping[Any, str]:
+        return {PersonalFile: "file"}
+
+    def url_of(self, row: Any) -> str:
+        return reverse("view_personalfile", args=[row.file_id])
+
+
 @register
-class FilesOfAbolished(Leftovers):
+class FilesOfAbolished(FileRule, Leftovers):
     """The department changes the file's activities, or the office abolishes it."""
 
-    code, noun, model, case_field = "abolished-file", "個人情報ファイル", PersonalFileVersion, "file"
-    relation, advice = "利用する業務", "ファイルの廃止または変更が必要です。"
-    related = ["department__parent"]
+    code, relation, advice = "abolished-file", "利用する業務", "ファイルの廃止または変更が必要です。"
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         links = FileActivity.objects.filter(is_linked=True, activity__in=activities)
@@ -48,11 +59,44 @@ class FilesOfAbolished(Leftovers):
             abolish = remedy("ファイルを廃止", "abolish_personal_file", version)
             misfit.remedies = [abolish, remedy("ファイルの変更を起案", "revise_personal_file", version)]
 
-    def pages(self) -> Mapping[Any, str]:
-        return {PersonalFile: "file"}
-
     def title_of(self, row: Any) -> str:
         return super().title_of(row) + ("（公表中）" if getattr(row, "is_published", False) else "")
 
-    def url_of(self, row: Any) -> str:
-        return reverse("view_personalfile", args=[row.file_id])
+
+@register
+class FilesLeftAbolished(FileRule):
+    """The file was abolished with its activity: on the same day, or while that abolition stood. Only that is undone."""
+
+    code, label, audited_in = "undone-abolition", "業務の廃止の取消し", "activities"
+
+    def rows(self, day: date) -> QuerySet:
+        last = PersonalFileVersion.objects.filter(valid_from__isnull=False, valid_to=F("file__abolished_on"))
+        return last.filter(Exists(self._undos()))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        undos = self._undos().order_by("history_id")[:1]
+        return super().read(rows).annotate(revived=undos.values("name"), revived_at=undos.values("history_date"))
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
+        for row in rows:
+            words = f"業務「{row.revived}」の廃止は取り消されましたが、このファイルは廃止されたままです。"
+            undo = remedy("ファイルの廃止を取消し", "undo_file_abolition", row)
+            yield Misfit(self, row, words, [row.valid_to], timezone.localdate(row.revived_at), [undo], for_office=True)
+
+    def _undos(self) -> QuerySet:
+        """For a subquery: the history rows of such undos, for a file's last version."""
+        version, trail = OuterRef(OuterRef("pk")), ActivityVersion.history.all()
+        entered = PersonalFileVersion.history.filter(id=version, action="abolish_personal_file").order_by("-history_id")
+        abolition = trail.filter(
+            activity=OuterRef("activity"), action="abolish_activity", history_id__lt=OuterRef("history_id")
+        ).order_by("-history_id")[:1]
+        undos: QuerySet = trail.filter(
+            ~Exists(ActivityVersion.objects.filter(activity=OuterRef("activity"), abolished_on__isnull=False)),
+            activity__in=FileActivity.objects.filter(is_linked=True, version=version).values("activity"),
+            action="undo_activity_abolition",
+        ).alias(
+            file_at=entered.values("history_date")[:1],
+            at=abolition.values("history_date"),
+            on=abolition.values("abolished_on"),
+        )
+        return undos.filter(Q(at__lt=F("file_at")) | Q(on=OuterRef("valid_to")), history_date__gt=F("file_at"))

@@ -149,7 +149,7 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
         text = (
             f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）を取り消し、再び公表します。"
         )
-        yield Effect(text, partial(store, entry, removed_on=None))
+        yield Effect(text, partial(store, entry, removed_on=None), [entry])
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
@@ -90,9 +90,14 @@ def concerned(version: ActivityVersion, on: date) -> list[Department]:
 
     Asked of the day before, so that an undo also reaches a department that has ended its record meanwhile.
     """
-    day = min(on - timedelta(days=1), timezone.localdate())
-    rows = ((rule, row) for rule in _rules() for row in rule.read(rule.hanging_on([version.activity_id], day)))
+    rows = hung_on(version.activity_id, on)
     return list(dict.fromkeys([version.department, *(one for rule, row in rows for one in rule.departments_of(row))]))
+
+
+def hung_on(activity: int, on: date) -> list[tuple[Leftovers, Model]]:
+    """What hung on the activity before its abolition from `on`, whoever's it is."""
+    day = min(on - timedelta(days=1), timezone.localdate())
+    return [(rule, row) for rule in _rules() for row in rule.read(rule.hanging_on([activity], day))]
 
 
 def _rules() -> list[Leftovers]:

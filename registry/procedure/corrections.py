@@ -108,7 +108,8 @@ def registration_effects(register: Register, version: Any) -> list[Effect]:
     text = f"{format_date(version.valid_from)}からの登録がなくなり、提出済に戻ります。"
     if version.replaces is not None:
         text += "変更前の内容が、引き続き有効になります。"
-    return [Effect(text, partial(_unregister, register, version)), *effects.of(register.undo_registration, version)]
+    own = Effect(text, partial(_unregister, register, version), list(_moves_after(version)))
+    return [own, *effects.of(register.undo_registration, version)]
 
 
 def undo_registration(register: Register, version: Any, write: Write) -> Any:

@@ -5,6 +5,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Model
+
 from history.errors import DomainError
 from history.writing import Write
 
@@ -19,6 +21,7 @@ class Effect:
 
     text: str
     apply: Callable[[Write], object] | None = None
+    rows: Sequence[Model] = ()  # those that it takes back, so that the page does not list them as remaining
 
     @property
     def is_obstacle(self) -> bool:

@@ -103,5 +103,7 @@ class UndoAbolitionForm(UndoForm):
     """廃止の取消し."""
 
     alone = forms.BooleanField(
-        label="廃止のみを取り消す", required=False, help_text="記録票の終了や記載の消除は、そのまま残します。"
+        label="廃止のみを取り消す",
+        required=False,
+        help_text="選択すると、「取消しの影響」にある他の変更を行いません。「取消しの後も残るもの」は、選択しなくても戻りません。",
     )

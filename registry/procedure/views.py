@@ -1,5 +1,6 @@
 """The pages of the steps that both registers have; each register adds its service and what stands beside the form."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.http import HttpResponse
@@ -9,7 +10,24 @@ from common.municipality import localize_lazy
 from registry.procedure import corrections
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
+from registry.procedure.remainders import Scope, remainders
 from web.editing import ServiceFormView
+
+
+class RemaindersMixin(ServiceFormView):
+    """An undo's page, which lists what the undo leaves."""
+
+    def get_scope(self) -> Scope:
+        """Where to look for that."""
+        return Scope([self.object])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """With `remainders`, less what the page's `effects` take back."""
+        context = super().get_context_data(**kwargs)
+        restored = [row for effect in context.get("effects") or () for row in effect.rows]
+        return context | {
+            "remainders": remainders(self.user, self.url_name, replace(self.get_scope(), restored=restored))
+        }
 
 
 class SubmitView(ServiceFormView):
@@ -34,7 +52,7 @@ class WithdrawView(ServiceFormView):
     is_destructive = True
 
 
-class UndoWithdrawalView(ServiceFormView):
+class UndoWithdrawalView(RemaindersMixin):
     form_class = UndoForm
     submit_label = "取下げを取消し"
     explanation = "誤って行った取下げを取り消します。取下げの前の状態（下書きまたは提出済）に戻ります。"
@@ -106,7 +124,7 @@ class CorrectAbolitionView(ServiceFormView):
         return {"on": on, "abolition_reason": reason}
 
 
-class UndoRegistrationView(ServiceFormView):
+class UndoRegistrationView(RemaindersMixin):
     form_class = UndoForm
     submit_label = "登録を取消し"
     explanation = "誤って行った登録を取り消します。取消しの後に、改めて登録、差戻しまたは取下げを行ってください。"
@@ -118,7 +136,7 @@ class UndoRegistrationView(ServiceFormView):
         return super().page_context(form) | {"effects": corrections.registration_effects(self.register, self.object)}
 
 
-class UndoAbolitionView(ServiceFormView):
+class UndoAbolitionView(RemaindersMixin):
     form_class = UndoAbolitionForm
     submit_label = "廃止を取消し"
     explanation = "誤って行った廃止を取り消します。廃止と取消しは、どちらも履歴に残ります。"
@@ -127,3 +145,8 @@ class UndoAbolitionView(ServiceFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"effects": corrections.abolition_effects(self.register, self.object)}
+
+    def get_scope(self) -> Scope:
+        last = self.register.last(self.object)
+        own = [last, getattr(last, self.register.identity)]
+        return Scope(own, ended_on=self.register.abolition(last)[0])

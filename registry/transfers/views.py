@@ -17,6 +17,8 @@ from registry.departments import lasting
 from registry.models import Activity, ActivityTransfer
 from registry.procedure.effects import Effect, named
 from registry.procedure.forms import UndoForm, day_field
+from registry.procedure.remainders import Scope
+from registry.procedure.views import RemaindersMixin
 from registry.transfers import services
 from registry.views import ActivityStepView
 from web.editing import ActionView, ServiceView
@@ -96,7 +98,7 @@ class CompleteTransferView(TransferView, ActionView):
     success_message = "関連する記録を、移管先へ移しました。"
 
 
-class UndoTransferView(TransferView, ActivityStepView):
+class UndoTransferView(TransferView, RemaindersMixin, ActivityStepView):
     form_class = UndoForm
     service = services.undo_activity_transfer
     context_object_name = "transfer"
@@ -112,3 +114,6 @@ class UndoTransferView(TransferView, ActivityStepView):
         version = versions.exclude(valid_from=None).first() or versions[0]
         obstacle = services.undo_obstacle(self.object)
         return {"version": version, "lines": presenting.lines(version), "effects": obstacle and [Effect(obstacle)]}
+
+    def get_scope(self) -> Scope:
+        return Scope([self.object], near=list(self.object.activity.versions.exclude(valid_from=None)))

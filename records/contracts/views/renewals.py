@@ -18,8 +18,11 @@ from records.contracts import yearly_contracts
 from records.contracts.forms.renewals import RenewalForm
 from records.contracts.services import renewals
 from records.contracts.yearly_contracts import Contract
-from records.models import RenewalBatch, RenewalLine
-from records.models.renewals import OPEN, BatchStatus, table_url
+from records.models import OutsourcingVersion, RenewalBatch, RenewalLine
+from records.models.renewals import OPEN, BatchStatus, RenewalChoice, table_url
+from records.states import SETTLED, WAITING
+from registry.procedure.remainders import Scope
+from registry.procedure.views import RemaindersMixin
 from web.editing import ActionView, ServiceFormView
 from web.forms import ReasonForm
 
@@ -157,7 +160,7 @@ class WithdrawRenewalView(RenewalStepView):
     success_message = "取り下げました。"
 
 
-class UndoRenewalView(RenewalStepView):
+class UndoRenewalView(RemaindersMixin, RenewalStepView):
     service = renewals.undo_renewal
     submit_label = "承認の取消し"
     explanation = (
@@ -178,6 +181,16 @@ class UndoRenewalView(RenewalStepView):
         return (
             f"「{self.line}」の更新のみを取り消します。現在の記録票を変更・終了でき、改めて年度更新の対象になります。"
         )
+
+    def get_scope(self) -> Scope:
+        """Changes and ends that the office has accepted stay; the others are withdrawn."""
+        lines = [self.line] if self.line else self.object.lines.select_related("proposal", "record")
+        renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]
+        sheets = OutsourcingVersion.objects.filter(
+            proposal__in=[line.proposal_id for line in renewed], replaces__in=[line.record_id for line in renewed]
+        )
+        filed = (line.proposal for line in lines if line.proposal and line not in renewed)
+        return Scope([self.object, *sheets], near=[one for one in filed if one.status in (*WAITING, *SETTLED)])
 
     def perform(self, form: Any) -> Any:
         if self.line is None:

@@ -20,7 +20,7 @@ from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.corrections import ACTIVITIES
 from registry.models import ActivityVersion
-from registry.procedure import effects
+from registry.procedure import effects, remainders
 from registry.procedure.effects import Effect, named
 from registry.procedure.steps import store
 
@@ -32,6 +32,7 @@ def register_effects() -> None:
     """Called once, while the application starts."""
     effects.register(ACTIVITIES.undo_registration, _of_registration)
     effects.register(ACTIVITIES.undo_abolition, _of_abolition)
+    remainders.ROUTE_PREFIXES.update({kind.model: kind for kind in KINDS.values()})
 
 
 def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
@@ -54,7 +55,7 @@ def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
                 standing.append(sheet.proposal)
             else:
                 text = f"案件「{sheet.proposal}」の{kind.short}の記録票は、業務登録を待つ状態に戻ります。"
-                yield Effect(text, partial(_unlink, sheet, before.activity_number))
+                yield Effect(text, partial(_unlink, sheet, before.activity_number), [sheet])
     if standing:
         yield Effect(
             f"案件{named(standing)}の記録票が、この業務を前提にしています。"
@@ -92,7 +93,7 @@ def _of_abolition(last: ActivityVersion) -> Iterator[Effect]:
             )
         else:
             text = f"終了の案件「{proposal}」を取り下げます。記録票{len(records):,}件は、引き続き有効です。"
-            yield Effect(text, partial(_withdraw, proposal))
+            yield Effect(text, partial(_withdraw, proposal), [proposal, *records])
 
 
 def _bulk_ends(last: Any) -> list[Proposal]:

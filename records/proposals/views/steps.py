@@ -7,6 +7,17 @@ from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, O
 from records.proposals.services import conditions, settling, steps, undoing
 from records.proposals.views.step_base import StepView
 from records.states import Status
+from registry.procedure.remainders import Scope
+from registry.procedure.views import RemaindersMixin
+
+
+class UndoStepView(RemaindersMixin, StepView):
+    also_steps: tuple[str, ...] = ()
+    takes_back: tuple[str, ...] = ()
+
+    def get_scope(self) -> Scope:
+        own = [self.proposal, *self.records, *(one.replaces for one in self.records if one.replaces)]
+        return Scope(own, also_steps=self.also_steps, takes_back=self.takes_back)
 
 
 class DecideProposalView(StepView):
@@ -37,8 +48,9 @@ class ReportProposalView(StepView):
     success_message = "審議会への報告を登録しました。"
 
 
-class UndoAcceptanceView(StepView):
+class UndoAcceptanceView(UndoStepView):
     service = undoing.undo_acceptance
+    also_steps = ("submit_renewal", "approve_renewal")
     submit_label = "受理の取消し"
     is_destructive = True
     explanation = (
@@ -48,8 +60,9 @@ class UndoAcceptanceView(StepView):
     success_message = "受理を取り消しました。"
 
 
-class UndoDecisionView(StepView):
+class UndoDecisionView(UndoStepView):
     service = undoing.undo_decision
+    also_steps, takes_back = ("accept_proposal", *UndoAcceptanceView.also_steps), ("fulfil_conditions",)
     submit_label = "結果の取消し"
     is_destructive = True
     explanation = (
@@ -84,7 +97,7 @@ class FulfilConditionsView(StepView):
     success_message = "条件への対応を報告しました。"
 
 
-class UndoFulfilmentView(StepView):
+class UndoFulfilmentView(UndoStepView):
     service = conditions.undo_fulfilment
     submit_label = "対応の報告の取消し"
     is_destructive = True
@@ -92,7 +105,7 @@ class UndoFulfilmentView(StepView):
     success_message = "条件への対応の報告を取り消しました。"
 
 
-class UndoWithdrawalView(StepView):
+class UndoWithdrawalView(UndoStepView):
     service = undoing.undo_withdrawal
     submit_label = "取下げの取消し"
     is_destructive = True

@@ -16,6 +16,7 @@ from records.register.services.endings import answer_of
 from records.sheets.kinds import OUT_OF_PURPOSE, kind_of
 from records.sheets.stale import in_words_of
 from records.states import Status
+from registry.procedure.views import RemaindersMixin
 
 
 def actions_of(record: Any) -> tuple[str, ...]:
@@ -47,7 +48,7 @@ def offered(record: Any, allowed: Collection[str], entries: Iterable[Entry], tod
     return found
 
 
-class UndoView(RecordFormView):
+class UndoView(RemaindersMixin, RecordFormView):
     template_name = "web/step.html"
     context_object_name = "object"
     form_class: Any = UndoForm

@@ -31,7 +31,9 @@ def lines(rows):
     others = [*rows.proposals, *rows.meetings, *rows.items, *rows.outcomes, *rows.entries, *rows.partners]
     found = [line(one, identity(one)) for one in rows.versions if is_listed(one)]
     found += [line(one, one.pk) for one in [*others, *rows.transfers] if is_listed(one)]
-    return Counter([*found, *(("misfit", one.key, bool(one.dismissal)) for one in rows.misfits)])
+    # This one is meant to follow an undo: the file of the same last day may have been abolished before the activity.
+    misfits = [one for one in rows.misfits if one.rule.code != "undone-abolition"]
+    return Counter([*found, *(("misfit", one.key, bool(one.dismissal)) for one in misfits)])
 
 
 def periods(rows):

@@ -10,7 +10,7 @@ from printing import standing
 from printing.sheets import Sheet, register
 from records.models import RecordVersion
 from records.sheets import linkage, out_of_purpose, outsourcing, provision
-from records.sheets.kinds import KINDS
+from records.sheets.kinds import KINDS, kind_of
 from records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
 from records.states import SETTLED, WAITING, Route
 
@@ -27,7 +27,8 @@ def _label(record: RecordVersion) -> str:
 def _standing(record: RecordVersion, day: date) -> str:
     """An end has no period of its own: it is marked until it takes effect.
 
-    A sheet that waits for the council is the council's paper, and prints as the form is, unless a result was undone.
+    A sheet that waits for the council is the council's paper, and prints as the form is, even after the last day
+    that it names itself, unless a result was undone.
     """
     has_effect = record.status in SETTLED or (record.status in WAITING and record.route == Route.REPORT)
     if not has_effect and record.status in WAITING:
@@ -35,6 +36,9 @@ def _standing(record: RecordVersion, day: date) -> str:
         return standing.mark(record, day, "結果の取消し") if is_undone else ""
     if not has_effect:
         return standing.mark(record, day, record.get_status_display())
+    is_over = record.valid_to is not None and record.valid_to <= day
+    if record.status in WAITING and is_over and record.valid_to == kind_of(record).period(record)[1]:
+        return ""
     cause = "効力発生前に変更" if record.is_superseded else "同意の撤回"
     return "" if record.is_end else standing.mark(record, day, cause)
 

@@ -11,7 +11,7 @@ from registry.models import ActivityStatus
 from tests.records.machine import (  # noqa: F401
     contract_steps,
     meeting_steps,
-    move_steps,  # noqa: F401
+    move_steps,
     proposal_steps,
     register_steps,
 )

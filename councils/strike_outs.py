@@ -18,14 +18,14 @@ _APPOINTED = "先に、委員のページで委嘱を取り消してください
 BODY = StrikeOut(
     "strike_out_body",
     models.Body,
-    "使用している審議体の名称や定めの誤りは、マスタ管理で訂正してください。",
+    "使用している審議体の名称や定めの誤りは、管理者がマスタ管理で訂正します。",
     ways_out={models.Member: _APPOINTED, models.Appointment: _APPOINTED},
     parts=[Relation(model, "body") for model in (models.BodyRule, models.OutcomePhrase, models.Term)],
 )
 TERM = StrikeOut(
     "strike_out_term",
     models.Term,
-    "会議のある期の番号や期間の誤りは、マスタ管理で訂正してください。",
+    "会議のある期の番号や期間の誤りは、管理者がマスタ管理で訂正します。",
     ways_out={models.Appointment: _APPOINTED},
 )
 # Being on a meeting's list is no use of the seat yet; an absence counts in the quorum of a meeting that is over.
@@ -42,12 +42,21 @@ APPOINTMENT = StrikeOut(
     ],
     owners=[Relation(models.Appointment, "member")],
 )
+
+
+def _refusal_of_amendment(pk: int) -> str:
+    if models.Amendment.objects.filter(pk=pk, stage=models.AmendmentStage.DRAFT).exists():
+        return ""
+    return "公布済のため、取り消せません。公布の登録が誤りであれば、先に公布の登録を取り消してください。"
+
+
 AMENDMENT = StrikeOut(
     "strike_out_amendment",
     models.Amendment,
     "先に、会議の次第から議題を削除してください。",
     parts=[Relation(models.ComparedProvision, "amendment")],
     detached=[Relation(models.AgendaItem, "amendment", _REMOVED)],
+    refusal=_refusal_of_amendment,
 )
 CONSULTATION = StrikeOut(
     "strike_out_consultation",
@@ -63,6 +72,16 @@ def _refusal_of_meeting(pk: int) -> str:
     if models.Minutes.history.filter(meeting=pk, status=models.MinutesStatus.PUBLISHED).exists():
         return "会議要録を公開したことがあるため、取り消せません。会議要録の訂正または公開の停止を行ってください。"
     return ""
+
+
+def _seats_of_import(pk: int) -> list[Model]:
+    """Those that the import added to the roster, between the meeting and its minutes, and that nothing else uses."""
+    began = models.Meeting.history.filter(id=pk, history_type="+").values("history_date")[:1]
+    ended = models.Minutes.history.filter(meeting=pk, history_type="+").values("history_date")[:1]
+    added = models.Appointment.history.filter(history_type="+", history_date__gte=began, history_date__lte=ended)
+    attended = models.Attendance.objects.values("appointment")
+    seats = models.Appointment.objects.filter(pk__in=added.values("id")).filter(pk__in=attended.filter(meeting=pk))
+    return list(seats.exclude(pk__in=attended.exclude(meeting=pk)))
 
 
 def _papers_of_meeting(pk: int) -> list[Model]:
@@ -88,6 +107,7 @@ IMPORTED_MEETING = StrikeOut(
             for model in (models.Attendance, models.Chairing, models.WardAttendee, models.AgendaBlock, models.Vote)
         ),
         Relation(models.Presence, "attendance"),
+        Relation(models.OfficeHolding, "appointment"),
         Relation(models.AgendaItem, "meeting", Q(proposal=None) | _REMOVED | _ONLY_LINKED),
         Relation(models.Outcome, "item"),
         Relation(models.MeetingPaper, "meeting"),
@@ -96,7 +116,7 @@ IMPORTED_MEETING = StrikeOut(
         Relation(models.Utterance, "minutes"),
         Relation(models.FollowUp, "meeting", Q(status=models.FollowUpStatus.DROPPED)),
     ],
-    owners=[Relation(models.AgendaItem, "consultation")],
-    loose=_papers_of_meeting,
+    owners=[Relation(models.AgendaItem, "consultation"), Relation(models.Appointment, "member")],
+    loose=lambda pk: [*_papers_of_meeting(pk), *_seats_of_import(pk)],
     refusal=_refusal_of_meeting,
 )

@@ -37,7 +37,7 @@ urlpatterns = [
             StrikeOutView.as_view(
                 kind=strike_outs.IMPORTED_MEETING,
                 list_page=("会議", "meeting_list"),
-                explanation="次第、資料、出欠、結果および会議要録も取り消されます。取込みで名簿に追加した委員は残ります。",
+                explanation="次第、資料、出欠、結果および会議要録も取り消されます。取込みで追加した委員は、他の会議になければ取り消されます。",
             ),
             name="strike_out_meeting",
         ),

@@ -139,8 +139,11 @@ def _entry(row: models.Model, before: Any, after: Any, names: "_Names", subject:
 
 def _changes(before: Any, after: Any, names: "_Names") -> list[Change]:
     changed = []
+    is_deleted = after.history_type == "-"  # such a row repeats the last values
     for field in after.tracked_fields:
         old, new = getattr(before, field.attname, None), getattr(after, field.attname)
+        if is_deleted:
+            old, new = new, None
         if old != new and field.name not in UNREAD_FIELDS and not field.primary_key:
             changed.append(Change(str(field.verbose_name), names.shown(field, old), names.shown(field, new)))
     return changed

@@ -1,8 +1,12 @@
 """The page that strikes a row out."""
 
+from django.contrib import messages
 from django.forms import BaseForm
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, resolve_url
 
+from common.views import go_to
+from history import deleted
 from organization import rules
 from organization.strike_outs import StrikeOut, refusal_of, strike_out
 from web.editing import ServiceFormView
@@ -19,6 +23,17 @@ class StrikeOutView(ServiceFormView):
     submit_label = "取消し"
     is_destructive = True
     success_message = "「{view.name}」を取り消しました。"
+
+    def dispatch(self, request: HttpRequest, *args: object, **kwargs: int) -> HttpResponseBase:
+        """A second click finds the row gone, and is told so."""
+        try:
+            return super().dispatch(request, *args, **kwargs)
+        except Http404:
+            model, pk = self.kind.model, kwargs["pk"]
+            if model._base_manager.filter(pk=pk).exists() or not deleted.in_bulk(model, [pk]):
+                raise
+        messages.info(request, "既に取り消されています。")
+        return go_to(request, self.get_next_url(None))
 
     def get_object(self) -> object:
         """It is named now: afterwards the rows of its name are gone."""

@@ -12,10 +12,9 @@ from audits.models import Audit, AuditItem, AuditPaper, PaperStatus
 from audits.sheets import CODE
 from common import fiscal_year as years
 from common.wareki import BLANK, format_date
-from dispatches import errors, kinds
+from dispatches import errors
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
-from dispatches.services.rows import of_draft
 from files import services as files
 from history.anchors import Anchor
 from history.errors import DomainError
@@ -25,7 +24,7 @@ from history.writing import Actor, SystemActor
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
 from incidents.statements.merging import merged
-from incidents.statements.services import drop_dispatch, inherit_facts
+from incidents.statements.services import inherit_facts
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
 from organization.present_names import successor_names
@@ -172,7 +171,6 @@ def _require_fit(row: AuditPaper) -> None:
 def drop_audit_paper(paper: AuditPaper, *, reason: str, actor: Actor) -> AuditPaper:
     """監査の資料の取りやめ: it stays with its reason. Raises PaperIsOut, ReasonRequired."""
     row = _locked(paper, actor, "drop_audit_paper")
-    drop_dispatch(of_draft(kinds.get(row.PAPER_KIND), row), actor, "drop_audit_paper", reason)
     return issues.drop(row, actor=actor, action="drop_audit_paper", reason=reason)
 
 

@@ -15,7 +15,7 @@ class NoBodyRule(DomainError):
 
     def __init__(self, body: "Body", day: date) -> None:
         super().__init__(
-            f"{body}の定め（回の数え方、定足数など）が、{format_date(day)}にはありません。マスタ管理で登録してください。"
+            f"{body}の定め（回の数え方、定足数など）が、{format_date(day)}にはありません。管理者がマスタ管理で登録します。"
         )
 
 

@@ -240,7 +240,7 @@ class MemberResource(RegisterResource):
         if term.starts_on and term.ends_on and term.ends_on < term.starts_on:
             return {"term_ends_on": ["期の終了日は、開始日以後の日にしてください。"]}
         return {
-            name: [f"{term}の期間（{term.period}）と異なります。登録済みの期の期間は、マスタ管理で変更してください。"]
+            name: [f"{term}の期間（{term.period}）と異なります。登録済みの期の期間は、管理者がマスタ管理で変更します。"]
             for name, day in (("term_starts_on", term.starts_on), ("term_ends_on", term.ends_on))
             if draft.values.get(name, day) != day
         }

@@ -142,5 +142,5 @@ def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
     if (dispatch := of_draft(kinds.get(row.PAPER_KIND), row)).pk:
         approvals.reset(dispatch)
         dispatch.status = Status.DROPPED
-        save(dispatch, actor, action)
+        save(dispatch, actor, action, reason)
     return row.save_as(actor, action=action, reason=reason)

@@ -12,7 +12,7 @@ from django.db.models import Model
 
 from common.wareki import format_date
 from dispatches import errors, kinds
-from dispatches.models import Dispatch, Status
+from dispatches.models import Dispatch
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from dispatches.services.rows import of_draft
@@ -347,16 +347,7 @@ def _require_fit(row: Statement, issued_on: date, on: date) -> None:
 def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
     """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
     row = _locked(statement, actor, "drop_statement")
-    drop_dispatch(_dispatch(row), actor, "drop_statement", reason)
     return issues.drop(row, actor=actor, action="drop_statement", reason=reason)
-
-
-def drop_dispatch(dispatch: Dispatch, actor: Actor, action: str, reason: str) -> None:
-    """Before `issues.drop`, which writes it without the reason that `action` needs. Raises ReasonRequired."""
-    if dispatch.pk:
-        approvals.reset(dispatch)
-        dispatch.status = Status.DROPPED
-        dispatch.save_as(actor, action=action, reason=reason.strip())
 
 
 def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:

@@ -244,7 +244,7 @@ def test_a_body_that_is_not_registered_is_named():
 def test_a_term_that_is_not_registered_is_named():
     seventh_term()
     plan = plan_of(SOURCE.replace("第７期第７回練馬区", "第８期第１回練馬区").encode())
-    assert plan.refusals[0] == "第8期が登録されていません。マスタ管理で登録してください。"
+    assert plan.refusals[0] == "第8期が登録されていません。「委員」の「期の登録・取消し」で登録してください。"
 
 
 def test_a_weekday_that_does_not_fit_and_an_attendance_that_does_not_add_up_are_asked_about():

@@ -12,6 +12,7 @@ from administration.layouts.services import adopt_layout, edit_layout, undo_adop
 from audits.models import IndexedChange
 from councils import strike_outs as kinds
 from councils.agenda.services import agenda
+from councils.amendments.services import enact_amendment, undo_enactment
 from councils.follow_ups.services import create_followup, drop_followup
 from councils.meetings.quorum import quorum_needed
 from councils.meetings.services.attendance import record_presence
@@ -19,7 +20,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.members.services.members import hold_office
 from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.minutes_corrections import unpublish_minutes
-from councils.models import AgendaItem, Appointment, Consultation, Meeting, Member, Minutes
+from councils.models import AgendaItem, Appointment, Attendance, Consultation, Meeting, Member, Minutes
 from files.models import KeptPaper
 from history import deleted, verifying
 from history.dependants import dependants, with_parts
@@ -95,7 +96,8 @@ def test_each_kind_has_a_button_for_those_who_may_and_a_page_that_strikes_it_out
             assert auditor.post(url, {"reason": REASON}).status_code == 403
             assert office.post(url, {"reason": " "}).status_code == 422
         assert f"「{name}」を取り消しました。" in office.get(office.post(url, {"reason": REASON})["Location"]).text
-        assert office.post(url, {"reason": REASON}).status_code == 404
+        assert "既に取り消されています" in office.post(url, {"reason": REASON}, follow=True).text
+        assert office.get(reverse(action, args=[row.pk + 1000])).status_code == 404
     assert "strike-out" not in office.get(held.get_absolute_url()).text
     connection.check_constraints()
 
@@ -113,6 +115,7 @@ def test_the_trail_proves_who_struck_out_what_and_why():
     assert name in auditor.get(reverse("change_list"), {"reason": REASON}).text
     told = IndexedChange.objects.filter(action="strike_out_appointment", reason=REASON, actor=secretary.pk)
     assert {one.subject for one in told} == {name, f"会長　{name}", str(seat.member)}
+    assert ["姓", seat.member.surname, ""] in told.get(register="councils.member").changes
     page = auditor.get(reverse("recorded_changes", args=["councils.appointment", seat.pk])).text
     assert all(words in page for words in (name, "取消済", "委嘱の取消し", REASON))
 
@@ -187,6 +190,32 @@ def test_an_amendment_is_struck_out_once_it_has_left_the_agenda():
     agenda.remove_agenda_item(item, reason=REASON, actor=SYSTEM)
     strike(amendment, kinds.AMENDMENT)
     assert AgendaItem.objects.get().amendment is None
+
+
+def test_what_was_promulgated_or_sent_to_the_commission_stays():
+    day = date(2026, 3, 2)
+    amendment = enact_amendment(an_amendment(), enacted_on=day, effective_on=day, actor=SYSTEM)
+    with refused(DomainError, "公布済"):
+        strike(amendment, kinds.AMENDMENT)
+    strike(undo_enactment(amendment, reason=REASON, actor=SYSTEM), kinds.AMENDMENT)
+    asked = matter()
+    asked.answered_on, asked.answer = asked.received_on, "見本の回答"
+    with refused(DomainError, "回答・提出済"):
+        strike(asked.save_as(SYSTEM, action="answer_matter"), MATTER)
+
+
+def test_an_import_takes_along_the_members_that_it_added_and_no_other_meeting_has():
+    seed_layouts(SYSTEM)
+    term = seventh_term()
+    known = AppointmentFactory(term=term)
+    meeting = taken_over(SHORT).meeting
+    used, *others = Appointment.objects.exclude(pk=known.pk)
+    assert others
+    for one, seat in [(meeting, known), (sitting(members=0), used)]:
+        Attendance(meeting=one, appointment=seat, position=99).save_as(SYSTEM, action="call_members")
+    strike(meeting, kinds.IMPORTED_MEETING)
+    assert set(Appointment.objects.all()) == {known, used}
+    assert set(Member.objects.all()) == {known.member, used.member}
 
 
 def test_the_number_of_a_decided_consultation_stays():

@@ -10,7 +10,7 @@ class CreateBodyView(RosterFormView):
     form_class = BodyForm
     service = services.create_body
     heading = "審議体の登録"
-    explanation = "審議会や審査会を登録します。登録後の名称や定めの変更は、マスタ管理で行います。"
+    explanation = "審議会や審査会を登録します。登録後の名称や定めの変更は、管理者がマスタ管理で行います。"
     submit_label = "登録"
     success_message = "「{result}」を登録しました。続けて委員を登録してください。"
     template_name = "councils/roster_setup.html"

@@ -133,7 +133,9 @@ def _find_term(plan: Plan, body: Body, day: date) -> None:
     if text.term:
         plan.term = next((term for term in terms if term.number == text.term), None)
         if plan.term is None:
-            plan.refusals.append(f"第{text.term}期が登録されていません。マスタ管理で登録してください。")
+            plan.refusals.append(
+                f"第{text.term}期が登録されていません。「委員」の「期の登録・取消し」で登録してください。"
+            )
             return
     elif Restart.TERM in (rule.session_restart, rule.consultation_restart):
         current = [term for term in terms if term.holds(day)]

@@ -46,7 +46,7 @@ def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[st
     count = 0
     with io.TextIOWrapper(file, "utf-8-sig", newline="") as text:
         writer = csv.writer(text, quoting=csv.QUOTE_ALL)
-        writer.writerow(columns)
+        writer.writerow([guard(name) for name in columns])
         for cells in rows:
             writer.writerow([guard(cell) for cell in cells])
             count += 1

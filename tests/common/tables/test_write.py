@@ -74,8 +74,8 @@ def test_no_cell_of_a_csv_begins_like_a_formula(start, encoding):
 
 def test_no_cell_of_a_streamed_csv_begins_like_a_formula(tmp_path):
     path = tmp_path / "a.csv"
-    write_csv(path.open("wb"), ["値"], [[FORMULA]])
-    assert path.read_text(encoding="utf-8-sig").splitlines() == ['"値"', f'"\'{FORMULA}"']
+    write_csv(path.open("wb"), [FORMULA], [[FORMULA]])
+    assert path.read_text(encoding="utf-8-sig").splitlines() == [f'"\'{FORMULA}"'] * 2
 
 
 def test_a_formula_in_excel_is_a_text_of_the_type_text():

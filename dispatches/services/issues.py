@@ -142,5 +142,6 @@ def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
     if (dispatch := of_draft(kinds.get(row.PAPER_KIND), row)).pk:
         approvals.reset(dispatch)
         dispatch.status = Status.DROPPED
-        save(dispatch, actor, action, reason)
+        # The reason may name a person, and this row has its key only once it was submitted.
+        save(dispatch, actor, action, reason and "書類に記録した理由のとおり")
     return row.save_as(actor, action=action, reason=reason)

@@ -177,6 +177,11 @@ TRIED_BY = {
             "test_errata.py",
             "test_a_change_under_way_loses_the_slip_too_and_marks_only_what_changes",
         ),
+        (
+            "refresh_record",
+            "test_changed_facts.py",
+            "test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it",
+        ),
         ("ask_inquiry", "test_inquiries.py", "test_each_role_asks_exactly_whom_it_may"),
         ("answer_inquiry", "test_inquiries.py", "test_each_role_sees_and_answers_exactly_what_concerns_it"),
         (

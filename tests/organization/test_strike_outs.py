@@ -96,7 +96,7 @@ def test_each_kind_has_a_button_for_those_who_may_and_a_page_that_strikes_it_out
             assert auditor.post(url, {"reason": REASON}).status_code == 403
             assert office.post(url, {"reason": " "}).status_code == 422
         assert f"「{name}」を取り消しました。" in office.get(office.post(url, {"reason": REASON})["Location"]).text
-        assert "既に取り消されています" in office.post(url, {"reason": REASON}, follow=True).text
+        assert "既に取り消されています" in office.get(office.post(url, {"reason": REASON})["Location"]).text
         assert office.get(reverse(action, args=[row.pk + 1000])).status_code == 404
     assert "strike-out" not in office.get(held.get_absolute_url()).text
     connection.check_constraints()
@@ -200,8 +200,9 @@ def test_what_was_promulgated_or_sent_to_the_commission_stays():
     strike(undo_enactment(amendment, reason=REASON, actor=SYSTEM), kinds.AMENDMENT)
     asked = matter()
     asked.answered_on, asked.answer = asked.received_on, "見本の回答"
+    asked.save_as(SYSTEM, action="answer_matter")
     with refused(DomainError, "回答・提出済"):
-        strike(asked.save_as(SYSTEM, action="answer_matter"), MATTER)
+        strike(asked, MATTER)
 
 
 def test_an_import_takes_along_the_members_that_it_added_and_no_other_meeting_has():
@@ -211,8 +212,8 @@ def test_an_import_takes_along_the_members_that_it_added_and_no_other_meeting_ha
     meeting = taken_over(SHORT).meeting
     used, *others = Appointment.objects.exclude(pk=known.pk)
     assert others
-    for one, seat in [(meeting, known), (sitting(members=0), used)]:
-        Attendance(meeting=one, appointment=seat, position=99).save_as(SYSTEM, action="call_members")
+    assert meeting.attendances.filter(appointment=known).exists()
+    Attendance(meeting=sitting(members=0), appointment=used, position=1).save_as(SYSTEM, action="call_members")
     strike(meeting, kinds.IMPORTED_MEETING)
     assert set(Appointment.objects.all()) == {known, used}
     assert set(Member.objects.all()) == {known.member, used.member}

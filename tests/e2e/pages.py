@@ -98,6 +98,7 @@ EXCUSED = {
     "submit_dispatch": "answers a POST and leads to the paper",
     "withdraw_dispatch": "answers a POST and leads to the paper",
     "refresh_dispatch": "answers a POST and leads to the paper",
+    "refresh_record": "answers a POST and leads to the record",
     "correct_dispatch": "answers a POST and leads to the new draft",
     "logout": "answers a POST and leads to the sign-in page",
     "account_login": "login under the name by which django-allauth leads there",

@@ -1,19 +1,14 @@
 """Where the same words stand in a document."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
 from typing import NamedTuple
-
-import jaconv
 
 from disclosures.models import Document, MarkState
 from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, marks_of, pages_of
-from files.blackout.characters import folded
 from files.blackout.geometry import Box
-from files.blackout.texts import occurrences
-
-_BREAKS = 2
+from files.blackout.layout import Layout
+from files.blackout.words import occurrences
 
 
 class Found(NamedTuple):
@@ -34,19 +29,10 @@ def hits_in(document: Document, *phrases: str) -> Iterator[Found]:
     """On the pages that go into the copy and could be read."""
     black = black_boxes(document)
     for page, text in storage.texts_of(pages_of(document).filter(is_excluded=False)):
-        whole = _plain("".join(one.text for one in text.characters))
-        for hit in (hit for words in phrases if _may_hold(whole, _plain(words)) for hit in occurrences(text, words)):
+        layout = Layout(text)
+        for hit in (hit for words in phrases for hit in occurrences(layout, words)):
             content = Content(hit.boxes, hit.text, hit.before, hit.after)
             yield Found(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
-
-
-def _plain(text: str) -> str:
-    return str(jaconv.hira2kata(folded(text))).lower()
-
-
-def _may_hold(text: str, words: str) -> bool:
-    """A quick test that spares most of 500 pages times all hidden words; line ends in a table can part them twice."""
-    return all(letter in text for letter in words) and sum(a + b not in text for a, b in pairwise(words)) <= _BREAKS
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:

@@ -4,6 +4,7 @@ Cells are measured in a frame in which their text runs to the right and the next
 turned pages and skewed scans need no rules of their own.
 """
 
+import re
 import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -12,9 +13,12 @@ from functools import cached_property
 from itertools import groupby, pairwise
 from statistics import median, median_low
 
-from files.blackout.characters import PageText, folded_character
+from files.blackout.characters import PageText, folded, folded_character
 from files.blackout.geometry import Box, Size, around, turned
+from files.blackout.patterns import HIRAGANA, KATAKANA
 
+KANA = KATAKANA + HIRAGANA
+_SPREAD = 5  # em between two letters of a spaced word, at most
 _APART = 1.6  # em between two cells; a full-width space stays inside one
 _NEXT_LINE = 2.6  # em from a line to the next, at most
 _PROSE = 18  # characters: a shorter line is a value in a table
@@ -61,13 +65,69 @@ class Passage:
         """The places of the characters of `text[start:end]`."""
         return tuple(dict.fromkeys(place for letter in self.places[start:end] for place in letter))
 
+    @cached_property
+    def offsets(self) -> dict[int, int]:
+        """The reverse: where in `text` the character at a place is."""
+        return {place: offset for offset, letter in enumerate(self.places) for place in letter}
+
 
 class Layout:
     """Of one page."""
 
     def __init__(self, page: PageText) -> None:
         self.page = page
-        self.cells = cells_of(page)
+        self.letters = folded("".join(one.text for one in page.characters))
+
+    @cached_property
+    def cells(self) -> list[Cell]:
+        """In reading order."""
+        return cells_of(self.page)
+
+    @cached_property
+    def cell_at(self) -> dict[int, Cell]:
+        """By the place of a character."""
+        return {place: cell for cell in self.cells for place in cell.places}
+
+    @cached_property
+    def ruby(self) -> set[Cell]:
+        """Small kana close over a line. The text runs on past them."""
+        return {
+            cell
+            for cell in self.cells
+            if any(cell.em < 0.75 * one.em and one.box.top - cell.box.bottom < one.em / 2 for one in cell.below)
+            and re.fullmatch(f"[{KANA} ・]+", self.alone[cell].text)
+        }
+
+    @cached_property
+    def whole(self) -> Passage:
+        """The page as one text, without its ruby."""
+        return self.passage([cell for cell in self.cells if cell not in self.ruby])
+
+    @cached_property
+    def upright(self) -> list[Passage]:
+        """Letters that stand apart, read down the page: their places alone do not tell which way they run."""
+        turn = (self.cells[0].turn + 270) % 360 if self.cells else 0
+        loose = [
+            Cell([place], [turned(self.page.characters[place].box, Size(0, 0), own)], own)
+            for cell in self.cells
+            for at, place in enumerate(cell.places)
+            if all(b.left - a.right > 0.15 * cell.em for a, b in pairwise(cell.boxes[max(0, at - 1) : at + 2]))
+            for own in [turn if cell.turn == self.cells[0].turn else self.cells[0].turn]
+        ]
+        rows = (
+            row
+            for own in {one.turn for one in loose}
+            for row in _rows([one for one in loose if one.turn == own], self.page)
+        )
+        return [self.passage(cells) for row in rows for cells in _stretches(row)]
+
+    def direction(self, places: Sequence[int]) -> int:
+        """The turn after which a word runs to the right."""
+        boxes = [self.page.characters[place].box for place in places[:2]]
+        x, y = (abs(b - a) for a, b in zip(boxes[0].middle, boxes[-1].middle, strict=True))
+        return (
+            _turn(boxes[0], boxes[-1]) if min(x, y) < boxes[0].height / 2 < max(x, y) else self.cell_at[places[0]].turn
+        )
 
     @cached_property
     def alone(self) -> dict[Cell, Passage]:
@@ -122,8 +182,8 @@ class Layout:
 
     def _continuation(self, cell: Cell) -> Cell | None:
         """The cell under a line that fills its column."""
-        following, length = _under(cell), len(cell.places)
-        if not following or length < 2 or self.page.characters[cell.places[-1]].text == "。":
+        following, length = _under(cell, self.ruby), len(cell.places)
+        if not following or cell in self.ruby or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
         is_prose = length >= _PROSE
         if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
@@ -145,12 +205,19 @@ def in_reading_order(page: PageText) -> PageText:
     )
 
 
-def _under(cell: Cell) -> Cell | None:
+def _stretches(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
+    """The row, cut at gaps that are too wide for a spaced word."""
+    cuts = [at for at, (a, b) in enumerate(pairwise(row), 1) if b.box.left - a.box.right > _SPREAD * a.em]
+    return (row[start:end] for start, end in pairwise([0, *cuts, len(row)]))
+
+
+def _under(cell: Cell, ruby: set[Cell]) -> Cell | None:
     box, em = cell.box, cell.em
     for row in cell.rows_below():
         if row[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
             break
-        if near := [one for one in row if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
+        lines = (one for one in row if one not in ruby)
+        if near := [one for one in lines if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
             return min(near, key=lambda one: abs(one.box.left - box.left))
     return None
 

@@ -74,6 +74,11 @@ def is_name_shaped(text: str) -> bool:
     return bool(re.fullmatch(rf"{shape}(?: {shape}){{0,3}}", text)) and not _NO_NAME.fullmatch(text.replace(" ", ""))
 
 
+def is_no_name(text: str) -> bool:
+    """Whether it is a role, a relation or a label, which stand where names do."""
+    return bool(_NO_NAME.fullmatch(text))
+
+
 def is_private_person(before: str) -> bool:
     """Whether the words before a name call its bearer a relative, a friend or a neighbour."""
     return bool(re.search(f"(?:{_PRIVATE}|隣[室家]?|近所|向かい|階[上下])(?:の|である|[・、(])?$", before))

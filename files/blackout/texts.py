@@ -1,44 +1,32 @@
-"""Reading the pages of an original, and finding words on them."""
+"""Reading the pages of an original."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from importlib.util import find_spec
 from types import MappingProxyType
-from typing import TYPE_CHECKING, NamedTuple
-
-import jaconv
+from typing import TYPE_CHECKING
 
 from files.blackout import lexicon
-from files.blackout.characters import Character, How, PageText, folded
+from files.blackout.characters import Character, How, PageText
 from files.blackout.geometry import Box, unturned
-from files.blackout.layout import Layout, in_reading_order
+from files.blackout.layout import in_reading_order
 from files.blackout.originals import TooSlow, from_source
+from files.blackout.words import occurrences
 
 if TYPE_CHECKING:
     from files.blackout.sources import Source
     from files.blackout.text_layer import TextLayer
 
-__all__ = ["Character", "Hit", "PageText", "missing_extras", "occurrences", "read_pages", "text_in"]
+__all__ = ["Character", "PageText", "missing_extras", "occurrences", "read_pages", "text_in"]
 
 _SECONDS = 300  # a page
-_CONTEXT = 15  # characters
 _LOOK = "目視で確認してください。"
 _NO_OCR = f"文字認識を利用できないため、画像の中の文字は読み取っていません。{_LOOK}"
 _NOT_YET = f"画像の中の文字は読み取っていません。{_LOOK}"
 _ILLEGIBLE = f"文字として読み取れない部分があります（手書き、写真、かすれなど）。{_LOOK}"
 _INTRICATE = f"ページの構成が複雑なため、文字を読み取れませんでした。{_LOOK}"
-
-
-class Hit(NamedTuple):
-    """Words on a page, with what stands around them."""
-
-    boxes: list[Box]
-    before: str
-    text: str
-    after: str
 
 
 def has_ocr() -> bool:
@@ -74,34 +62,9 @@ def read_pages(
             yield PageText([], "unread", _INTRICATE)
 
 
-def occurrences(page: PageText, words: str) -> list[Hit]:
-    """Wherever the words stand, in any width and kind of kana, with or without spaces, also over a line's end."""
-    wanted = _comparable(folded(words))
-    if not wanted:
-        return []
-    layout, hits = Layout(page), {}
-    pattern = re.compile(" ?".join(map(re.escape, wanted)))
-    for passage in [*layout.passages, layout.passage(layout.cells)]:
-        for match in pattern.finditer(_comparable(passage.text)):
-            places = passage.at(*match.span())
-            first, last = places[0], places[-1] + 1
-            before, after = range(max(0, first - _CONTEXT), first), range(last, len(page.characters))[:_CONTEXT]
-            hits[places] = Hit(page.boxes(places), *(_text(page, part) for part in (before, places, after)))
-    return [hits[places] for places in sorted(hits)]
-
-
 def text_in(page: PageText, boxes: Sequence[Box]) -> str:
     """The characters whose middles the boxes cover."""
     return "".join(one.text for one in page.characters if any(Box(*box).holds(*one.box.middle) for box in boxes))
-
-
-def _text(page: PageText, places: Iterable[int]) -> str:
-    return "".join(page.characters[place].text for place in places)
-
-
-def _comparable(text: str) -> str:
-    """Of the same length."""
-    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))
 
 
 def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], ocr: bool) -> Iterator[PageText]:

@@ -1,0 +1,132 @@
+"""Where a word stands on a page, and where its reading does: for the search, the suggestions and the comparison.
+
+To ask about many words on one page, pass its `Layout`, which is then worked out once.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+import jaconv
+
+from files.blackout import names
+from files.blackout.characters import Character, PageText, folded
+from files.blackout.geometry import Box, Size, around, turned
+from files.blackout.layout import KANA, Layout
+from files.blackout.patterns import KANJI, KATAKANA
+
+_CONTEXT = 15  # characters
+_LABEL = r"\(?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"
+_READING = rf"(?P<kana>[{KANA}][{KANA} ・]*)"
+_LINE = re.compile(rf"(?P<label>{_LABEL}[ :]+|フリガナ|ふりがな)?(?P<bracket>\()? ?{_READING}\)?")
+_REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # of the name, when the word is its first half
+_IN_BRACKETS = re.compile(rf"{_REST}[(〔\[【《〈<] ?(?:{_LABEL}[ :]+)?{_READING}[)〕\]】》〉>、,/]")
+_BEFORE_BRACKETS = re.compile(rf"(?P<kana>[{KATAKANA}][{KATAKANA} ・]+)\($")
+
+
+class Hit(NamedTuple):
+    """Words on a page, with what stands around them. `boxes` has one for each line, `places` index the page's list."""
+
+    boxes: list[Box]
+    before: str
+    text: str
+    after: str
+    places: tuple[int, ...]
+    characters: list[Character]
+
+
+def hit_at(page: PageText, places: Sequence[int]) -> Hit:
+    """The characters at these places; at least one."""
+    first, last, characters = places[0], places[-1] + 1, [page.characters[place] for place in places]
+    parts = page.characters[max(0, first - _CONTEXT) : first], characters, page.characters[last : last + _CONTEXT]
+    before, text, after = ("".join(one.text for one in part) for part in parts)
+    return Hit(page.boxes(places), before, text, after, tuple(places), characters)
+
+
+def occurrences(page_text: PageText | Layout, word: str) -> list[Hit]:
+    """Wherever the word stands, in any width and kind of kana: spaced, upright, or over a line's end."""
+    layout, wanted = _layout(page_text), _comparable(folded(word))
+    if not wanted or not set(_comparable(layout.letters)).issuperset(wanted):  # spares most pages their layout
+        return []
+    pattern = re.compile(" ?".join(map(re.escape, wanted)))
+    found = {
+        passage.at(*match.span())
+        for passage in [*layout.passages, layout.whole, *layout.upright]
+        for match in pattern.finditer(_comparable(passage.text))
+    }
+    return [hit_at(layout.page, places) for places in sorted(found)]
+
+
+def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
+    """What tells how the word at this place is read: its ruby, kana in brackets, a フリガナ line or column."""
+    layout = _layout(page_text)
+    if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
+        return []
+    found = {*_in_line(layout, place), *(one for box in place.boxes for one in _beside(layout, place, box))}
+    hits = (hit_at(layout.page, places) for places in sorted(found) if places)
+    return [
+        hit for hit in hits if not names.is_no_name(folded(hit.text)) and not re.fullmatch(_LABEL, folded(hit.text))
+    ]
+
+
+def _layout(page_text: PageText | Layout) -> Layout:
+    return page_text if isinstance(page_text, Layout) else Layout(page_text)
+
+
+def _comparable(text: str) -> str:
+    """Of the same length."""
+    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))
+
+
+def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
+    """In brackets; on a page that asks for フリガナ, also in the fields next to the word's."""
+    first, last = word.places[0], word.places[-1]
+    for passage in (one for one in [*layout.passages, layout.whole] if last in one.offsets):
+        start, end = passage.offsets.get(first, 0), passage.offsets[last] + 1
+        before = _BEFORE_BRACKETS.search(passage.text, max(0, start - 30), start)
+        matches = [_IN_BRACKETS.match(passage.text, end), before]
+        if passage is not layout.whole:
+            matches.append(re.compile(rf"{_REST}{_LABEL}[ :]+{_READING}").match(passage.text, end))
+        yield from (passage.at(*match.span("kana")) for match in matches if match)
+    cell = layout.cell_at[last]
+    if len(cell.places) < len(word.places) + 5 and re.search(_LABEL, layout.whole.text):
+        row = [layout.alone[one] for one in cell.row if not re.fullmatch(_LABEL, layout.alone[one].text)]
+        at = row.index(layout.alone[cell]) if layout.alone[cell] in row else len(row)
+        for passage in [*row[at + 1 : at + 2], *row[:at][-1:]]:
+            if (match := _LINE.fullmatch(passage.text)) and len(match["kana"]) > max(2, len(word.places)):
+                yield passage.at(*match.span("kana"))
+                break
+
+
+def _beside(layout: Layout, word: Hit, box: Box) -> Iterator[tuple[int, ...]]:
+    """Kana over one line of the word (to the right of an upright one), or else a line under it that is called so."""
+    page, own = layout.page, [at for at in word.places if box.holds(*layout.page.characters[at].box.middle)]
+    cell = layout.cell_at[own[0]]
+    turn = cell.turn if layout.cell_at[word.places[-1]] is cell or len(own) > 1 else layout.direction(word.places)
+
+    def framed(places: Sequence[int]) -> Box:
+        return turned(around(page.characters[at].box for at in places), Size(0, 0), turn)
+
+    line, over, under = framed(own), [], []
+    others = [
+        framed([at]) for at in cell.places if at not in word.places and re.match(f"[{KANJI}]", page.characters[at].text)
+    ]
+    for other, passage in layout.alone.items():
+        if other is cell or not (match := _LINE.fullmatch(passage.text)):
+            continue
+        places, em = passage.at(*match.span("kana")), line.height
+        kana, previous = framed(places), other.row[: other.row.index(other)][-1:]
+        is_called = match["label"] or any(re.fullmatch(_LABEL, layout.alone[one].text) for one in previous)
+        reach, gap = (4 if is_called else 0) * em, max(line.top - kana.bottom, kana.top - line.bottom) / em
+        if kana.right < line.left - reach or kana.left > line.right + reach or not -0.5 < gap < 3:
+            continue
+        is_small, is_over = kana.height < 0.9 * em, kana.top < line.top
+        if is_called or (match["bracket"] and gap < 1.2):
+            (over if is_over else under).append(places)
+        elif is_over and gap < 0.6 and is_small:  # ruby: what stands over the neighbours is theirs
+            over.append(
+                tuple(at for at in places if not any(one.left < framed([at]).middle[0] < one.right for one in others))
+            )
+        elif is_over and gap < 1.5 and not others and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):
+            over.append(places)
+    yield from over or under

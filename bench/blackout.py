@@ -1,4 +1,4 @@
-"""墨塗り: burning in against pdftoppm alone, with its size and memory, and reading a scan against the bare OCR.
+"""墨塗り: burning in and comparing against pdftoppm, with size and memory, and reading a scan against the bare OCR.
 
 Whole processes on both sides, start-up included. Each calls one of the functions below.
 """
@@ -17,7 +17,7 @@ from files.kinds import MEGABYTE
 if TYPE_CHECKING:
     from bench.rows import BenchWard
 
-TO_PDFTOPPM, TO_FEW_PAGES, TO_OCR = 1.5, 1.1, 1.3
+TO_PDFTOPPM, TO_FEW_PAGES, TO_OCR = 2.0, 1.1, 1.3
 CHECK_TO_PDFTOPPM = 1.0
 MOST_MEGABYTES = 5
 SCANS = 3
@@ -25,7 +25,7 @@ BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]
 
 
 def burn_lines(ward: "BenchWard") -> Iterator[Line]:
-    """Ten boxes on each page, in G4."""
+    """Ten boxes on each page, which is compared with its original to choose its tone."""
     from bench.redaction import FEW_PAGES, PAGES, document
     from files.redaction.flattening import PDFTOPPM
 

@@ -38,8 +38,9 @@ class Original(AboutRequest, TrackedModel):
 
 
 class Tone(models.TextChoices):
-    """How a page is drawn in the copy. One bit can lose pale seals and pencil."""
+    """How a page is drawn in the copy. AUTO takes the first of the others that loses nothing of the original."""
 
+    AUTO = "auto", "自動"
     MONO = "mono", "白黒"
     GREY = "grey", "グレー"
     COLOUR = "colour", "カラー"
@@ -63,7 +64,7 @@ class OriginalPage(AboutRequest, TrackedModel):
     width = models.PositiveIntegerField("幅（1/100ポイント）")
     height = models.PositiveIntegerField("高さ（1/100ポイント）")
     turn = models.PositiveSmallIntegerField("回転（度）", default=0)
-    tone = models.CharField("写しの色", max_length=8, choices=Tone, default=Tone.MONO)
+    tone = models.CharField("写しの色", max_length=8, choices=Tone, default=Tone.AUTO)
     is_excluded = models.BooleanField("対象外", default=False)
     is_checked = models.BooleanField("確認済", default=False)
     # A page that was checked under an earlier decision is checked again after a ruling.
@@ -161,7 +162,9 @@ class Copy(AboutRequest, TrackedModel):
     file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
     digest = models.CharField("写しのダイジェスト（SHA-256）", max_length=64)
     sheets = models.PositiveSmallIntegerField("枚数")
-    visible_words = SealedField("他の箇所に残る語句", blank=True)
+    visible_words = SealedField("他の箇所に残る語句", blank=True)  # only of copies without a `comparison`
+    comparison = SealedField("原本との照合の結果", blank=True, default="")
+    confirmations = SealedField("照合結果の確認", blank=True, default="")
     maker = models.ForeignKey("organization.User", models.PROTECT, related_name="+", verbose_name="作成者")
     checker = models.ForeignKey(
         "organization.User", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="確認者"

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.conf import settings
 from django.core.cache import cache
 
+from disclosures.models import Copy
 from files.errors import FileRefused, TooIntricate
 from files.private import LIFETIME, LIFETIME_WORDS
 from files.redaction import examine
@@ -43,7 +44,7 @@ class CheckedElsewhere(FileRefused):
 def fit_copy(name: str, content: bytes, most_pages: int) -> FitCopy:
     """The copy, examined now or a short while ago; no transaction waits for it. Raises UnfitCopy, FileRefused."""
     digest = digest_of(content)
-    if not cache.get(f"fit-copy:{digest}"):
+    if not cache.get(f"fit-copy:{digest}") and not is_made_here(content):
         try:
             findings = examine(name, content, most_pages=most_pages, seconds=settings.REQUEST_WORK_SECONDS)
         except TooIntricate:
@@ -51,6 +52,11 @@ def fit_copy(name: str, content: bytes, most_pages: int) -> FitCopy:
         if findings:
             raise UnfitCopy(findings)
     return FitCopy(digest)
+
+
+def is_made_here(content: bytes) -> bool:
+    """Whether it is a copy that was burnt and compared here, whose dark areas the check would take for a marker pen."""
+    return Copy.objects.filter(digest=digest_of(content)).exists()
 
 
 def note_fit(content: bytes) -> None:

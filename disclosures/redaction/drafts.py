@@ -1,4 +1,4 @@
-"""How far the copy of one document is. Nothing here decrypts a mark or a page, and no query is made per page."""
+"""How far the copy of one document is. Only `findings` decrypts marks and pages, and no query is made per page."""
 
 import json
 from collections import Counter
@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from disclosures.appeals.decisions import in_force
 from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, LetterStatus, MarkState, Reading
+from disclosures.redaction.comparison import Finding, findings_of
 from disclosures.redaction.marks import keyed, marks_of, pages_of
 from disclosures.redaction.parts import Basis, basis_of
 from history.writing import Actor
@@ -163,7 +164,7 @@ class Draft:
         """The last version, void or not."""
         found: Copy | None = self.document.copies.select_related("file", "maker", "checker").last()
         if found is not None:
-            found.case = self.case
+            found.case, found.document = self.case, self.document
         return found
 
     @property
@@ -176,6 +177,18 @@ class Draft:
     def pending(self) -> Copy | None:
         """The same, unless it was returned."""
         return self.copy if self.copy and self.copy.state != CopyState.RETURNED else None
+
+    @cached_property
+    def findings(self) -> list[Finding]:
+        """The comparison of that copy with its original, for the marks that the whole request has now."""
+        return findings_of(self.pending) if self.pending else []
+
+    @property
+    def open_findings(self) -> str:
+        """A sentence while any of them has no reason; else empty."""
+        left = [one for one in self.findings if not one.reason]
+        about = f"原本との照合で、{left[0].number}ページなど{len(left)}か所に指摘があります。" if left else ""
+        return about and f"{about}「写しの確認」の画面で、墨塗りを修正するか、理由を入力して確認済にしてください。"
 
     @property
     def handed(self) -> list[Copy]:
@@ -231,4 +244,4 @@ class Draft:
         outcome.case = self.case
         if self.case.authority_lost_on or not in_force(outcome).discloses:
             return "現在の決定では開示を実施できないため、写しは交付できません。"
-        return f"{self.obstacles[0].words}が残っています。" if self.obstacles else ""
+        return f"{self.obstacles[0].words}が残っています。" if self.obstacles else self.open_findings

@@ -275,6 +275,25 @@ class ApproveCopyForm(ConfirmPagesForm):
     """写しの承認: every page of the file with this digest was looked at."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
+    reasons = _key(required=False)
+
+
+class ConfirmFindingsForm(StepForm):
+    """照合結果の確認. Each value of `codes` is one code, or several with commas."""
+
+    digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
+    codes = forms.Field(
+        widget=forms.MultipleHiddenInput, error_messages={"required": "対象の指摘にチェックを入れてください。"}
+    )
+    reason = text_box(
+        "このまま交付する理由", 2, required=False, help_text="例：請求者本人の氏名のため。暗号化して保存します。"
+    )
+    adds_page = forms.BooleanField(required=False, widget=forms.HiddenInput)
+    optional_notes = {"reason": "確認済にするときは必須"}
+
+    def clean_codes(self) -> list[str]:
+        """One by one."""
+        return ",".join(self.cleaned_data["codes"]).split(",")
 
 
 class ReturnCopyForm(StepForm):

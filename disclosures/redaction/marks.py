@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from itertools import pairwise, product
 from typing import NamedTuple
 
 from django.db.models import Min, QuerySet
@@ -14,7 +15,7 @@ from history.casekeys import CaseKey
 MM = 72 / 25.4
 _LONGEST_TEXT = 200
 _WORD_LENGTHS = range(2, 61)  # a single character stands everywhere, and a passage nowhere else
-_COVERED = 0.9
+_SLACK = 0.25  # points: a box is burnt in with one more dot on each side
 
 
 class Content(NamedTuple):
@@ -52,9 +53,21 @@ def size_of(page: OriginalPage) -> Size:
     return Size(page.width / 100, page.height / 100)
 
 
+def core(box: Box) -> Box:
+    """The box of characters without its margin, into which their neighbours reach."""
+    return box.grown(-min(1.0, box.width / 4, box.height / 4))
+
+
 def covers(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
-    """Whether next to nothing of `others` is left beside `boxes`."""
-    return all(sum(_shared(box, other) for box in boxes) >= _COVERED * _shared(other, other) for other in others)
+    """Whether `boxes` together leave nothing of `others` but their margins."""
+    for other in map(core, others):
+        near = [box.grown(_SLACK) for box in boxes if box.meets(other)]
+        xs = sorted({x for box in (other, *near) for x in (box.left, box.right) if other.left <= x <= other.right})
+        ys = sorted({y for box in (other, *near) for y in (box.top, box.bottom) if other.top <= y <= other.bottom})
+        middles = (((x0 + x1) / 2, (y0 + y1) / 2) for (x0, x1), (y0, y1) in product(pairwise(xs), pairwise(ys)))
+        if not near or not all(any(box.holds(*middle) for box in near) for middle in middles):
+            return False
+    return True
 
 
 def pages_of(document: Document) -> QuerySet[OriginalPage]:
@@ -84,9 +97,3 @@ def quoted(case: DisclosureRequest, text: str) -> list[str]:
 def _standing() -> QuerySet[Mark]:
     rows: QuerySet[Mark] = Mark.objects.filter(page__is_excluded=False, page__original__is_removed=False)
     return rows.exclude(state=MarkState.REMOVED)
-
-
-def _shared(one: Box, other: Box) -> float:
-    width = min(one.right, other.right) - max(one.left, other.left)
-    height = min(one.bottom, other.bottom) - max(one.top, other.top)
-    return max(width, 0) * max(height, 0)

@@ -1,22 +1,24 @@
 """What the editor and the checker's page show, as plain values. The editor decrypts only the marks near its page."""
 
-import json
 from collections.abc import Sequence
 from functools import cached_property
 from math import ceil
 from typing import Any, NamedTuple
 
 from django.db.models import Count
+from django.urls import reverse
 
 from disclosures.models import Copy, Mark, MarkState, OriginalPage
+from disclosures.redaction.comparison import LEAKS, Finding
 from disclosures.redaction.drafts import Draft, Leaf
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.marks import MM, Content, content_of, marks_of, size_of
 from disclosures.redaction.parts import Part, former_wordings
-from files.blackout.geometry import Box, Size, turned
+from files.blackout.geometry import Box, Size, around, turned
 
 _THUMBS = 12
 _MOST_HITS = 10  # on other pages; the search shows all
+_MOST_DETAILS = 40  # each loads the pictures of its page
 
 
 class Shown(NamedTuple):
@@ -204,20 +206,57 @@ class Proof(NamedTuple):
 
     leaf: Leaf
     rejected: list[Content]
-    visible: list[Content]
+    has_findings: bool
 
     @property
     def is_doubtful(self) -> bool:
         """Whether it comes before the others."""
-        return bool(self.rejected or self.visible or self.leaf.is_unread)
+        return bool(self.rejected or self.has_findings or self.leaf.is_unread)
 
 
-def proofs_of(draft: Draft, copy: Copy) -> list[Proof]:
+def proofs_of(draft: Draft) -> list[Proof]:
     """All pages of the current copy, the doubtful ones first."""
-    found = {pk: Proof(leaf, [], []) for pk, leaf in draft.included.items()}
+    flagged = {one.page for one in draft.findings}
+    found = {pk: Proof(leaf, [], pk in flagged) for pk, leaf in draft.included.items()}
     mark: Mark
     for mark in marks_of(draft.document).filter(state=MarkState.REJECTED):
         found[mark.page_id].rejected.append(content_of(mark, draft.case.key))
-    for page, before, text, after in json.loads(copy.opened("visible_words")):
-        found[page].visible.append(Content((), text, before, after))
     return sorted(found.values(), key=lambda one: not one.is_doubtful)
+
+
+class ShownFinding(NamedTuple):
+    """`boxes` lie on the turned page. `same`: at the first of several open findings of one word, all their codes."""
+
+    finding: Finding
+    leaf: Leaf
+    size: Size
+    boxes: list[Box]
+    pictures: list[tuple[str, str]]
+    same: list[str]
+
+    @property
+    def detail(self) -> str:
+        """The part of the page around the boxes, as an SVG's `viewBox`."""
+        box = around(self.boxes)
+        (x, y), width = box.middle, max(box.width + 20, 3 * (box.height + 20), 180)
+        return f"{x - width / 2:.1f} {y - width / 6:.1f} {width:.1f} {width / 3:.1f}"
+
+
+def findings_shown(draft: Draft, copy: Copy) -> list[ShownFinding]:
+    """The open ones first."""
+    pages, pk = OriginalPage.objects.in_bulk({one.page for one in draft.findings}), draft.document.pk
+    same: dict[str, list[str]] = {}
+    for one in draft.findings:
+        if one.kind in LEAKS and not one.reason:
+            same.setdefault(one.content.text, []).append(one.code)
+    shown = []
+    for place, one in enumerate(sorted(draft.findings, key=lambda one: bool(one.reason))):
+        leaf, size, codes = draft.included[one.page], size_of(pages[one.page]), same.pop(one.content.text, [])
+        pictures = [
+            ("原本", reverse("original_picture", args=[pk, leaf.pk], query={"turn": leaf.turn})),
+            ("写し", reverse("copy_picture", args=[pk, one.number], query={"version": copy.version})),
+        ]
+        boxes = [turned(box.grown(1), size, leaf.turn) for box in one.content.boxes]
+        pictures, codes = pictures if place < _MOST_DETAILS else [], codes if len(codes) > 1 else []
+        shown.append(ShownFinding(one, leaf, size.turned(leaf.turn), boxes, pictures, codes))
+    return shown

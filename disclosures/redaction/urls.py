@@ -30,6 +30,7 @@ _PAGES = [
     ("parts/<int:row>/remove/", parts.RemovePartView.as_view(), "remove_withheld_part"),
     ("copy/", copies.view_copy, "view_copy"),
     ("copy/<int:number>.png", copies.copy_picture, "copy_picture"),
+    ("copy/findings/", copies.ConfirmFindingsView.as_view(), "confirm_findings"),
     ("copy/approve/", copies.ApproveCopyView.as_view(), "approve_copy"),
     ("copy/return/", copies.ReturnCopyView.as_view(), "return_copy"),
     ("copy/download/", copies.download_approved_copy, "download_approved_copy"),

@@ -8,7 +8,7 @@ from math import ceil, floor
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from common import progress
-from files.blackout.geometry import Box, Size, turned
+from files.blackout.geometry import Box, Size, turned, unturned
 from files.blackout.originals import from_source
 from files.errors import FileRefused
 
@@ -17,7 +17,8 @@ if TYPE_CHECKING:
 
     from files.blackout.sources import Source
 
-Tone = Literal["mono", "grey", "colour"]
+Tone = Literal["auto", "mono", "grey", "colour"]
+_TONES: list[Tone] = ["mono", "grey", "colour"]  # "auto" takes the first that loses nothing
 _SECONDS = 120  # a page
 _JPEG_BLOCK = 8  # dots; a block that is only partly black would decode with ripples
 
@@ -29,7 +30,16 @@ class Sheet(NamedTuple):
     number: int
     turn: int = 0
     boxes: Sequence[Box] = ()
-    tone: Tone = "mono"
+    tone: Tone = "auto"
+    touched: Sequence[tuple[Box, Box]] = ()  # characters that the boxes cover in part, and where their own ink is
+
+
+class Compared(NamedTuple):
+    """A finished page against its original: its tone, where nothing can be read, and (kind, box, text) of each loss."""
+
+    tone: Tone
+    black: Sequence[Box]
+    faults: Sequence[tuple[str, Box, str]] = ()
 
 
 class NotBlack(FileRefused):
@@ -42,51 +52,75 @@ class NotBlack(FileRefused):
         )
 
 
-def burn(sheets: Sequence[Sheet]) -> bytes:
-    """The copy: the same bytes for the same sheets. Raises FileRefused."""
+def burn(sheets: Sequence[Sheet], note: Callable[[Compared], object] = lambda compared: None) -> bytes:
+    """The copy: the same bytes for the same sheets. `note` is given each page's comparison. Raises FileRefused."""
     from files.blackout.picture_pdf import write_pdf
 
     if not sheets:
         raise FileRefused("写しにするページがありません。対象外の指定を確認してください。")
     out = BytesIO()
-    write_pdf(out, _pages(sheets), len(sheets))
+    write_pdf(out, _pages(sheets, note), len(sheets))
     return out.getvalue()
 
 
-def _pages(sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size]]:
+def _pages(sheets: Sequence[Sheet], note: Callable[[Compared], object]) -> Iterator[tuple[bytes, Size]]:
     done = 0
     for content, group in groupby(sheets, lambda sheet: sheet.content):
         own = list(group)
-        for page in from_source(content(), partial(_burnt, sheets=own), count=len(own), seconds=_SECONDS):
+        work = partial(_burnt, sheets=own)
+        for page, size, compared in from_source(content(), work, count=len(own), seconds=_SECONDS):
             done += 1
             progress.report(done, len(sheets))
-            yield page
+            note(compared)
+            yield page, size
 
 
-def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size]]:
+def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, Compared]]:
     from files.blackout.picture_pdf import DPI
-    from files.blackout.sources import turn_picture
+    from files.blackout.sources import PdfSource, turn_picture
+    from files.blackout.undrawn import Undrawn
 
-    for colour, group in groupby(sheets, lambda sheet: sheet.tone == "colour"):
-        own = list(group)
-        for sheet, page in zip(own, source.draw([one.number for one in own], DPI, colour=colour), strict=True):
-            size = source.size(sheet.number)
-            yield _blackened(turn_picture(page, sheet.turn), sheet, size), size.turned(sheet.turn)
+    undrawn = Undrawn(source) if isinstance(source, PdfSource) else None
+    for sheet, page in zip(sheets, source.draw([one.number for one in sheets], DPI, colour=True), strict=True):
+        size, lacking = source.size(sheet.number), undrawn.on_page(sheet.number, page) if undrawn else []
+        if undrawn and sheet is sheets[0]:
+            lacking += undrawn.attachments(sheet.number)
+        page = turn_picture(page, sheet.turn)
+        for tone in _TONES if sheet.tone == "auto" else [sheet.tone]:
+            content, compared = _blackened(page, sheet._replace(tone=tone), size)
+            if not compared.faults:
+                break
+        yield content, size.turned(sheet.turn), compared._replace(faults=[*compared.faults, *lacking])
 
 
-def _blackened(page: "Image.Image", sheet: Sheet, size: Size) -> bytes:
+def _blackened(page: "Image.Image", sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
+    """Paints on `page`. All that is compared is decoded from the bytes that go into the copy."""
     from PIL import Image
 
+    from files.blackout.comparison import is_blank, losses
     from files.blackout.picture_pdf import as_g4, as_jpeg
 
     places = [_dots(box, sheet, size, page.size) for box in sheet.boxes]
     for place in places:
         page.paste("black", place)
-    content = as_g4(page) if sheet.tone == "mono" else as_jpeg(page)
+    picture = page if sheet.tone == "colour" else page.convert("L")
+    content = as_g4(picture) if sheet.tone == "mono" else as_jpeg(picture)
+    dots = page.width / size.turned(sheet.turn).width
+
+    def is_gone(ink: Box) -> bool:
+        left, top, right, bottom = (round(side * dots) for side in turned(ink, size, sheet.turn))
+        return is_blank(decoded, (left, top, right, bottom), places)
+
     with Image.open(BytesIO(content)) as decoded:
         if any(decoded.crop(place).getbbox() for place in places):
             raise NotBlack(sheet.number)
-    return content
+        faults = [
+            (kind, unturned(Box(*place).scaled(1 / dots, 1 / dots), size, sheet.turn).within(size), "")
+            for kind, place in losses(page, decoded)
+        ]
+        return content, Compared(
+            sheet.tone, [*sheet.boxes, *(box for box, ink in sheet.touched if is_gone(ink))], faults
+        )
 
 
 def _dots(box: Box, sheet: Sheet, size: Size, sides: tuple[int, int]) -> tuple[int, int, int, int]:

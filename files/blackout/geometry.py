@@ -44,6 +44,12 @@ class Box(NamedTuple):
         """Whether the point lies in it."""
         return self.left <= x <= self.right and self.top <= y <= self.bottom
 
+    def meets(self, other: "Box") -> bool:
+        """Whether they overlap."""
+        return (
+            self.left < other.right and other.left < self.right and self.top < other.bottom and other.top < self.bottom
+        )
+
     def grown(self, edge: float) -> "Box":
         """With so much more on each side."""
         return Box(self.left - edge, self.top - edge, self.right + edge, self.bottom + edge)

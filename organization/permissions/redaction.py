@@ -46,6 +46,7 @@ REDACTION: dict[str, Rule] = {
     "submit_copy": Rule("写しの確認の依頼", {Role.OFFICE: ward(*_RUNNING)}, reverse="return_copy"),
     "view_copy": Rule("写しの閲覧", _SEE_COPY),
     "copy_picture": Rule("写しのページの閲覧", _SEE_COPY),
+    "confirm_findings": Rule("照合の指摘の確認", _CHECK, only=EDITS),
     "approve_copy": Rule("写しの承認", _CHECK, reverse="return_copy"),
     "return_copy": Rule("写しの差戻し", _CHECK, reverse="submit_copy"),
     "download_approved_copy": Rule("承認済みの写しのダウンロード", {Role.OFFICE: ward()}),

@@ -50,7 +50,7 @@ EXCEPTIONS = {
         receive_complaint answer_complaint register_assessed_work record_carried_over record_matter add_visit_finding
         record_attendance import_register""",
     "it edits a draft, which approve_copy approves": "accept_marks edit_original_page",
-    "its form carries the digest of the one file that was shown": "approve_copy",
+    "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the fact that was shown": "dismiss_misfit",
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
     "it installs the defaults": "starting_choices seed_sheet_layout",

@@ -14,24 +14,26 @@ from common.batches import batched
 from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, Document
 from disclosures.redaction import storage
+from disclosures.redaction.comparison import touched_characters
 from disclosures.redaction.copies import UnfitCopy
 from disclosures.redaction.drafts import BURN, READ, Draft
-from disclosures.redaction.marks import hidden_words, pages_of
-from disclosures.redaction.search import black_boxes, hits_in
+from disclosures.redaction.marks import pages_of
+from disclosures.redaction.search import black_boxes
 from disclosures.redaction.services.access import locked, note_opening, reloaded
 from files import issued
-from files.blackout.copies import Sheet, Tone, burn
+from files.blackout.copies import Compared, Sheet, Tone, burn
 from files.redaction import examine
+from files.redaction.findings import Hidden
 from files.storage import digest_of
 from history.errors import DomainError
 from notices import jobs
+from notices.models import Notice
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role, User
 
 WAIVED = "写しの確認の方針により、別の職員の確認を省略"
-_MOST_VISIBLE = 500
 
 
 class Changed(DomainError):
@@ -76,25 +78,36 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
     def stage(number: int) -> Callable[[int, int], None]:
         return lambda done, total: report(number * count + (count * done // total if total else 0), 3 * count)
 
+    compared: list[Compared] = []
     with progress.listening(stage(0)):
-        pdf = burn(_sheets(document))
-    if findings := examine("交付用の写し", pdf, progress=stage(1)):
+        pdf = burn(_sheets(document), compared.append)
+    # Its doubts are about marker pens. Our boxes have decoded to black, and any other dark area is the original's own.
+    if findings := [one for one in examine("交付用の写し", pdf, progress=stage(1)) if one.kind != Hidden.UNJUDGED]:
         raise UnfitCopy(findings)
-    copy = _keep(document, fingerprint, pdf, _visible_words(draft), maker)
+    copy = _keep(document, fingerprint, pdf, json.dumps(dict(zip(draft.included, compared, strict=True))), maker)
     for numbers in batched(range(1, count + 1), 20):
         storage.draw(copy.file, pdf, numbers, document.case.key)
         stage(2)(numbers[-1], count)
 
 
 @transaction.atomic
-def approve_copy(document: Document, *, digest: str, actor: User) -> Copy:
-    """写しの承認 of the very file with this digest. Raises Changed, DomainError."""
+def approve_copy(document: Document, *, digest: str, actor: User, reasons: int | None = None) -> Copy:
+    """写しの承認 of the very file with this digest, whose page showed so many confirmed findings.
+
+    Raises Changed, DomainError.
+    """
     draft = Draft(locked(document, actor, "approve_copy"))
-    copy = _shown(draft, digest)
+    copy = shown_copy(draft, digest)
     if copy.state == CopyState.APPROVED:
         raise DomainError("この写しは承認済みです。")
     if not draft.may_approve(actor):
         raise DomainError("自分が作成した写しは承認できません。別の職員に確認を依頼してください。")
+    if draft.open_findings:
+        raise DomainError(draft.open_findings)
+    if reasons is not None and reasons < len(draft.findings):
+        raise DomainError(
+            "表示した後に、照合の指摘が確認済になりました。その理由を確認して、もう一度承認してください。"
+        )
     copy.state, copy.checker, copy.checked_at = CopyState.APPROVED, actor, timezone.now()
     copy.is_self_approved = draft.is_own_work(actor)
     copy.save_as(actor, action="approve_copy", reason=WAIVED if copy.is_self_approved else "")
@@ -106,7 +119,7 @@ def approve_copy(document: Document, *, digest: str, actor: User) -> Copy:
 def return_copy(document: Document, *, digest: str, reason: str, actor: User) -> Copy:
     """写しの差戻し, also of an approved one. The reason may name what was missed, so it is encrypted."""
     draft = Draft(locked(document, actor, "return_copy"))
-    copy = _shown(draft, digest)
+    copy = shown_copy(draft, digest)
     if not reason.strip():
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})
     values = {"state": CopyState.RETURNED, "checker": actor, "checked_at": timezone.now(), "is_self_approved": False}
@@ -137,47 +150,58 @@ def download_handed_copy(document: Document, *, version: int | None, actor: User
     return content
 
 
-def _shown(draft: Draft, digest: str) -> Copy:
+def shown_copy(draft: Draft, digest: str) -> Copy:
+    """The current copy, if it is the file that a page showed. Raises Changed."""
     if draft.pending is None or draft.pending.digest != digest:
         raise Changed
     return draft.pending
+
+
+def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bool = False) -> None:
+    """Notify all who may approve the copy; `words` follow the request's name. `once`: not while the same is unread."""
+    text = f"開示等請求（{draft.case.number}）{words}"
+    told = set(Notice.objects.filter(text=text, read_at=None).values_list("user", flat=True) if once else ())
+    for user in holders([Role.OFFICE, Role.HEAD], timezone.localdate()):
+        if user != but and user.pk not in told and rules.may_on(user, "approve_copy", draft.document):
+            tell(user, text, draft.url)
 
 
 def _sheets(document: Document) -> list[Sheet]:
     black = black_boxes(document)
     pages = list(pages_of(document).filter(is_excluded=False).select_related("original__file"))
     contents = {page.original_id: partial(issued.unsealed, page.original.file) for page in pages}
+    touched = {
+        page.pk: touched_characters(text, black[page.pk])
+        for page, text in storage.texts_of(page for page in pages if page.pk in black)
+    }
     return [
-        Sheet(contents[one.original_id], one.number, one.turn, black.get(one.pk, ()), cast(Tone, one.tone))
+        Sheet(
+            contents[one.original_id],
+            one.number,
+            one.turn,
+            black.get(one.pk, ()),
+            cast(Tone, one.tone),
+            touched.get(one.pk, ()),
+        )
         for one in pages
     ]
 
 
-def _visible_words(draft: Draft) -> str:
-    """Where words that are blacked out anywhere in the request can still be read in this document."""
-    hits = (one for one in hits_in(draft.document, *hidden_words(draft.case)) if not one.is_hidden)
-    found = [[one.page, one.content.before, one.content.text, one.content.after] for one in hits]
-    firsts = {row[0]: row for row in reversed(found)}  # of very many, still one for each page
-    return json.dumps(found if len(found) <= _MOST_VISIBLE else list(firsts.values()))
-
-
 @transaction.atomic
-def _keep(document: Document, fingerprint: int, pdf: bytes, visible_words: str, maker: User) -> Copy:
+def _keep(document: Document, fingerprint: int, pdf: bytes, comparison: str, maker: User) -> Copy:
     draft = Draft(reloaded(document.pk))
     if draft.fingerprint != fingerprint:
         raise Changed
     document, case = draft.document, draft.case
     copy = Copy(case=case, document=document, version=draft.latest.version + 1 if draft.latest else 1, maker=maker)
     copy.fingerprint, copy.digest, copy.sheets = fingerprint, digest_of(pdf), len(draft.included)
-    copy.visible_words, copy.file = case.key.encrypt(visible_words), storage.keep(storage.COPY, document, pdf, maker)
+    copy.comparison, copy.file = case.key.encrypt(comparison), storage.keep(storage.COPY, document, pdf, maker)
+    copy.confirmations = draft.latest.confirmations if draft.latest else ""
     copy.full_clean()
     copy.save_as(maker, action="submit_copy")
     if document.pages != copy.sheets:  # the letter computes the cost from it
         write(document, maker, "submit_copy", {"pages": copy.sheets}, {})
-    url = Draft(document).url
-    for user in holders([Role.OFFICE, Role.HEAD], timezone.localdate()):
-        if user != maker and rules.may_on(user, "approve_copy", document):
-            tell(user, f"開示等請求（{case.number}）の写しの確認を依頼されました。", url)
+    tell_checkers(Draft(document), "の写しの確認を依頼されました。", but=maker)
     return copy
 
 

@@ -6,10 +6,11 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
-from disclosures.models import Document, Mark, OriginalPage, RedactionEdit, Withholding
+from disclosures.models import Document, Mark, MarkState, OriginalPage, RedactionEdit, Withholding
 from disclosures.redaction.drafts import Draft
-from disclosures.redaction.marks import pages_of
+from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.services.access import locked
+from disclosures.redaction.services.findings import follow_new_marks, settled_copies
 from history import bulk
 from history.errors import DomainError
 from history.writing import Actor
@@ -72,7 +73,9 @@ class Edit:
         entry.save_as(self.actor, action=self.action)
 
     def write(self) -> None:
-        """The rows alone, and the counts by which others notice the change."""
+        """The rows alone, the counts by which others notice the change, and what it means for finished copies."""
+        copies = settled_copies(self.case)
+        known = set(hidden_words(self.case) if copies else ())
         rows = [row for row, _, _ in self._changes]
         marks = [row for row in rows if isinstance(row, Mark)]
         bulk.save_all_as([one for one in marks if one.pk], self.actor, action=self.action)
@@ -84,6 +87,11 @@ class Edit:
         bulk.save_all_as(list(pages.values()), self.actor, action=self.action)
         if parts := [row for row in rows if isinstance(row, Withholding)]:
             self._write_parts(parts)
+        if copies:
+            boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
+            marked = self.document if any(row.state == MarkState.ACCEPTED for row in boxes) else None
+            words = [one for one in hidden_words(self.case) if one not in known]
+            follow_new_marks(copies, words, marked, self.actor, self.action)
 
     def _write_parts(self, parts: list[Withholding]) -> None:
         if self.document.outcome_id is not None:

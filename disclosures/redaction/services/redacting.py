@@ -12,7 +12,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from common import scratch
-from disclosures.redaction.copies import note_fit
+from disclosures.redaction.copies import is_made_here, note_fit
 from disclosures.redaction.handover import note_flattened
 from files.errors import TooIntricate
 from files.private import Expired, PrivateFolder
@@ -49,7 +49,10 @@ def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) 
     """墨塗りの検査. Raises NotPermitted, FileRefused."""
     rules.require_action(actor, "check_redaction")
     try:
-        findings = examine(name, content, most_pages, seconds=settings.REQUEST_WORK_SECONDS)
+        seconds = settings.REQUEST_WORK_SECONDS
+        findings: list[Finding] | None = (
+            [] if is_made_here(content) else examine(name, content, most_pages, seconds=seconds)
+        )
     except TooIntricate:
         findings = None
     if findings == []:

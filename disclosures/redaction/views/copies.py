@@ -11,16 +11,17 @@ from common.views import answer_form, download
 from disclosures.models import Document
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import BURN, Draft
-from disclosures.redaction.forms import ApproveCopyForm, ReturnCopyForm
+from disclosures.redaction.forms import ApproveCopyForm, ConfirmFindingsForm, ReturnCopyForm
 from disclosures.redaction.letters import page_list
-from disclosures.redaction.screens import proofs_of
+from disclosures.redaction.screens import findings_shown, proofs_of
 from disclosures.redaction.services import copies as services
 from disclosures.redaction.services.access import note_opening
+from disclosures.redaction.services.findings import confirm_findings
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
 from organization import rules
 
-_ACTIONS = ["edit_redaction", "approve_copy", "return_copy", "download_approved_copy"]
+_ACTIONS = ["edit_redaction", "confirm_findings", "approve_copy", "return_copy", "download_approved_copy"]
 
 
 @confidential
@@ -38,7 +39,13 @@ def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse
         is_same = refused is not None and refused.data.get("digest") == copy.digest
         context |= {
             "copy": copy,
-            "proofs": proofs_of(draft, copy),
+            "proofs": proofs_of(draft),
+            "findings": findings_shown(draft, copy),
+            "reasons": sum(bool(one.reason) for one in draft.findings),
+            "confirmation": refused if isinstance(refused, ConfirmFindingsForm) else ConfirmFindingsForm(),
+            "codes": refused.data.getlist("codes") if is_same else [],
+            "adds_page": "edit_redaction" in may
+            and any(one.fits_added_page and not one.reason for one in draft.findings),
             "parts": [
                 (one, page_list(leaf.number or 0 for leaf in draft.marked[one.key])) for one in draft.basis.parts
             ],
@@ -56,20 +63,38 @@ class CopyFormView(DocumentFormView):
         return reverse("view_copy", args=[self.object.pk])
 
 
-class ApproveCopyView(CopyFormView):
+class OnCopyPageView(CopyFormView):
+    """Its form is on the page of the copy, which also shows a refusal."""
+
+    http_method_names = ["post"]
+
+    def form_invalid(self, form: Any) -> HttpResponse:
+        rules.require(self.user, "view_copy", self.object)
+        return _page(self.request, self.object, form)
+
+
+class ConfirmFindingsView(OnCopyPageView):
+    form_class = ConfirmFindingsForm
+    service = confirm_findings
+
+    def get_success_message(self, result: None) -> str:
+        added = "別紙を追加しました。別紙のページを確認してから、改めて確認を依頼してください。"
+        return added if self.request.POST.get("adds_page") else "指摘を確認済にしました。"
+
+    def get_next_url(self, result: None) -> str:
+        return Draft(self.object).url
+
+
+class ApproveCopyView(OnCopyPageView):
     form_class = ApproveCopyForm
-    http_method_names = ["post"]  # the form is on the page of the copy
     success_message = "写しを承認しました。"
 
     def form_options(self) -> dict[str, Any]:
         return {"count": len(Draft(self.object).included)}
 
     def perform(self, form: Any) -> Any:
-        return services.approve_copy(self.object, digest=form.cleaned_data["digest"], actor=self.user)
-
-    def form_invalid(self, form: Any) -> HttpResponse:
-        rules.require(self.user, "view_copy", self.object)
-        return _page(self.request, self.object, form)
+        given = form.cleaned_data
+        return services.approve_copy(self.object, digest=given["digest"], reasons=given["reasons"], actor=self.user)
 
 
 class ReturnCopyView(CopyFormView):

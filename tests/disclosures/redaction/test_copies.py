@@ -167,9 +167,9 @@ class TestSubmitted:
         reject(self.document, 2)
         submitted(self.document, self.maker)
         page = browser(self.checker).get(url("view_copy", self.document))
-        found = [(one.leaf.number, len(one.rejected), len(one.visible)) for one in page.context["proofs"]]
-        assert found == [(2, 1, 1), (1, 0, 0), (3, 0, 0)]
-        assert f"残っています：後日<mark>{NAME}</mark>" in page.text
+        found = [(one.leaf.number, len(one.rejected), one.has_findings) for one in page.context["proofs"]]
+        assert found == [(2, 1, True), (1, 0, False), (3, 0, False)]
+        assert f"後日<mark>{NAME}</mark>" in page.text
 
     def test_no_marked_word_comes_out_of_the_copy_also_on_a_turned_and_cropped_page(self):
         document, office = self.document, browser(self.maker)

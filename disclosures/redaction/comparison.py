@@ -1,0 +1,167 @@
+"""原本との照合: what a finished copy shows of the request's withheld words, and what it lacks of its original.
+
+The pixels are compared once, as the copy is burnt (`files.blackout.copies`), and the copy keeps the result. The words
+are looked up in it at every check, so a mark in another document counts at once and nothing is drawn again.
+"""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from hashlib import sha256
+from typing import NamedTuple
+
+from disclosures.models import Copy, CopyState, OriginalPage
+from disclosures.redaction import storage
+from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, pages_of, size_of
+from disclosures.redaction.search import black_boxes
+from files.blackout.characters import PageText
+from files.blackout.copies import Compared
+from files.blackout.geometry import Box, around, turned
+from files.blackout.layout import Layout
+from files.blackout.words import occurrences, readings
+
+_OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
+LEAKS = {
+    "word": "墨塗りした語句が残っています",
+    "reading": "墨塗りした語句の読み仮名が残っています",
+    "character": "墨塗りから、文字の一部がはみ出しています",
+}
+UNDRAWN = {
+    "note": "注釈の本文が、写しに表示されません",
+    "field": "入力欄の値が、写しに表示されません",
+    "glyph": "フォントがない文字が、写しに正しく表示されません（〓は、フォントを埋め込んだ原本が必要です）",
+    "layer": "非表示のレイヤーや注釈の内容が、写しに表示されません",
+}
+_LOSSES = {
+    "vanished": "原本の文字や印影が、写しで消えています。写しの色を「自動」にしてください",
+    "blackened": "墨塗りしていない部分が、写しで黒くなっています。写しの色を「自動」にしてください",
+    "attachment": "PDFの添付ファイルは、写しに含まれません。開示するときは、取り出して原本として添付してください",
+    "unexamined": "注釈やレイヤーの有無を確認できません。原本をダウンロードして確認してください",
+}
+
+
+class Finding(NamedTuple):
+    """`page` is the key of a page and `number` its number in the copy. With a `reason`, the place is meant to stay."""
+
+    page: int
+    number: int
+    kind: str
+    content: Content
+    place: str = ""  # in words, on the page as the copy shows it
+    reason: str = ""
+
+    @property
+    def code(self) -> str:
+        """What a form knows it by."""
+        return sha256(repr(self[:4]).encode()).hexdigest()[:16]
+
+    @property
+    def label(self) -> str:
+        """What is wrong."""
+        return (LEAKS | UNDRAWN | _LOSSES)[self.kind]
+
+    @property
+    def fits_added_page(self) -> bool:
+        """Whether it has a text that could not be drawn."""
+        return self.kind in UNDRAWN and bool(self.content.text.strip("〓"))
+
+
+class Confirmation(NamedTuple):
+    """A finding that stays for a reason. `original`: the added page that discloses it, without which it lapses."""
+
+    page: int
+    kind: str
+    boxes: Sequence[Box]
+    text: str
+    reason: str
+    original: int | None = None
+
+    def settles(self, finding: Finding) -> bool:
+        """Of a word, only the very characters that were confirmed."""
+        is_same = (
+            finding.kind in LEAKS
+            if self.kind in LEAKS
+            else (self.kind, self.text) == (finding.kind, finding.content.text)
+        )
+        return is_same and self.page == finding.page and covers(self.boxes, finding.content.boxes)
+
+
+def confirmations_of(copy: Copy) -> list[Confirmation]:
+    """With those of the earlier versions."""
+    rows = json.loads(copy.opened("confirmations") or "[]")
+    return [Confirmation(page, kind, [Box(*box) for box in boxes], *rest) for page, kind, boxes, *rest in rows]
+
+
+def compared_pages(copy: Copy) -> dict[int, Compared]:
+    """By their keys, in the copy's order. A copy from before the comparison has the marks that it was checked for."""
+    if not copy.comparison:
+        black, pages = black_boxes(copy.document), pages_of(copy.document).filter(is_excluded=False)
+        return {page.pk: Compared("auto", black.get(page.pk, ())) for page in pages}
+    return {
+        int(pk): Compared(tone, [Box(*box) for box in black], [(kind, Box(*box), text) for kind, box, text in faults])
+        for pk, (tone, black, faults) in json.loads(copy.opened("comparison")).items()
+    }
+
+
+def findings_of(copy: Copy, words: Sequence[str] | None = None) -> list[Finding]:
+    """Page by page, with the confirmed ones. With `words`, only where these and their readings are left."""
+    compared = compared_pages(copy)
+    pages = OriginalPage.objects.in_bulk(compared)
+    numbers = {pk: number for number, pk in enumerate(compared, 1)}
+    found = list(_faults(compared)) if words is None else []
+    wanted = sorted(hidden_words(copy.case) if words is None else words, key=len, reverse=True)
+    for page, text in storage.texts_of(pages.values()):
+        left = left_legible(text, compared[page.pk].black, wanted)
+        found += [Finding(page.pk, numbers[page.pk], *one) for one in left if words is None or one[0] != "character"]
+    originals = {None, *(page.original_id for page in pages.values())}
+    confirmed = [one for one in confirmations_of(copy) if one.original in originals]
+    # Who approved a copy from before the comparison was shown these words.
+    told = json.loads(copy.opened("visible_words") or "[]") if copy.state == CopyState.APPROVED else []
+
+    def reason(finding: Finding) -> str:
+        if [finding.page, finding.content.text] in [[page, text] for page, _, text, _ in told]:
+            return "写しの承認の際に確認済み"
+        return next((one.reason for one in reversed(confirmed) if one.settles(finding)), finding.reason)
+
+    def place(finding: Finding) -> str:
+        page = pages[finding.page]
+        box = turned(around(finding.content.boxes), size_of(page), page.turn)
+        return f"左から{box.left / MM:.0f}mm・上から{box.top / MM:.0f}mm"
+
+    return sorted((one._replace(place=place(one), reason=reason(one)) for one in found), key=lambda one: one.number)
+
+
+def _faults(compared: Mapping[int, Compared]) -> Iterator[Finding]:
+    """A box over a note or a field withholds it, under that box's ground."""
+    for number, (pk, page) in enumerate(compared.items(), 1):
+        for kind, box, text in page.faults:
+            is_withheld = kind in UNDRAWN and covers(page.black, [box])
+            yield Finding(pk, number, kind, Content([box], text), reason="墨塗りにより不開示" if is_withheld else "")
+
+
+def left_legible(text: PageText, black: Sequence[Box], words: Sequence[str]) -> Iterator[tuple[str, Content]]:
+    """Each legible character once, with the longest word that has it."""
+    layout, told = Layout(text), set[int]()
+    hits = [("word", hit) for word in words for hit in occurrences(layout, word)]
+    hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]
+    for kind, hit in hits:
+        places = [at for at in hit.places if kind == "word" or text.characters[at].text != "・"]  # or dust on a scan
+        legible = [at for at in places if not covers(black, [text.characters[at].box])]
+        if not told.issuperset(legible):
+            told.update(legible)
+            yield kind, Content(text.boxes(legible), hit.text, hit.before, hit.after)
+    under = (at for at, one in enumerate(text.characters) if any(map(one.box.meets, black)) and at not in told)
+    under = (at for at in under if any(box.holds(*text.characters[at].box.middle) for box in black))
+    if cut := [at for at in under if not covers(black, [text.characters[at].box])]:
+        yield "character", Content(text.boxes(cut), "".join(text.characters[at].text for at in cut))
+
+
+def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, Box]]:
+    """Those that only the pixels can judge: the box of each, and the part of it that no neighbour reaches."""
+    share = 0 if text.how == "text" else _OCR_MARGIN
+
+    def own(box: Box) -> Box:
+        x, y = share * box.width, share * box.height
+        return Box(box.left + x, box.top + y, box.right - x, box.bottom - y)
+
+    met = (one.box for one in text.characters if any(map(one.box.meets, boxes)))
+    return [(box, own(core(box))) for box in met if not covers(boxes, [box])]

@@ -1,0 +1,88 @@
+"""What follows from a finding of the comparison: it is confirmed or disclosed, or it reopens an approved copy."""
+
+import json
+from collections.abc import Collection, Sequence
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.template.loader import render_to_string
+
+from disclosures.cases.services.entries import write
+from disclosures.models import Copy, CopyState, DisclosureRequest, Document
+from disclosures.redaction.comparison import Confirmation, Finding, confirmations_of, findings_of
+from disclosures.redaction.drafts import Draft
+from disclosures.redaction.services.access import locked
+from disclosures.redaction.services.copies import shown_copy, tell_checkers
+from disclosures.redaction.services.originals import attach_original
+from history.errors import DomainError
+from history.writing import Actor
+from organization.models import User
+from printing import pdf
+
+_ACTION = "confirm_findings"
+
+
+@transaction.atomic
+def confirm_findings(
+    document: Document, *, digest: str, codes: Collection[str], reason: str, adds_page: bool, actor: User
+) -> None:
+    """照合結果の確認: they stay for `reason`, or their texts become one more original, blacked out like any.
+
+    An approved copy waits for its approval again. Raises Changed, DomainError, ValidationError.
+    """
+    draft = Draft(locked(document, actor, _ACTION))
+    copy, original = shown_copy(draft, digest), None
+    chosen = [one for one in draft.findings if one.code in codes and not one.reason]
+    if not chosen or len(chosen) != len(set(codes)):
+        raise DomainError("照合の結果が、表示した後に変わりました。最新の内容で、もう一度選択してください。")
+    if adds_page:
+        page = _added_page(chosen)
+        original, reason = attach_original(draft.document, name="別紙.pdf", content=page, actor=actor).pk, "別紙に記載"
+    elif not reason.strip():
+        raise ValidationError({"reason": "このまま交付する理由を入力してください。"})
+    reason = f"{reason.strip()}（{actor}）"
+    new = [Confirmation(one.page, one.kind, one.content.boxes, one.content.text, reason, original) for one in chosen]
+    kept = draft.case.key.encrypt(json.dumps([*confirmations_of(copy), *new]))
+    write(copy, actor, _ACTION, {"confirmations": kept}, {})
+    if copy.state == CopyState.APPROVED and not adds_page:
+        _reopen(draft, copy, actor, _ACTION)
+
+
+def settled_copies(case: DisclosureRequest) -> list[Copy]:
+    """Those that a new mark may concern: approved, or handed out."""
+    rows = case.copies.filter(state=CopyState.APPROVED) | case.copies.filter(execution__is_removed=False)
+    return list(rows.select_related("document__outcome", "execution"))
+
+
+def follow_new_marks(
+    copies: Sequence[Copy], words: Sequence[str], marked: Document | None, actor: Actor, action: str
+) -> None:
+    """Reopen the copies that show the newly withheld `words`; of one that has left, tell the office.
+
+    `marked` is the document that got a new box.
+    """
+    for copy in copies:
+        copy.document.case = copy.case
+        draft, is_handed = Draft(copy.document), copy.execution is not None and not copy.execution.is_removed
+        if not is_handed and draft.copy != copy:
+            continue
+        is_concerned = copy.document == marked or (words and any(not one.reason for one in findings_of(copy, words)))
+        if is_concerned and is_handed:
+            about = f"交付済みの写し（文書{copy.document.position + 1}、第{copy.version}版）"
+            tell_checkers(
+                draft, f"の{about}に、新たに墨塗りした情報が残っています。対応を検討してください。", once=True
+            )
+        elif is_concerned:
+            _reopen(draft, copy, actor, action)
+
+
+def _reopen(draft: Draft, copy: Copy, actor: Actor, action: str) -> None:
+    values = {"state": CopyState.WAITING, "checker": None, "checked_at": None, "is_self_approved": False}
+    write(copy, actor, action, values, {})
+    tell_checkers(draft, f"の写し（文書{draft.document.position + 1}）は、原本との照合により、確認待ちに戻りました。")
+
+
+def _added_page(findings: Sequence[Finding]) -> bytes:
+    if not all(one.fits_added_page for one in findings):
+        raise DomainError("別紙に記載できるのは、写しに表示されない文字のみです。それ以外のチェックを外してください。")
+    return pdf.render([render_to_string("disclosures/redaction/added_page.html", {"findings": findings})], title="別紙")

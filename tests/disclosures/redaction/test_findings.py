@@ -1,0 +1,221 @@
+"""The comparison at handing in, at approval and at the handover, over two documents of one request."""
+
+import json
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from disclosures.decisions.services.documents import Found
+from disclosures.models import Copy, MarkState
+from disclosures.redaction.copies import FitCopy, fit_copy
+from disclosures.redaction.marks import content_of, marks_of
+from disclosures.redaction.search import hits_in
+from disclosures.redaction.services import copies, marks
+from disclosures.redaction.services.findings import confirm_findings
+from files import issued
+from files.blackout.geometry import Box
+from history.errors import DomainError
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from tests.disclosures import letters
+from tests.disclosures.dump import whole_database
+from tests.disclosures.factories import received
+from tests.disclosures.redaction.records import (
+    at,
+    browser,
+    check_pages,
+    draft,
+    finished,
+    fresh,
+    press,
+    submitted,
+    url,
+    with_original,
+    work,
+)
+from tests.disclosures.redaction.test_copies import approve, disclosed
+from tests.disclosures.steps import ON, answered, asked, executed, name_withheld
+from tests.files.blackout.test_comparison import given
+from tests.home.dashboards import groups
+from tests.organization.factories import DepartmentFactory, person
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+SHELTER, WHY = "見本ひだまり寮", "請求者が自ら記載した施設のため"
+
+
+def two_documents():
+    """The copy of the first waits for its check; the second has no original yet."""
+    letters.ward()
+    section, case = DepartmentFactory(), received()
+    maker, checker = person(Role.OFFICE, section), person(Role.OFFICE, section)
+    answered(asked(case)[0], *(Found(title, 1, [name_withheld()]) for title in ("相談受付票", "支援経過")))
+    first, second = map(fresh, case.documents.all())
+    finished(with_original(first, maker, given("1-first")), maker)
+    submitted(first, maker)
+    return first, second, maker, checker
+
+
+_rows, built = shared(two_documents)
+
+
+def hide(document, words, count=None):
+    codes = [one.code for one in hits_in(document, words)][:count]
+    marks.mark_words(document, words=words, hits=codes, part=draft(document).basis.parts[0].key, actor=SYSTEM)
+
+
+def cover(document, box):
+    page, part = at(document, 1)["page"], draft(document).basis.parts[0].key
+    marks.add_mark(document, page=page, box=box, turn=0, part=part, actor=SYSTEM)
+
+
+def found(document):
+    return [(one.kind, one.content.text) for one in draft(document).findings if not one.reason]
+
+
+def handed_in(built, name, *steps):
+    """The second document with this original and every suggestion accepted."""
+    _, document, maker, _ = built
+    finished(with_original(document, maker, given(name)), maker)
+    for step in steps:
+        step(document)
+    submitted(document, maker)
+    return document
+
+
+def test_a_word_that_another_document_withholds_stops_the_copy_in_whichever_order(built):
+    first, second, maker, checker = built
+    with_original(second, maker, given("1-second"))
+    assert found(first) == []
+    with rolled_back("before the approval"):
+        hide(second, SHELTER)
+        with refused(DomainError, match="1ページなど1か所に指摘"):
+            approve(first, checker)
+        hide(first, SHELTER)
+        submitted(first, maker)
+        assert approve(first, checker).version == 2
+    copy, outcome = approve(first, checker), disclosed(first)
+    with rolled_back("after the approval"):
+        hide(second, "避難先")
+        assert draft(first).copy.state == "approved"
+        hide(second, SHELTER)
+        assert (draft(first).copy.state, found(first)) == ("waiting", [("word", SHELTER)])
+        assert len(groups(checker, ON, "copies")) == 1
+        assert Notice.objects.filter(text__contains="確認待ちに戻りました", user__in=[maker, checker]).count() == 2
+        assert browser(maker).get(url("download_approved_copy", first)).status_code == 409
+        with refused(ValidationError, match="承認された写しではない"):
+            executed(outcome, FitCopy(copy.digest))
+    executed(outcome, FitCopy(copy.digest))
+    for document, words in ((second, SHELTER), (first, "今後の連絡")):
+        with rolled_back("after the handover"):
+            hide(document, words)
+            assert "（文書1、第1版）" in Notice.objects.get(text__contains="交付済みの写し", user=checker).text
+            assert Copy.objects.get().state == "approved"
+            assert browser(maker).get(url("download_approved_copy", first)).status_code == 409
+
+
+def test_a_place_stays_for_a_reason_that_the_checker_has_seen_and_the_next_version_keeps(built):
+    first, second, maker, checker = built
+    hide(with_original(second, maker, given("1-second")), SHELTER)
+    office, other = browser(maker), browser(checker)
+    page, before = (one.get(url("view_copy", first)) for one in (office, other))
+    assert page.text.index(f"<mark>{SHELTER}</mark>") < page.text.index("写しの内容")
+    (code,) = (one.code for one in draft(first).findings)
+    for typed, refusal in (
+        ({"reason": WHY}, "チェックを入れて"),
+        ({"codes": code}, "理由を入力して"),
+        ({"codes": "0", "reason": WHY}, "表示した後に変わりました"),
+        ({"codes": code, "adds_page": "1"}, "別紙に記載できるのは"),
+    ):
+        response = press(office, page, "確認済にする", **typed)
+        assert (response.status_code, refusal in response.text) == (422, True)
+    press(office, page, "確認済にする", codes=code, reason=WHY)
+    assert not any(form in whole_database() for words in (WHY, SHELTER) for form in (words, json.dumps(words)[1:-1]))
+    page = press(other, before, "写しを承認", pages=[1])
+    assert "その理由を確認して" in page.text
+    assert f"{WHY}（{maker}）" in page.text
+    press(other, page, "写しを承認", pages=[1])
+    assert draft(first).copy.state == "approved"
+    hide(first, "今後の連絡")
+    assert (submitted(first, maker).version, found(first)) == (2, [])
+
+
+def test_an_approved_copy_from_before_the_comparison_leaves_with_what_its_checker_was_shown(built):
+    first, second, maker, checker = built
+    hide(with_original(second, maker, given("1-second")), SHELTER)
+    disclosed(first)
+    stored = Copy.objects.get()
+    stored.state, stored.checker, stored.comparison = "approved", checker, ""
+    stored.save_as(SYSTEM, action="load_demo")
+    assert "1か所に指摘" in draft(first).why_not_deliverable()
+    with rolled_back():
+        codes = [one.code for one in draft(first).findings]
+        confirm_findings(first, digest=stored.digest, codes=codes, reason=WHY, adds_page=False, actor=maker)
+        assert draft(first).copy.state == "waiting"
+    stored.visible_words = stored.case.key.encrypt(json.dumps([[at(first, 1)["page"], "", SHELTER, ""]]))
+    stored.save_as(SYSTEM, action="load_demo")
+    assert copies.download_approved_copy(fresh(first), actor=maker).startswith(b"%PDF")
+
+
+def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
+    document = handed_in(built, "2-coloured-cells")
+    assert found(document) == []
+    copy = draft(document).copy
+    assert fit_copy("写し.pdf", issued.unsealed(copy.file), 100).digest == copy.digest
+    for tone in ("grey", "mono"):
+        marks.edit_original_page(document, **at(document, 1), values={"tone": tone}, actor=SYSTEM)
+        submitted(document, built[2])
+        assert ("blackened", "") in found(document)
+
+
+def test_readings_beside_hidden_names_are_found(built):
+    def names_alone(document):
+        for name in ("見本沢千鶴", "見本田浩二", "見本野優子"):
+            hide(document, name)
+        black = marks_of(document).filter(state=MarkState.ACCEPTED)
+        kana = [one.pk for one in black if "見本" not in content_of(one, document.case.key).text]
+        marks.reject_marks(document, **at(document, 1), marks=kana, former=None, actor=SYSTEM)
+
+    left = found(handed_in(built, "3-furigana", names_alone))
+    assert {kind for kind, _ in left} == {"reading"}
+    assert all(kana in "".join(text for _, text in left) for kana in ("ミホンザワ", "チヅル", "ミホンダコウジ", "ﾐﾎﾝﾉ"))
+
+
+def test_a_word_is_hidden_only_when_the_ink_of_each_character_is(built):
+    word = "見本精密工業第二製造所"
+
+    def all_but_the_last(document):
+        hide(document, word, 1)
+        box = list(hits_in(document, word))[1].content.boxes[0]
+        cover(document, box._replace(right=box.right - box.width / len(word)))
+
+    document = handed_in(built, "5-long-word", all_but_the_last)
+    assert [one.is_hidden for one in hits_in(document, word)] == [True, False]
+    (finding,) = draft(document).findings
+    (last,) = finding.content.boxes
+    assert (finding.content.text, last.width < 1.2 * last.height) == (word, True)
+    for beside, left in ((last.width / 3, [("word", word)]), (1.1, [])):  # the second leaves paper alone
+        cover(document, last._replace(right=last.right - beside))
+        submitted(document, built[2])
+        assert found(document) == left
+
+
+def test_a_note_is_withheld_by_a_box_or_disclosed_on_a_page_that_is_checked_like_any(built):
+    document, maker, note = handed_in(built, "7-note"), built[2], "電話で辞退の申出があった"
+    assert found(document) == [("note", note)]
+    with rolled_back():
+        cover(document, Box(225, 140, 255, 170))
+        submitted(document, maker)
+        assert [one.reason for one in draft(document).findings] == ["墨塗りにより不開示"]
+    office = browser(maker)
+    page = press(office, office.get(url("view_copy", document)), "別紙で開示", codes=draft(document).findings[0].code)
+    assert page.context["screen"].leaf.place == 2
+    work()
+    assert [one.page for one in hits_in(document, note)] == [at(document, 2)["page"]]
+    check_pages(document)
+    assert (submitted(document, maker).sheets, found(document)) == (2, [])
+    marks.edit_original_page(document, **at(document, 2), values={"is_excluded": True}, actor=SYSTEM)
+    submitted(document, maker)
+    assert found(document) == [("note", note)]

@@ -77,6 +77,13 @@ class LockedFile(FileRefused):
         )
 
 
+class NeedsPassword(FileRefused):
+    """A PDF that does not open without its password, where one that only restricts its use is taken."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(f"「{name}」は、開くためのパスワードが付いています。パスワードを外して保存し直してください。")
+
+
 class TooManyPages(FileRefused):
     """ページの多すぎるPDF."""
 

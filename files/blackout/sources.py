@@ -175,7 +175,8 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
     """Told by the content. It changes settings of the libraries for the whole process. Raises FileRefused."""
     if content.startswith(b"%PDF-"):
         pikepdf.settings.set_qpdf_limits(flate_max_memory=_INFLATED, run_length_max_memory=_INFLATED)
-        with opened(name, BytesIO(content), MAX_PAGES) as pdf, open(os.memfd_create("original"), "w+b") as file:
+        original = opened(name, BytesIO(content), MAX_PAGES, takes_restricted=True)
+        with original as pdf, open(os.memfd_create("original"), "w+b") as file:
             file.write(content)  # in memory and without a name: nothing is left when the process is killed
             file.flush()
             yield PdfSource(name, pdf, file)

@@ -18,7 +18,7 @@ from django.db import DatabaseError
 from PIL import UnidentifiedImageError
 
 from common import scratch
-from files.errors import BrokenFile, LockedFile, TooIntricate, TooManyPages
+from files.errors import BrokenFile, LockedFile, NeedsPassword, TooIntricate, TooManyPages
 from files.examining import MAX_PAGES
 from files.redaction.accounting import unaccounted
 from files.redaction.apart import Ended, Report, apart
@@ -74,11 +74,16 @@ def examine(
 
 
 @contextmanager
-def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikepdf.Pdf]:
-    """The PDF, read strictly. Raises LockedFile, BrokenFile, TooManyPages."""
+def opened(
+    name: str, source: BytesIO | Path, most_pages: int, *, takes_restricted: bool = False
+) -> Iterator[pikepdf.Pdf]:
+    """The PDF, read strictly. Raises LockedFile, BrokenFile, TooManyPages.
+
+    `takes_restricted`: also an encrypted one that opens without a password.
+    """
     try:
         with pikepdf.open(source, attempt_recovery=False) as pdf:
-            if pdf.is_encrypted:
+            if pdf.is_encrypted and not takes_restricted:
                 raise LockedFile(name)
             if not pdf.pages:
                 raise BrokenFile(name)
@@ -86,7 +91,7 @@ def opened(name: str, source: BytesIO | Path, most_pages: int) -> Iterator[pikep
                 raise TooManyPages(name, len(pdf.pages), most_pages)
             yield pdf
     except pikepdf.PasswordError:
-        raise LockedFile(name) from None
+        raise (NeedsPassword if takes_restricted else LockedFile)(name) from None
     except UNREADABLE:
         raise BrokenFile(name) from None
 

@@ -3,6 +3,7 @@
 import subprocess
 from functools import cache
 from io import BytesIO
+from pathlib import Path
 
 import pikepdf
 from PIL import Image
@@ -18,6 +19,11 @@ WIDTH, HEIGHT = 300, 200  # points
 def pdf(body="<p>隣人の見本　花子さん</p><p>電話は090-0123-4567です。</p>"):
     style = f'@page {{size: {WIDTH}pt {HEIGHT}pt; margin: 30pt}} body {{font: 11pt "BIZ UDGothic"; margin: 0}}'
     return HTML(string=f'<html lang="ja"><style>{style}</style>{body}').write_pdf()
+
+
+def given(name):
+    """One of the originals with invented content that lie beside this file."""
+    return (Path(__file__).parent / "given" / f"{name}.pdf").read_bytes()
 
 
 def changed(content, change):

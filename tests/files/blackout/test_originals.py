@@ -9,8 +9,9 @@ from PIL import Image
 
 from files.blackout import originals
 from files.blackout.geometry import TURNS, Box, Size, turned, unturned
+from files.blackout.texts import read_pages
 from files.errors import FileRefused
-from tests.files.blackout.pages import changed, pdf, saved, with_entries
+from tests.files.blackout.pages import changed, given, pdf, saved, with_entries
 
 
 def marked(size=(400, 200), mode="L"):
@@ -82,8 +83,7 @@ REFUSED = {
     "a broken page": (with_broken_stream, "壊れて"),
     "half a JPEG": (lambda: saved(marked(), "JPEG")[:-300], "壊れて"),
     "a TIFF without its end": (lambda: two_pages()[:-60], "壊れて"),
-    "a password": (lambda: encrypted(user="a", owner="b"), "パスワード"),
-    "restrictions": (lambda: encrypted(owner="b"), "パスワード"),
+    "a password": (lambda: encrypted(user="a", owner="b"), "開くためのパスワード"),
     "a huge sheet": (lambda: with_entries(pdf(), UserUnit=100), "用紙の大きさ"),
     "nothing shown": (lambda: with_entries(pdf(), CropBox=[900, 900, 950, 950]), "壊れて"),
     "too many dots": (
@@ -98,6 +98,23 @@ REFUSED = {
 def test_a_refusal_names_the_file_and_the_cause(make, words):
     with pytest.raises(FileRefused, match=f"^「記録」[^「]*{words}"):
         originals.page_sizes(make(), name="記録")
+
+
+def with_every_restriction(revision):
+    nothing = pikepdf.Permissions(*[False] * len(pikepdf.Permissions._fields))
+    lock = pikepdf.Encryption(owner="b", R=revision, allow=nothing, aes=revision > 3, metadata=revision > 3)
+    out, wide = BytesIO(), with_entries(pdf(), CropBox=[0, 0, 900, 900])  # which is rewritten before it is drawn
+    pikepdf.open(BytesIO(wide)).save(out, encryption=lock)
+    return out.getvalue()
+
+
+@pytest.mark.parametrize("revision", [None, 3, 6])
+def test_a_pdf_that_opens_without_a_password_is_taken_whatever_it_restricts(revision):
+    content = with_every_restriction(revision) if revision else given("11-edit-restricted")
+    assert len(originals.page_sizes(content)) == 1
+    (page,) = read_pages(content, [1], ocr=False)
+    assert (page.how, "見本" in "".join(one.text for one in page.characters)) == ("text", True)
+    assert Image.open(BytesIO(originals.picture(content, 1))).convert("L").getextrema()[0] < 100
 
 
 def test_a_page_that_is_not_there_is_refused():

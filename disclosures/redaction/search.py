@@ -8,7 +8,7 @@ from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, marks_of, pages_of
 from files.blackout.geometry import Box
 from files.blackout.layout import Layout
-from files.blackout.words import occurrences
+from files.blackout.words import occurrences, with_readings
 
 
 class Found(NamedTuple):
@@ -26,13 +26,14 @@ class Found(NamedTuple):
 
 
 def hits_in(document: Document, *phrases: str) -> Iterator[Found]:
-    """On the pages that go into the copy and could be read."""
+    """On the pages that go into the copy and could be read. A place includes its reading."""
     black = black_boxes(document)
     for page, text in storage.texts_of(pages_of(document).filter(is_excluded=False)):
         layout = Layout(text)
         for hit in (hit for words in phrases for hit in occurrences(layout, words)):
-            content = Content(hit.boxes, hit.text, hit.before, hit.after)
-            yield Found(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
+            boxes, note = with_readings(layout, hit)
+            content = Content(boxes, hit.text, hit.before, hit.after, note)
+            yield Found(page.pk, content, covers(black.get(page.pk, ()), boxes))
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:

@@ -70,7 +70,6 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
             yield _with_postal_code(text, start), end
     yield from (match.span() for match in _LONE_BUILDING.finditer(text))
     yield from (code.span() for code in POSTAL_CODE.finditer(text) if "〒" in code[0] or code[0] == text)
-    yield from _towns(text, named)
 
 
 def plain(address: str) -> str:
@@ -117,12 +116,12 @@ def _with_postal_code(text: str, start: int) -> int:
     return next((code.start() for code in codes if not text[code.end() : start].strip()), start)
 
 
-def _towns(text: str, named: set[int]) -> Iterator[Span]:
-    """Places without numbers: a town within its city, or where somebody is said to live."""
+def towns(text: str, lexicon: Lexicon) -> Iterator[tuple[Span, bool]]:
+    """Places without numbers: a town within its city, or where somebody is said to live; and whether that is said."""
+    named = {at for word in lexicon.words(text) if word.kind == PLACE for at in range(word.start, word.end)}
     marks = "".join("x" if at in named or text[at] in "市区町村郡" else " " for at in range(len(text)))
     for run in re.finditer("x{3,}", marks):
         place, is_compound = text[slice(*run.span())], re.match(rf"[{KANJI}{KATAKANA}\d]", text[run.end() :][:1])
-        if (re.search(".[市区郡].+[^市区]$", place) and not is_compound) or (
-            _LIVES.match(text, run.end()) and _TOWN.search(place)
-        ):
-            yield run.span()
+        is_home = bool(_LIVES.match(text, run.end()) and _TOWN.search(place))
+        if is_home or (re.search(".[市区郡].+[^市区]$", place) and not is_compound):
+            yield run.span(), is_home or bool(re.search("(?:住所|本籍|自宅|実家|居所).?.?$", text[: run.start()][-4:]))

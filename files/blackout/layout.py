@@ -15,9 +15,10 @@ from statistics import median, median_low
 
 from files.blackout.characters import PageText, folded, folded_character
 from files.blackout.geometry import Box, Size, around, turned
-from files.blackout.patterns import HIRAGANA, KATAKANA
+from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
 KANA = KATAKANA + HIRAGANA
+_SPACED = re.compile(rf"(?<![{KANJI}{KATAKANA}])[{KANJI}{KANA}](?: [{KANJI}{KANA}]){{2,}}")
 _SPREAD = 5  # em between two letters of a spaced word, at most
 _APART = 1.6  # em between two cells; a full-width space stays inside one
 _NEXT_LINE = 2.6  # em from a line to the next, at most
@@ -105,29 +106,47 @@ class Layout:
 
     @cached_property
     def upright(self) -> list[Passage]:
-        """Letters that stand apart, read down the page: their places alone do not tell which way they run."""
-        turn = (self.cells[0].turn + 270) % 360 if self.cells else 0
+        """Letters that stand apart, read at right angles to the lines: their places do not tell which way they run."""
         loose = [
-            Cell([place], [turned(self.page.characters[place].box, Size(0, 0), own)], own)
+            (place, self.page.characters[place].box)
             for cell in self.cells
+            if len(cell.places) < _PROSE or not re.search("[、。のをには]", self.alone[cell].text)
             for at, place in enumerate(cell.places)
             if all(b.left - a.right > 0.15 * cell.em for a, b in pairwise(cell.boxes[max(0, at - 1) : at + 2]))
-            for own in [turn if cell.turn == self.cells[0].turn else self.cells[0].turn]
         ]
-        rows = (
-            row
-            for own in {one.turn for one in loose}
-            for row in _rows([one for one in loose if one.turn == own], self.page)
-        )
-        return [self.passage(cells) for row in rows for cells in _stretches(row)]
+        main = self.cells[0].turn if loose else 0
+        return [
+            self.passage(cells)
+            for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))  # vertical, or a page on its side
+            for row in _rows([Cell([at], [turned(box, Size(0, 0), turn)], turn) for at, box in loose], self.page)
+            for cells in _stretches(row)
+        ]
 
-    def direction(self, places: Sequence[int]) -> int:
-        """The turn after which a word runs to the right."""
-        boxes = [self.page.characters[place].box for place in places[:2]]
-        x, y = (abs(b - a) for a, b in zip(boxes[0].middle, boxes[-1].middle, strict=True))
-        return (
-            _turn(boxes[0], boxes[-1]) if min(x, y) < boxes[0].height / 2 < max(x, y) else self.cell_at[places[0]].turn
-        )
+    @cached_property
+    def spread(self) -> list[Passage]:
+        """The spaced words along the lines, closed up, each with the letters that touch it."""
+        found = []
+        for cells in (some for cell in self.cells if cell is cell.row[0] for some in _stretches(cell.row)):
+            line = Cell([at for one in cells for at in one.places], [box for one in cells for box in one.boxes], 0)
+            text = self.passage([line], has_every_gap=len(line.places) < _PROSE)
+            for word in _SPACED.finditer(text.text):
+                start, end = text.text.rfind(" ", 0, word.start()) + 1, f"{text.text} ".find(" ", word.end())
+                places = [own for own in text.places[start:end] if own]
+                found.append(Passage(text.text[start:end].replace(" ", ""), places, cells))
+        return found
+
+    def lines_of(self, places: Sequence[int]) -> list[Cell]:
+        """The straight lines of a word, whichever cells its letters were put in."""
+        boxes = [self.page.characters[place].box for place in places]
+        is_upright = any(len(places) > 1 and set(places) <= one.offsets.keys() for one in self.upright)
+        turn = _turn(boxes[0], boxes[-1]) if is_upright else self.cell_at[places[0]].turn
+        lines: list[Cell] = []
+        for place, box in zip(places, (turned(one, Size(0, 0), turn) for one in boxes), strict=True):
+            if not lines or abs(box.middle[1] - lines[-1].boxes[-1].middle[1]) > box.height / 2:
+                lines.append(Cell([], [], turn))
+            lines[-1].places.append(place)
+            lines[-1].boxes.append(box)
+        return lines
 
     @cached_property
     def alone(self) -> dict[Cell, Passage]:
@@ -149,12 +168,12 @@ class Layout:
             passages.append(self.passage(chain) if len(chain) > 1 else self.alone[cell])
         return passages
 
-    def passage(self, cells: Sequence[Cell]) -> Passage:
+    def passage(self, cells: Sequence[Cell], *, has_every_gap: bool = False) -> Passage:
         """These cells as one text."""
         letters: list[str] = []
         places: list[tuple[int, ...]] = []
         for cell in cells:
-            for place, is_spaced in zip(cell.places, self._spaces(cell), strict=True):
+            for place, is_spaced in zip(cell.places, self._spaces(cell, has_every_gap), strict=True):
                 if is_spaced:
                     letters.append(" ")
                     places.append(())
@@ -167,10 +186,10 @@ class Layout:
                         places.append((place,))
         return Passage("".join(letters), places, cells)
 
-    def _spaces(self, cell: Cell) -> list[bool]:
+    def _spaces(self, cell: Cell, has_every_gap: bool) -> list[bool]:
         """Whether a space stands before each character; letters that are spread evenly have none."""
         gaps = [(after.left - before.right) / cell.em for before, after in pairwise(cell.boxes)]
-        usual = median_low(gaps) if len(gaps) > 1 else 0.0
+        usual = median_low(gaps) if len(gaps) > 1 and not has_every_gap else 0.0
         return [False, *(gap - usual > (0.17 if self.page.how == "text" else 0.33) for gap in gaps)]
 
     def is_ruled(self, cell: Cell, reach: float) -> bool:
@@ -227,6 +246,15 @@ def _is_parted(page: PageText, one: int, other: int) -> bool:
     return any(rule.parts(*ends) for rule in page.rules)
 
 
+def _is_ruby(page: PageText, one: int, other: int) -> bool:
+    """Whether one of two neighbours is a kana of half the other's size, as beside a letter of an upright word."""
+    small, large = page.characters[one], page.characters[other]
+    if small.box.height > large.box.height:
+        small, large = large, small
+    is_half = small.box.height < 0.65 * large.box.height and small.box.width < 0.65 * large.box.width
+    return is_half and bool(re.match(f"[{KANA}][{KANJI}]", small.text + large.text))
+
+
 def cells_of(page: PageText) -> list[Cell]:
     """In reading order; first those that run in the page's main direction."""
     characters = page.characters
@@ -280,7 +308,8 @@ def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
     for run in sorted(runs, key=lambda run: run.box.left):
         for place, box in zip(run.places, run.boxes, strict=True):
             gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
-            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, cells[-1].places[-1], place)):
+            last = cells[-1].places[-1] if cells else place
+            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, last, place)) or _is_ruby(page, last, place):
                 cells.append(Cell([], [], run.turn))
             cells[-1].places.append(place)
             cells[-1].boxes.append(box)

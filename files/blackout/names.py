@@ -1,7 +1,7 @@
 """氏名 in running text: by the dictionary, by honorifics, after a relation, and by their shape."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 from files.blackout.lexicon import ACTION, GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, Span
@@ -45,6 +45,13 @@ _INSTITUTION = re.compile(
     "[都道府県市区町村郡駅線川橋荘寺]|丁目|公園|病院|医院|歯科|内科|外科|眼科|診療|クリニック|薬局|[小中高]?学[校園]|[小中]学|高校|大学|保育|"
     "幼稚|保健|福祉|地域|地区|支[店所]|銀行|信用|商[店事会]|工[業務]|建設|不動産|運[輸送]|法律|警察|消防|団地|図書|出張|センター|ビル|ハイツ"
 )
+_FORMS = "(?:株式|有限|合同)会社|法人|\\([株有]\\)"
+_TITLE_END = re.compile(
+    "(?![来入退出帰通登面][庁院社園校会館署局])"  # 高橋来庁, in the style of a log
+    rf"[{KANJI}{KATAKANA}A-Za-z・]{{0,12}}?(?:{_FORMS}|[法令省庁局署院校園館社会団党]|条[例約]|規則|協定|計画|"
+    rf"宣言|機構|組合|連[盟合]|大学|[究務判作]所|[工産興]業|電[機力]|銀行|新聞|センター|グループ)(?:等|第|(?!{_K}))"
+    r"|(?: [A-Z][a-z]+)*,? ?(?<![A-Za-z])(?:Act|Law|Inc|Ltd|Co|Corporation|University|Agency|Commission|Assembly|Forum)\b"
+)
 _NO_NAME = re.compile(
     rf"お?(?:{_ROLES})|お?(?:皆|客|奥|子|嬢|坊|宅|隣|疲れ|互い|同|両|彼|各位?|仕|模|多|異|貴|諸|赤|利用|ご?家族|ご?本人|ご?両親|旦那|近所|先方|相手)|"
     "みな|たく|お[かとばじねに][あういえ]?|[ばじ][あい]|あか|[そこあど]の|氏名|名前|住所|電話|番号|続柄|関係|生年月日|性別|年齢|備考|[男女]性?|"
@@ -77,6 +84,23 @@ def is_name_shaped(text: str) -> bool:
 def is_no_name(text: str) -> bool:
     """Whether it is a role, a relation or a label, which stand where names do."""
     return bool(_NO_NAME.fullmatch(text))
+
+
+def fullness(text: str, known: Collection[str], lexicon: Lexicon) -> int:
+    """2 for a surname with a given name, 1 for another word with one (the dictionary lacks many surnames), else 0."""
+    halves = [(text[:at], text[at:]) for at in range(1, len(text))] if len(text) > 2 else []
+    if halves and (text in known or lexicon.split(text) or any(a in known and b in known for a, b in halves)):
+        return 2
+    return int(any(len(given) > 1 and GIVEN in lexicon.kinds(given) for _, given in halves))
+
+
+def is_in_title(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
+    """Whether it seems part of the name of an organisation or a law; never a full name, or one with an honorific."""
+    name, before = text[start:end], text[max(0, start - 8) : start]
+    if _ADDRESSED.match(text, end) or is_private_person(before) or lexicon.split(name.replace(" ", "")):
+        return False
+    last_word = start + name.rfind(" ") if name.isascii() and " " in name else end - name.endswith("法")
+    return bool(re.search(f"(?:{_FORMS})$", before) or _TITLE_END.match(text, last_word))
 
 
 def is_private_person(before: str) -> bool:

@@ -2,20 +2,21 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 import jaconv
 from django.db import models
 
 from common import progress
-from files.blackout import addresses, fields, names, patterns
+from files.blackout import addresses, fields, names, patterns, words
 from files.blackout.characters import PageText, folded
 from files.blackout.geometry import Box
 from files.blackout.layout import Layout, Passage
 from files.blackout.lexicon import Lexicon
 
 _SHORT = 14  # characters: a shorter cell may be a value of its own, though it seems to run on
+DOUBTS = _BARE_PLACE, _PART_OF_TITLE = "番地のない地名", "団体名・法令名の一部"
 
 
 class Kind(models.TextChoices):
@@ -39,18 +40,25 @@ class Known(NamedTuple):
 
 
 class Suggestion(NamedTuple):
-    """`page` is an index into the pages that were given; there is one box for each line."""
+    """`page` is an index into the pages that were given; there is one box for each line, and for a name's reading.
+
+    `note` tells the clerk that the reading is included, or why it is likely no personal data (one of `DOUBTS`).
+    """
 
     page: int
     kind: Kind
     text: str
     boxes: list[Box]
+    before: str = ""
+    after: str = ""
+    note: str = ""
 
 
 class _Find(NamedTuple):
     kind: Kind
     places: tuple[int, ...]
     text: str  # folded, with its spaces
+    doubt: str = ""
 
 
 def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
@@ -63,7 +71,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
     for at, page in enumerate(pages):  # a layout is made twice rather than kept: there may be 500
         progress.report(at, 2 * len(pages))
         layout = Layout(page)
-        found.append(list(_finds(layout, latest, lexicon)))
+        found.append(_with_spaced(list(_finds(layout, latest, lexicon)), layout, (), lexicon))
         for one in _resolved(found[-1], page, without=parties.places(layout)):
             if one.kind is Kind.NAME and not parties.is_own(one, page):
                 parties.wanted.update(names.parts_of(one.text, lexicon))
@@ -72,10 +80,12 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
         progress.report(len(pages) + at, 2 * len(pages))
         layout = Layout(page)
         finds = [*found[at], *_repeats(layout, parties.wanted, lexicon), *parties.details(layout)]
+        finds = _with_spaced(finds, layout, parties.wanted, lexicon)
         for one in _resolved(finds, page, without=parties.places(layout)):
             if not parties.is_own(one, page):
-                text = "".join(page.characters[place].text for place in one.places)
-                suggestions.append(Suggestion(at, one.kind, text, page.boxes(one.places)))
+                hit = words.hit_at(page, one.places)
+                boxes, note = words.with_readings(layout, hit) if one.kind is Kind.NAME else (hit.boxes, "")
+                suggestions.append(Suggestion(at, one.kind, hit.text, boxes, hit.before, hit.after, note or one.doubt))
     return suggestions
 
 
@@ -99,11 +109,11 @@ class _Parties:
 
     def places(self, layout: Layout) -> set[int]:
         """Where the whole names stand, unless they are only the beginning of somebody else's."""
-        letters = set(_text(layout.page))
+        letters = set(layout.letters)
         spellings = [name for name in self._spellings if letters.issuperset(name)]
         return {
             place
-            for passage in layout.passages
+            for passage in [*layout.passages, *layout.spread, *layout.upright]
             for name in spellings
             for match in re.finditer(
                 " ?".join(map(re.escape, name)) + "(?![子美郎朗男夫雄一二太介也司代江])", passage.text
@@ -146,7 +156,7 @@ def _text(page: PageText) -> str:
     return folded("".join(one.text for one in page.characters))
 
 
-def _readings(layout: Layout) -> Iterator[tuple[Passage, bool]]:
+def _passages(layout: Layout) -> Iterator[tuple[Passage, bool]]:
     """Each passage, and the lines of a wrapped one by themselves, as the join is a guess; whether words are whole."""
     for passage in layout.passages:
         yield passage, True
@@ -154,23 +164,59 @@ def _readings(layout: Layout) -> Iterator[tuple[Passage, bool]]:
             yield from ((layout.alone[cell], len(cell.places) < _SHORT) for cell in passage.cells)
 
 
-def _found(kind: Kind, passage: Passage, spans: Iterable[patterns.Span]) -> Iterator[_Find]:
-    return (_Find(kind, passage.at(start, end), passage.text[start:end].strip()) for start, end in spans)
+def _found(kind: Kind, passage: Passage, spans: Iterable[patterns.Span], doubt: str = "") -> Iterator[_Find]:
+    return (_Find(kind, passage.at(start, end), passage.text[start:end].strip(), doubt) for start, end in spans)
+
+
+def _names(passage: Passage, spans: Iterable[patterns.Span], lexicon: Lexicon) -> Iterator[_Find]:
+    for span in spans:
+        is_title = names.is_in_title(passage.text, *span, lexicon)
+        yield from _found(Kind.NAME, passage, [span], _PART_OF_TITLE if is_title else "")
+
+
+def _with_spaced(finds: list[_Find], layout: Layout, known: Collection[str], lexicon: Lexicon) -> list[_Find]:
+    """Spaced names too. Upright ones side by side replace what was read across them, unless that is as good a name."""
+
+    def found_in(passages: Iterable[Passage]) -> Iterator[_Find]:
+        for one in passages:
+            spans = [*names.names(one.text, lexicon), *names.repeats(one.text, known, lexicon)]
+            yield from _names(one, spans, lexicon)
+
+    def rank(find: _Find) -> tuple[int, int]:
+        return names.fullness(find.text.replace(" ", ""), known, lexicon), len(find.places)
+
+    finds = [*finds, *found_in(layout.spread)]
+    lines = [one for one in layout.upright if len(one.text) > 2]
+    whole = (
+        _Find(Kind.NAME, one.at(0, 6), one.text)
+        for one in lines
+        if re.fullmatch(f"[{patterns.KANJI} ]{{3,6}}", one.text)
+    )
+    upright = [
+        one
+        for one in [*found_in(lines), *whole]
+        if rank(one)[0]
+        and all(rank(one) > rank(other) for other in finds if 0 < len({*one.places} & {*other.places}) < 2)
+    ]
+    covered = {at for one in upright for at in one.places}
+    return [*(one for one in finds if not covered.issuperset(one.places)), *upright]
 
 
 def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find]:
     is_scan = layout.page.how != "text"
-    has_my_numbers = is_scan or bool(re.search("個人番号|マイナンバー", _text(layout.page)))
-    for passage, is_whole in _readings(layout):
+    has_my_numbers = is_scan or bool(re.search("個人番号|マイナンバー", layout.letters))
+    for passage, is_whole in _passages(layout):
         text = patterns.mended(passage.text) if is_scan else passage.text
         yield from _found(Kind.PHONE, passage, patterns.phones(text))
         yield from _found(Kind.EMAIL, passage, patterns.mail_addresses(passage.text))
         yield from _found(Kind.MY_NUMBER, passage, patterns.my_numbers(text, is_likely=has_my_numbers))
         yield from _found(Kind.BIRTH_DATE, passage, patterns.birth_dates(text, latest_year))
         yield from _found(Kind.ADDRESS, passage, addresses.addresses(text, lexicon))
+        for span, is_home in addresses.towns(text, lexicon):
+            yield from _found(Kind.ADDRESS, passage, [span], "" if is_home else _BARE_PLACE)
         yield from _found(Kind.NUMBER, passage, patterns.other_numbers(text))
         if is_whole:
-            yield from _found(Kind.NAME, passage, names.names(text, lexicon))
+            yield from _names(passage, names.names(text, lexicon), lexicon)
     for kind, passage, start in fields.values(layout):
         text = patterns.mended(passage.text) if is_scan else passage.text
         yield from _found(Kind(kind), passage, _value(Kind(kind), text, start))
@@ -178,8 +224,8 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
 
 def _value(kind: Kind, text: str, start: int) -> Iterator[patterns.Span]:
     """What a field holds up to the next label, if it can be of its kind: the OCR may have spoilt its form."""
-    words = list(re.compile(r"[^ ]+").finditer(text, start))
-    end = next((word.start() for word in words if fields.is_label(word[0].partition(":")[0])), len(text))
+    parts = re.compile(r"[^ ]+").finditer(text, start)
+    end = next((word.start() for word in parts if fields.is_label(word[0].partition(":")[0])), len(text))
     value = text[start:end].rstrip()
     if kind is Kind.NAME:
         value = re.sub(r" ?(?:[(<、].*|様|さん|殿| 印)$", "", value)
@@ -193,12 +239,12 @@ def _value(kind: Kind, text: str, start: int) -> Iterator[patterns.Span]:
         yield start, start + len(value)
 
 
-def _repeats(layout: Layout, words: set[str], lexicon: Lexicon) -> Iterator[_Find]:
-    text = _text(layout.page)
-    here = [word for word in sorted(words) if word[0] in text and word[-1] in text]
-    for passage, is_whole in _readings(layout):
+def _repeats(layout: Layout, known: set[str], lexicon: Lexicon) -> Iterator[_Find]:
+    text = layout.letters
+    here = [word for word in sorted(known) if word[0] in text and word[-1] in text]
+    for passage, is_whole in _passages(layout):
         if is_whole:
-            yield from _found(Kind.NAME, passage, names.repeats(passage.text, here, lexicon))
+            yield from _names(passage, names.repeats(passage.text, here, lexicon), lexicon)
 
 
 def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = ()) -> list[_Find]:
@@ -217,7 +263,8 @@ def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = (
         text = longest.text if is_whole else folded("".join(page.characters[at].text for at in places))
         if is_whole or (len(places) > 1 and any(map(str.isalnum, text))):
             taken.update(places)
-            resolved.append(_Find(longest.kind, places, text))
+            doubt = min(one.doubt for one in group if one.places == longest.places)  # none, if one finder has none
+            resolved.append(_Find(longest.kind, places, text, doubt))
     return _paired(sorted(resolved, key=lambda one: one.places), page)
 
 
@@ -229,7 +276,9 @@ def _paired(finds: Sequence[_Find], page: PageText) -> list[_Find]:
             last and last.places[-1] == first - 1 and page.characters[first - 1].line == page.characters[first].line
         )
         if last and is_next and last.kind is find.kind is Kind.NAME and " " not in last.text + find.text:
-            paired[-1] = _Find(Kind.NAME, last.places + find.places, f"{last.text} {find.text}")
+            paired[-1] = _Find(
+                Kind.NAME, last.places + find.places, f"{last.text} {find.text}", min(last.doubt, find.doubt)
+            )
         else:
             paired.append(find)
     return paired

@@ -12,7 +12,7 @@ import jaconv
 from files.blackout import names
 from files.blackout.characters import Character, PageText, folded
 from files.blackout.geometry import Box, Size, around, turned
-from files.blackout.layout import KANA, Layout
+from files.blackout.layout import KANA, Cell, Layout
 from files.blackout.patterns import KANJI, KATAKANA
 
 _CONTEXT = 15  # characters
@@ -62,11 +62,21 @@ def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
     layout = _layout(page_text)
     if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
         return []
-    found = {*_in_line(layout, place), *(one for box in place.boxes for one in _beside(layout, place, box))}
+    found = {
+        *_in_line(layout, place),
+        *(one for line in layout.lines_of(place.places) for one in _beside(layout, line)),
+    }
     hits = (hit_at(layout.page, places) for places in sorted(found) if places)
     return [
         hit for hit in hits if not names.is_no_name(folded(hit.text)) and not re.fullmatch(_LABEL, folded(hit.text))
     ]
+
+
+def with_readings(page_text: PageText | Layout, place: Hit) -> tuple[list[Box], str]:
+    """The boxes that hide the word and its reading, and a note for the clerk if it has one."""
+    found = readings(page_text, place)
+    note = f"ふりがな「{''.join(one.text for one in found)}」を含む" if found else ""
+    return [box for one in (place, *found) for box in one.boxes], note
 
 
 def _layout(page_text: PageText | Layout) -> Layout:
@@ -98,35 +108,33 @@ def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
                 break
 
 
-def _beside(layout: Layout, word: Hit, box: Box) -> Iterator[tuple[int, ...]]:
-    """Kana over one line of the word (to the right of an upright one), or else a line under it that is called so."""
-    page, own = layout.page, [at for at in word.places if box.holds(*layout.page.characters[at].box.middle)]
-    cell = layout.cell_at[own[0]]
-    turn = cell.turn if layout.cell_at[word.places[-1]] is cell or len(own) > 1 else layout.direction(word.places)
+def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
+    """Kana over one line of a word (to the right of an upright one), or else a line under it that is called so."""
+    characters, line, em = layout.page.characters, word.box, word.em
 
-    def framed(places: Sequence[int]) -> Box:
-        return turned(around(page.characters[at].box for at in places), Size(0, 0), turn)
+    def framed(*places: int) -> Box:
+        return turned(around(characters[at].box for at in places), Size(0, 0), word.turn)
 
-    line, over, under = framed(own), [], []
-    others = [
-        framed([at]) for at in cell.places if at not in word.places and re.match(f"[{KANJI}]", page.characters[at].text)
-    ]
-    for other, passage in layout.alone.items():
-        if other is cell or not (match := _LINE.fullmatch(passage.text)):
+    rest = (at for at in layout.cell_at[word.places[0]].places if at not in word.places)
+    kanji = (framed(at) for at in rest if re.match(f"[{KANJI}]", characters[at].text))
+    neighbours = [one for one in kanji if line.top < one.middle[1] < line.bottom]
+    over: list[tuple[int, ...]] = []
+    under: list[tuple[int, ...]] = []
+    for cell, passage in layout.alone.items():
+        if not (match := _LINE.fullmatch(passage.text)) or word.places[0] in cell.places:
             continue
-        places, em = passage.at(*match.span("kana")), line.height
-        kana, previous = framed(places), other.row[: other.row.index(other)][-1:]
+        places, previous = passage.at(*match.span("kana")), cell.row[: cell.row.index(cell)][-1:]
         is_called = match["label"] or any(re.fullmatch(_LABEL, layout.alone[one].text) for one in previous)
-        reach, gap = (4 if is_called else 0) * em, max(line.top - kana.bottom, kana.top - line.bottom) / em
+        kana, reach = framed(*places), em * (4 if is_called else 0.3)
+        gap = max(line.top - kana.bottom, kana.top - line.bottom) / em
         if kana.right < line.left - reach or kana.left > line.right + reach or not -0.5 < gap < 3:
             continue
         is_small, is_over = kana.height < 0.9 * em, kana.top < line.top
         if is_called or (match["bracket"] and gap < 1.2):
             (over if is_over else under).append(places)
-        elif is_over and gap < 0.6 and is_small:  # ruby: what stands over the neighbours is theirs
-            over.append(
-                tuple(at for at in places if not any(one.left < framed([at]).middle[0] < one.right for one in others))
-            )
-        elif is_over and gap < 1.5 and not others and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):
+        elif is_over and is_small and gap < 0.6:  # ruby: what stands over the neighbours is theirs
+            middles = {at: framed(at).middle[0] for at in places}
+            over.append(tuple(at for at, x in middles.items() if not any(a.left < x < a.right for a in neighbours)))
+        elif is_over and gap < 1.5 and not neighbours and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):
             over.append(places)
-    yield from over or under
+    return over or under

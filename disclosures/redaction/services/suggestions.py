@@ -20,7 +20,7 @@ from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, pages_of
 from disclosures.redaction.services.access import reloaded
 from files import issued
-from files.blackout.suggestions import Known, Suggestion, suggest
+from files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
 from files.blackout.texts import PageText, read_pages
 from files.errors import FileRefused
 from history import bulk
@@ -28,7 +28,6 @@ from history.writing import SYSTEM
 from organization.models import User
 
 _ACTION = "read_originals"
-_CONTEXT = 12  # characters
 _BATCH = 10  # pages that are saved together, and whose texts share a file
 
 
@@ -90,20 +89,14 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
     for one in found:
         pk = order[one.page]
         if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
-            columns = _with_context(texts[pk], one).columns(case.key)
+            kind = one.note if one.note in DOUBTS else "・".join(filter(None, (str(one.kind.label), one.note)))
+            columns = Content(one.boxes, one.text, one.before, one.after, kind).columns(case.key)
             marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
     bulk.create_all_as(marks, SYSTEM, action=_ACTION)
     changed = list(dict.fromkeys(mark.page for mark in marks))
     for page in changed:
         page.lock += 1
     bulk.save_all_as(changed, SYSTEM, action=_ACTION)
-
-
-def _with_context(text: PageText, one: Suggestion) -> Content:
-    letters = [character.text for character in text.characters]
-    own = [at for at, letter in enumerate(text.characters) if any(box.holds(*letter.box.middle) for box in one.boxes)]
-    before, after = (letters[: own[0]][-_CONTEXT:], letters[own[-1] + 1 :][:_CONTEXT]) if own else ([], [])
-    return Content(one.boxes, one.text, "".join(before), "".join(after), str(one.kind.label))
 
 
 def _known(case: DisclosureRequest) -> Known:

@@ -8,7 +8,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from files.blackout import lexicon
-from files.blackout.suggestions import Known, suggest
+from files.blackout.suggestions import DOUBTS, Known, suggest
 from tests.files.blackout.pages import pdf, read
 
 KNOWN = Known(
@@ -91,6 +91,20 @@ def test_a_name_from_one_page_is_found_on_the_others():
         (0, "name", "試験"),
         (1, "name", "試験蒼空"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "doubts"),
+    [
+        ("東京都千代田区霞が関において開催した。", [True]),
+        ("株式会社山田製作所と鈴木電機株式会社に対し、山田さんが連絡した。", [True, True, False]),
+        ("サーベンス・オクスリー法とConsumer Privacy Actの適用", [True, True]),
+        ("夫は練馬区桜台に住む。実家は所沢市小手指町である。", [False, False]),
+        ("高橋来庁。中村入院。鈴木会長が同行。", [False, False, False]),
+    ],
+)
+def test_a_place_without_a_number_and_part_of_a_title_are_suggested_as_doubtful(sentence, doubts):
+    assert [one.note in DOUBTS for one in suggest([read(sentence)], Known())] == doubts
 
 
 def test_the_command_prints_boxes_by_file_and_refuses_what_it_cannot_read(tmp_path):

@@ -8,6 +8,8 @@ from functools import cache
 from itertools import groupby
 from typing import Any, Literal, NamedTuple
 
+import jaconv
+
 from files.blackout.geometry import Box, Rule, around
 
 MOST_RULES = 1500  # more are a drawing
@@ -64,3 +66,8 @@ def folded_character(character: str) -> str:
 def folded(text: str) -> str:
     """Without widths, variants and spaces."""
     return unicodedata.normalize("NFC", "".join(map(folded_character, text)))
+
+
+def comparable(text: str) -> str:
+    """A folded text in one case and one kind of kana, of the same length."""
+    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))

@@ -13,7 +13,7 @@ from functools import cached_property
 from itertools import groupby, pairwise
 from statistics import median, median_low
 
-from files.blackout.characters import PageText, folded, folded_character
+from files.blackout.characters import PageText, comparable, folded, folded_character
 from files.blackout.geometry import Box, Size, around, turned
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
@@ -67,6 +67,11 @@ class Passage:
         return tuple(dict.fromkeys(place for letter in self.places[start:end] for place in letter))
 
     @cached_property
+    def comparable(self) -> str:
+        """The text as it is searched."""
+        return comparable(self.text)
+
+    @cached_property
     def offsets(self) -> dict[int, int]:
         """The reverse: where in `text` the character at a place is."""
         return {place: offset for offset, letter in enumerate(self.places) for place in letter}
@@ -78,6 +83,7 @@ class Layout:
     def __init__(self, page: PageText) -> None:
         self.page = page
         self.letters = folded("".join(one.text for one in page.characters))
+        self.alphabet = set(comparable(self.letters))
 
     @cached_property
     def cells(self) -> list[Cell]:

@@ -50,7 +50,8 @@ _TITLE_END = re.compile(
     "(?![来入退出帰通登面][庁院社園校会館署局])"  # 高橋来庁, in the style of a log
     rf"[{KANJI}{KATAKANA}A-Za-z・]{{0,12}}?(?:{_FORMS}|[法令省庁局署院校園館社会団党]|条[例約]|規則|協定|計画|"
     rf"宣言|機構|組合|連[盟合]|大学|[究務判作]所|[工産興]業|電[機力]|銀行|新聞|センター|グループ)(?:等|第|(?!{_K}))"
-    r"|(?: [A-Z][a-z]+)*,? ?(?<![A-Za-z])(?:Act|Law|Inc|Ltd|Co|Corporation|University|Agency|Commission|Assembly|Forum)\b"
+    r"|(?: [A-Z][a-z]+)*,? ?(?<![A-Za-z])"
+    r"(?:Act|Law|Inc|Ltd|Co|Corporation|University|Agency|Commission|Assembly|Forum)(?![a-z])"
 )
 _NO_NAME = re.compile(
     rf"お?(?:{_ROLES})|お?(?:皆|客|奥|子|嬢|坊|宅|隣|疲れ|互い|同|両|彼|各位?|仕|模|多|異|貴|諸|赤|利用|ご?家族|ご?本人|ご?両親|旦那|近所|先方|相手)|"

@@ -16,6 +16,7 @@ from files.blackout.layout import Layout, Passage
 from files.blackout.lexicon import Lexicon
 
 _SHORT = 14  # characters: a shorter cell may be a value of its own, though it seems to run on
+_IN_KANJI = re.compile(f"[{patterns.KANJI} ]{{3,6}}")
 DOUBTS = _BARE_PLACE, _PART_OF_TITLE = "番地のない地名", "団体名・法令名の一部"
 
 
@@ -187,16 +188,11 @@ def _with_spaced(finds: list[_Find], layout: Layout, known: Collection[str], lex
 
     finds = [*finds, *found_in(layout.spread)]
     lines = [one for one in layout.upright if len(one.text) > 2]
-    whole = (
-        _Find(Kind.NAME, one.at(0, 6), one.text)
-        for one in lines
-        if re.fullmatch(f"[{patterns.KANJI} ]{{3,6}}", one.text)
-    )
+    whole = (_Find(Kind.NAME, one.at(0, 6), one.text) for one in lines if _IN_KANJI.fullmatch(one.text))
     upright = [
         one
         for one in [*found_in(lines), *whole]
-        if rank(one)[0]
-        and all(rank(one) > rank(other) for other in finds if 0 < len({*one.places} & {*other.places}) < 2)
+        if rank(one)[0] and all(rank(one) > rank(other) for other in finds if len({*one.places} & {*other.places}) == 1)
     ]
     covered = {at for one in upright for at in one.places}
     return [*(one for one in finds if not covered.issuperset(one.places)), *upright]
@@ -276,9 +272,8 @@ def _paired(finds: Sequence[_Find], page: PageText) -> list[_Find]:
             last and last.places[-1] == first - 1 and page.characters[first - 1].line == page.characters[first].line
         )
         if last and is_next and last.kind is find.kind is Kind.NAME and " " not in last.text + find.text:
-            paired[-1] = _Find(
-                Kind.NAME, last.places + find.places, f"{last.text} {find.text}", min(last.doubt, find.doubt)
-            )
+            doubt = min(last.doubt, find.doubt)
+            paired[-1] = _Find(Kind.NAME, last.places + find.places, f"{last.text} {find.text}", doubt)
         else:
             paired.append(find)
     return paired

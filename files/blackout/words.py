@@ -7,10 +7,8 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-import jaconv
-
 from files.blackout import names
-from files.blackout.characters import Character, PageText, folded
+from files.blackout.characters import Character, PageText, comparable, folded
 from files.blackout.geometry import Box, Size, around, turned
 from files.blackout.layout import KANA, Cell, Layout
 from files.blackout.patterns import KANJI, KATAKANA
@@ -21,6 +19,8 @@ _READING = rf"(?P<kana>[{KANA}][{KANA} ・]*)"
 _LINE = re.compile(rf"(?P<label>{_LABEL}[ :]+|フリガナ|ふりがな)?(?P<bracket>\()? ?{_READING}\)?")
 _REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # of the name, when the word is its first half
 _IN_BRACKETS = re.compile(rf"{_REST}[(〔\[【《〈<] ?(?:{_LABEL}[ :]+)?{_READING}[)〕\]】》〉>、,/]")
+_AFTER = re.compile(rf"{_REST}(?:{_LABEL}[ :]+|(?<= )(?=[{KATAKANA} ]{{4,}}$)){_READING}")
+_AFTER_LABEL = re.compile(rf"(?:^|\|){_LABEL}((?:\|[{KANA} ]+)*)$")  # of cells; a form may have one for each kana
 _BEFORE_BRACKETS = re.compile(rf"(?P<kana>[{KATAKANA}][{KATAKANA} ・]+)\($")
 
 
@@ -45,14 +45,14 @@ def hit_at(page: PageText, places: Sequence[int]) -> Hit:
 
 def occurrences(page_text: PageText | Layout, word: str) -> list[Hit]:
     """Wherever the word stands, in any width and kind of kana: spaced, upright, or over a line's end."""
-    layout, wanted = _layout(page_text), _comparable(folded(word))
-    if not wanted or not set(_comparable(layout.letters)).issuperset(wanted):  # spares most pages their layout
+    layout, wanted = _layout(page_text), comparable(folded(word))
+    if not wanted or not layout.alphabet.issuperset(wanted):  # spares most pages their layout
         return []
     pattern = re.compile(" ?".join(map(re.escape, wanted)))
     found = {
         passage.at(*match.span())
         for passage in [*layout.passages, layout.whole, *layout.upright]
-        for match in pattern.finditer(_comparable(passage.text))
+        for match in pattern.finditer(passage.comparable)
     }
     return [hit_at(layout.page, places) for places in sorted(found)]
 
@@ -62,14 +62,9 @@ def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
     layout = _layout(page_text)
     if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
         return []
-    found = {
-        *_in_line(layout, place),
-        *(one for line in layout.lines_of(place.places) for one in _beside(layout, line)),
-    }
-    hits = (hit_at(layout.page, places) for places in sorted(found) if places)
-    return [
-        hit for hit in hits if not names.is_no_name(folded(hit.text)) and not re.fullmatch(_LABEL, folded(hit.text))
-    ]
+    beside = (one for line in layout.lines_of(place.places) for one in _beside(layout, line))
+    hits = (hit_at(layout.page, places) for places in sorted({*_in_line(layout, place), *beside}) if places)
+    return [hit for hit in hits if not names.is_no_name(text := folded(hit.text)) and not re.fullmatch(_LABEL, text)]
 
 
 def with_readings(page_text: PageText | Layout, place: Hit) -> tuple[list[Box], str]:
@@ -83,20 +78,15 @@ def _layout(page_text: PageText | Layout) -> Layout:
     return page_text if isinstance(page_text, Layout) else Layout(page_text)
 
 
-def _comparable(text: str) -> str:
-    """Of the same length."""
-    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))
-
-
 def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
-    """In brackets; on a page that asks for フリガナ, also in the fields next to the word's."""
+    """In brackets or after it; on a page that asks for フリガナ, also in the fields next to the word's."""
     first, last = word.places[0], word.places[-1]
     for passage in (one for one in [*layout.passages, layout.whole] if last in one.offsets):
         start, end = passage.offsets.get(first, 0), passage.offsets[last] + 1
         before = _BEFORE_BRACKETS.search(passage.text, max(0, start - 30), start)
         matches = [_IN_BRACKETS.match(passage.text, end), before]
         if passage is not layout.whole:
-            matches.append(re.compile(rf"{_REST}{_LABEL}[ :]+{_READING}").match(passage.text, end))
+            matches.append(_AFTER.match(passage.text, end))
         yield from (passage.at(*match.span("kana")) for match in matches if match)
     cell = layout.cell_at[last]
     if len(cell.places) < len(word.places) + 5 and re.search(_LABEL, layout.whole.text):
@@ -109,7 +99,7 @@ def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
 
 
 def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
-    """Kana over one line of a word (to the right of an upright one), or else a line under it that is called so."""
+    """Kana over one line of a word (to the right of an upright one), or else under it."""
     characters, line, em = layout.page.characters, word.box, word.em
 
     def framed(*places: int) -> Box:
@@ -123,18 +113,19 @@ def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
     for cell, passage in layout.alone.items():
         if not (match := _LINE.fullmatch(passage.text)) or word.places[0] in cell.places:
             continue
-        places, previous = passage.at(*match.span("kana")), cell.row[: cell.row.index(cell)][-1:]
-        is_called = match["label"] or any(re.fullmatch(_LABEL, layout.alone[one].text) for one in previous)
-        kana, reach = framed(*places), em * (4 if is_called else 0.3)
+        places = passage.at(*match.span("kana"))
+        called = _AFTER_LABEL.search("|".join(layout.alone[one].text for one in cell.row[: cell.row.index(cell)]))
+        kana, reach = framed(*places), em * (4 + 1.5 * len(called[1]) if called else 4 if match["label"] else 0.3)
         gap = max(line.top - kana.bottom, kana.top - line.bottom) / em
         if kana.right < line.left - reach or kana.left > line.right + reach or not -0.5 < gap < 3:
             continue
         is_small, is_over = kana.height < 0.9 * em, kana.top < line.top
-        if is_called or (match["bracket"] and gap < 1.2):
-            (over if is_over else under).append(places)
-        elif is_over and is_small and gap < 0.6:  # ruby: what stands over the neighbours is theirs
+        side = over if is_over else under
+        if called or match["label"] or (match["bracket"] and gap < 1.2):
+            side.append(places)
+        elif is_small and gap < 0.6 and (is_over or cell not in layout.ruby):  # ruby, but for that of the neighbours
             middles = {at: framed(at).middle[0] for at in places}
-            over.append(tuple(at for at, x in middles.items() if not any(a.left < x < a.right for a in neighbours)))
+            side.append(tuple(at for at, x in middles.items() if not any(a.left < x < a.right for a in neighbours)))
         elif is_over and gap < 1.5 and not neighbours and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):
             over.append(places)
     return over or under

@@ -67,6 +67,11 @@ def marks_of(document: Document) -> QuerySet[Mark]:
     return _standing().filter(page__original__document=document)
 
 
+def marks_in(case: DisclosureRequest) -> QuerySet[Mark]:
+    """The same of all its documents."""
+    return _standing().filter(case=case)
+
+
 def hidden_words(case: DisclosureRequest) -> list[str]:
     """The words that are blacked out anywhere in the request, each once."""
     marks = _standing().filter(case=case, state=MarkState.ACCEPTED).exclude(words_key=None)

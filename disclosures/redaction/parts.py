@@ -4,6 +4,7 @@ A mark names its part by the digest of the part's wording and ground, not by a r
 through a retyped list and through a ruling, and must be decided again wherever the part has changed.
 """
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from disclosures.appeals import decisions
@@ -54,6 +55,12 @@ def basis_of(document: Document) -> Basis:
     if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
         return Basis(_of(document, decisions.parts_before(appeal)), appeal, _NO_NEW_DECISION)
     return Basis(_of(document, decisions.parts_after(appeal)), appeal, "" if kind in SHOWING else _NOT_DISCLOSED)
+
+
+def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:
+    """The keys of the document's parts, by the keys that the same wording and ground have in `others`."""
+    parts = basis_of(document).parts
+    return {part_key(other, one.text, one.ground): one.key for other in others for one in parts}
 
 
 def typed_parts(document: Document) -> list[Part]:

@@ -6,17 +6,18 @@ from functools import cached_property
 from math import ceil
 from typing import Any, NamedTuple
 
-from django.db.models import Count
+from django.db.models import F
 
 from disclosures.models import Copy, Mark, MarkState, OriginalPage
 from disclosures.redaction.drafts import Draft, Leaf
 from disclosures.redaction.letters import page_list
-from disclosures.redaction.marks import MM, Content, content_of, marks_of, size_of
+from disclosures.redaction.marks import MM, Content, content_of, marks_in, marks_of, size_of
 from disclosures.redaction.parts import Part, former_wordings
 from files.blackout.geometry import Box, Size, turned
+from files.blackout.suggestions import DOUBTS
 
 _THUMBS = 12
-_MOST_HITS = 10  # on other pages; the search shows all
+_MOST_HITS = 10  # on other pages; the search shows all of a document
 
 
 class Shown(NamedTuple):
@@ -49,15 +50,25 @@ class Shown(NamedTuple):
 
 
 class Group(NamedTuple):
-    """The suggestions of the same words on the page, and how many there are in the whole document."""
+    """The suggestions of the same words on the page, and the keys of those on the request's other pages."""
 
     marks: list[Shown]
-    total: int
+    elsewhere: list[int]
+
+    @property
+    def total(self) -> int:
+        """In the whole request."""
+        return len(self.marks) + len(self.elsewhere)
 
     @property
     def keys(self) -> str:
-        """As a button sends them."""
-        return ",".join(str(one.pk) for one in self.marks)
+        """Of them all, as a button sends them."""
+        return ",".join(map(str, [*(one.pk for one in self.marks), *self.elsewhere]))
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it is likely no personal data."""
+        return all(one.content.kind in DOUBTS for one in self.marks)
 
 
 class Thumb(NamedTuple):
@@ -113,28 +124,49 @@ class Screen:
         for one in self.marks:
             if one.state == MarkState.SUGGESTED:
                 by_words.setdefault(one.words_key or -one.pk, []).append(one)
-        same = marks_of(self.draft.document).filter(state=MarkState.SUGGESTED, words_key__in=by_words)
-        totals = dict(same.order_by().values_list("words_key").annotate(Count("pk")))
-        return [Group(marks, totals.get(key, 1)) for key, marks in by_words.items()]
+        groups = {key: Group(marks, []) for key, marks in by_words.items()}
+        same = marks_in(self.draft.case).filter(state=MarkState.SUGGESTED, words_key__in=groups)
+        for pk, key in same.exclude(page=self.leaf.pk).order_by("page", "pk").values_list("pk", "words_key"):
+            groups[key or 0].elsewhere.append(pk)
+        return sorted(groups.values(), key=lambda one: one.is_doubtful)
+
+    @property
+    def doubtful(self) -> list[Group]:
+        """The groups that are folded away."""
+        return [one for one in self.groups if one.is_doubtful]
+
+    @property
+    def doubtful_keys(self) -> str:
+        """Of all their places, as a button sends them."""
+        return ",".join(one.keys for one in self.doubtful)
 
     @cached_property
     def selected(self) -> Shown | None:
         """The mark that the keys act on."""
-        first = self.groups[0].marks[0] if self.groups else None
+        first = next((group.marks[0] for group in self.groups if not group.is_doubtful), None)
         return next((one for one in self.marks if one.pk == self._mark), first)
 
     @cached_property
-    def hits(self) -> list[tuple[int, Leaf, Content]]:
-        """The selected suggestion's words wherever they are suggested, this page first."""
-        group = next((group for group in self.groups if self.selected in group.marks), None)
-        if group is None:
+    def group(self) -> Group | None:
+        """That of the selected suggestion."""
+        return next((group for group in self.groups if self.selected in group.marks), None)
+
+    @cached_property
+    def hits(self) -> list[tuple[int, str, Content]]:
+        """The selected suggestion's words with their page or document, this page first."""
+        if self.group is None:
             return []
-        found = [(one.pk, one.leaf, one.content) for one in group.marks]
-        if group.total > len(found):
-            same = marks_of(self.draft.document).filter(state=MarkState.SUGGESTED, words_key=group.marks[0].words_key)
-            for mark in same.exclude(page=self.leaf.pk).order_by("page", "pk")[:_MOST_HITS]:
-                found.append((mark.pk, self.draft.included[mark.page_id], content_of(mark, self.draft.case.key)))
+        found = [(one.pk, one.leaf.label, one.content) for one in self.group.marks]
+        same = Mark.objects.filter(pk__in=self.group.elsewhere[:_MOST_HITS]).order_by("page", "pk")
+        for mark in same.annotate(position=F("page__original__document__position")):
+            leaf, content = self.draft.included.get(mark.page_id), content_of(mark, self.draft.case.key)
+            found.append((mark.pk, leaf.label if leaf else f"文書{mark.position + 1}", content))
         return found
+
+    @property
+    def further_hits(self) -> list[int]:
+        """The keys of its places that are not listed."""
+        return self.group.elsewhere[_MOST_HITS:] if self.group else []
 
     @property
     def thumbs(self) -> list[Thumb]:

@@ -40,9 +40,9 @@ const show = (page) => {
   const isSameText = page.getElementById("overlay").dataset.reading === byId("overlay").dataset.reading;
   if (!isSamePage || !isSameText) pending = drag = characters = null;
   const scrolls = ["thumbs", "parts", "list"].map((id) => [id, byId(id).scrollTop]);
-  const open = [...main.querySelectorAll("#position[open], #page-menu[open]:has([id]:focus)")].map(({ id }) => id);
+  const open = [...main.querySelectorAll("#position[open], #doubtful[open], #page-menu[open]:has([id]:focus)")].map(({ id }) => id);
   for (const part of main.querySelectorAll("[data-swap]")) part.replaceWith(page.getElementById(part.id));
-  for (const id of open) byId(id).open = true;
+  for (const id of open) byId(id)?.setAttribute("open", "");
   for (const [id, top] of scrolls) byId(id).scrollTop = top;
   if (!isSamePage) {
     sheet.classList.add("is-loading"); // new marks must never lie on the old picture

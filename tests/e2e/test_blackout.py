@@ -22,6 +22,12 @@ from tests.e2e.test_request_case import press
 from tests.printing.papers import text_of
 
 pytestmark = pytest.mark.sweep
+ENLARGED_TOGETHER = """() => {
+  const [one, other] = document.activeElement.closest(".rd-pair").querySelectorAll(".rd-pane");
+  const isLarge = (pane) => pane.querySelector("img").width > 2.9 * pane.clientWidth;
+  const isMoved = (way) => one[way] > 0 && one[way] === other[way];
+  return isLarge(one) && isLarge(other) && isMoved("scrollLeft") && isMoved("scrollTop");
+}"""
 
 
 def saving(page, action):
@@ -100,6 +106,11 @@ def test_by_keyboard_alone_from_the_upload_to_the_handed_out_copy(ward, monkeypa
     head.goto("/")
     head.get_by_role("link", name=f"{document}の写し").first.click()
     ward.picture(head, "office-copy")
+    head.get_by_label("1ページの表示倍率").focus()
+    head.keyboard.press("End")
+    for name in ("Tab", "ArrowRight", "ArrowDown"):
+        head.keyboard.press(name)
+    head.wait_for_function(ENLARGED_TOGETHER)
     for number in (1, 2):
         head.get_by_label(f"{number}ページを確認しました").check()
         expect(head.get_by_role("img", name=f"写しの{number}ページ")).not_to_have_js_property("naturalWidth", 0)

@@ -12,7 +12,8 @@ from django.db import transaction
 
 from disclosures.models import Document, Mark, MarkState, OriginalPage
 from disclosures.redaction import storage
-from disclosures.redaction.marks import MM, Content, content_of, covers, marks_of, size_of
+from disclosures.redaction.marks import MM, Content, content_of, covers, marks_in, marks_of, pages_of, size_of
+from disclosures.redaction.parts import same_parts
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services.edits import Edit, Overtaken
 from files.blackout.characters import Character
@@ -99,11 +100,21 @@ def accept_marks(
     part: int | None,
     actor: Actor,
 ) -> None:
-    """採用: `marks`, or all that were left by the `former` part, belong to `part` from now on."""
+    """採用: `marks`, or all that were left by the `former` part, belong to `part` from now on.
+
+    A suggestion in another document gets the part of the same wording and ground, and waits on where there is none.
+    """
     edit = Edit(document, actor, "accept_marks")
     _require_part(edit, part)
-    for mark in _chosen(edit, page, lock, marks, former):
-        edit.set(mark, state=MarkState.ACCEPTED, part_key=part)
+    chosen = _chosen(edit, page, lock, marks, former)
+    elsewhere = {mark.page_id for mark in chosen} - edit.draft.included.keys()
+    parts = dict.fromkeys(edit.draft.included, part)
+    for other in edit.case.documents.filter(originals__pages__in=elsewhere).distinct():
+        key = same_parts(other, [edit.document]).get(part or 0)
+        parts |= dict.fromkeys(pages_of(other).values_list("pk", flat=True), key)
+    for mark in chosen:
+        if parts[mark.page_id] is not None:
+            edit.set(mark, state=MarkState.ACCEPTED, part_key=parts[mark.page_id])
     edit.save()
 
 
@@ -174,7 +185,7 @@ def _holds(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
 
 
 def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int | None) -> list[Mark]:
-    """Of other pages, which the lock does not guard, only suggestions that nobody has decided meanwhile."""
+    """Of the request's other pages, which the lock does not guard, only suggestions that still wait."""
     edit.page(page, lock)
     if former is not None:
         if former not in edit.draft.orphans:
@@ -182,7 +193,7 @@ def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int 
         return list(marks_of(edit.document).filter(state=MarkState.ACCEPTED, part_key=former))
     if not pks:
         raise DomainError("対象の箇所にチェックを入れてください。")
-    marks = [*marks_of(edit.document).filter(pk__in=pks)]
+    marks = [*marks_in(edit.case).filter(pk__in=pks)]
     if len(marks) != len(set(pks)) or any(one.page_id != page and one.state != MarkState.SUGGESTED for one in marks):
         raise Overtaken
     return marks

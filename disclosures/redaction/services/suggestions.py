@@ -1,5 +1,9 @@
-"""The job that draws and reads a document's new pages, and suggests what to black out. It decides nothing."""
+"""The job that draws and reads a document's new pages, and suggests what to black out.
 
+It decides nothing itself, but repeats what the clerk has decided about a word throughout the request.
+"""
+
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 
 from django.db import transaction
@@ -17,7 +21,8 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.redaction import storage
-from disclosures.redaction.marks import Content, content_of, covers, pages_of
+from disclosures.redaction.marks import Content, content_of, covers, keyed, marks_in, pages_of
+from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
 from files import issued
 from files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
@@ -91,12 +96,29 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
         if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
             kind = one.note if one.note in DOUBTS else "・".join(filter(None, (str(one.kind.label), one.note)))
             columns = Content(one.boxes, one.text, one.before, one.after, kind).columns(case.key)
+            if one.note in DOUBTS and columns["words_key"]:  # to reject 山田 of 山田工業 is not to reject 山田さん
+                columns["words_key"] = keyed(case.key, "doubtful", columns["words_key"])
             marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
+    _repeat_decisions(document, marks)
     bulk.create_all_as(marks, SYSTEM, action=_ACTION)
     changed = list(dict.fromkeys(mark.page for mark in marks))
     for page in changed:
         page.lock += 1
     bulk.save_all_as(changed, SYSTEM, action=_ACTION)
+
+
+def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
+    """Of the words that are decided alike wherever the request has them so far."""
+    rows = marks_in(document.case).filter(words_key__in={mark.words_key for mark in marks}).order_by()
+    parts = same_parts(document, document.case.documents.all())
+    decided = defaultdict(set)
+    for words, state, part in rows.values_list("words_key", "state", "part_key").distinct():
+        decided[words].add((state, parts.get(part or 0)))
+    for mark in marks:
+        if len(decided[mark.words_key]) == 1:
+            ((state, part),) = decided[mark.words_key]
+            if part or state == MarkState.REJECTED:
+                mark.state, mark.part_key = state, part
 
 
 def _known(case: DisclosureRequest) -> Known:

@@ -92,7 +92,8 @@ def finished(document, actor=SYSTEM):
     """All suggestions accepted under the first part, all pages checked."""
     waiting = list(marks_of(document).filter(state=MarkState.SUGGESTED).values_list("pk", flat=True))
     part = draft(document).basis.parts[0].key
-    marks.accept_marks(document, **at(document, 1), marks=waiting, former=None, part=part, actor=actor)
+    if waiting:  # none, if the request's other documents have the same words
+        marks.accept_marks(document, **at(document, 1), marks=waiting, former=None, part=part, actor=actor)
     check_pages(document, actor)
 
 

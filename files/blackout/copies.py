@@ -8,6 +8,7 @@ from math import ceil, floor
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from common import progress
+from common.batches import batched
 from files.blackout.geometry import Box, Size, turned, unturned
 from files.blackout.originals import from_source
 from files.errors import FileRefused
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 Tone = Literal["auto", "mono", "grey", "colour"]
 _TONES: list[Tone] = ["mono", "grey", "colour"]  # "auto" takes the first that loses nothing
 _SECONDS = 120  # a page
+_PREVIEWS, _PREVIEW_DPI = 25, 50  # pages at a time
 _JPEG_BLOCK = 8  # dots; a block that is only partly black would decode with ripples
 
 
@@ -76,12 +78,11 @@ def _pages(sheets: Sequence[Sheet], note: Callable[[Compared], object]) -> Itera
 
 
 def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, Compared]]:
-    from files.blackout.picture_pdf import DPI
     from files.blackout.sources import PdfSource, turn_picture
     from files.blackout.undrawn import Undrawn
 
     undrawn = Undrawn(source) if isinstance(source, PdfSource) else None
-    for sheet, page in zip(sheets, source.draw([one.number for one in sheets], DPI, colour=True), strict=True):
+    for sheet, page in zip(sheets, _drawn(source, sheets), strict=True):
         size, lacking = source.size(sheet.number), undrawn.on_page(sheet.number, page) if undrawn else []
         if undrawn and sheet is sheets[0]:
             lacking += undrawn.attachments(sheet.number)
@@ -91,6 +92,17 @@ def _burnt(source: "Source", sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, S
             if not compared.faults:
                 break
         yield content, size.turned(sheet.turn), compared._replace(faults=[*compared.faults, *lacking])
+
+
+def _drawn(source: "Source", sheets: Sequence[Sheet]) -> Iterator["Image.Image"]:
+    """In grey where a preview shows no colour, which saves a third of the time."""
+    from files.blackout.picture_pdf import DPI
+    from files.blackout.sources import is_grey
+
+    for batch in batched(sheets, _PREVIEWS):
+        previews = zip(batch, source.draw([one.number for one in batch], _PREVIEW_DPI, colour=True), strict=True)
+        for colour, group in groupby(previews, lambda pair: pair[0].tone == "colour" or not is_grey(pair[1])):
+            yield from source.draw([sheet.number for sheet, _ in group], DPI, colour=colour)
 
 
 def _blackened(page: "Image.Image", sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
@@ -103,7 +115,7 @@ def _blackened(page: "Image.Image", sheet: Sheet, size: Size) -> tuple[bytes, Co
     places = [_dots(box, sheet, size, page.size) for box in sheet.boxes]
     for place in places:
         page.paste("black", place)
-    picture = page if sheet.tone == "colour" else page.convert("L")
+    picture = page if sheet.tone == "colour" or page.mode == "L" else page.convert("L")
     content = as_g4(picture) if sheet.tone == "mono" else as_jpeg(picture)
     dots = page.width / size.turned(sheet.turn).width
 

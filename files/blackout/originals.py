@@ -90,12 +90,9 @@ def from_source(
 
 
 def _pngs(source: "Source", numbers: list[int], turn: int, dpi: int) -> Iterator[bytes]:
-    from PIL import ImageChops
-
-    from files.blackout.sources import turn_picture
+    from files.blackout.sources import is_grey, turn_picture
 
     for page in source.draw(numbers, dpi, colour=True):
-        grey, out = page.getchannel("G"), BytesIO()
-        is_grey = not any(ImageChops.difference(grey, page.getchannel(band)).getbbox() for band in "RB")
-        turn_picture(grey if is_grey else page, turn).save(out, "PNG", compress_level=3)
+        out = BytesIO()
+        turn_picture(page.getchannel("G") if is_grey(page) else page, turn).save(out, "PNG", compress_level=3)
         yield out.getvalue()

@@ -11,7 +11,7 @@ from math import sqrt
 from typing import IO, Any, BinaryIO, cast
 
 import pikepdf
-from PIL import ExifTags, Image, ImageFile, ImageOps
+from PIL import ExifTags, Image, ImageChops, ImageFile, ImageOps
 
 from files.blackout.geometry import Box, Size
 from files.errors import BrokenFile, FileRefused, TooManyPages, TooMuchContent
@@ -191,6 +191,12 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
         raise FileRefused(
             f"「{name}」は、受け付けられる種類のファイルではありません。PDF、JPEGまたはTIFFで保存し直してください。"
         )
+
+
+def is_grey(picture: Image.Image) -> bool:
+    """Whether an RGB picture has no colour at all."""
+    red, green, blue = picture.split()
+    return not any(ImageChops.difference(green, band).getbbox() for band in (red, blue))
 
 
 def turn_picture(picture: Image.Image, turn: int) -> Image.Image:

@@ -89,7 +89,7 @@ class Edit:
             self._write_parts(parts)
         if copies:
             boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
-            marked = self.document if any(row.state == MarkState.ACCEPTED for row in boxes) else None
+            marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
             words = [one for one in hidden_words(self.case) if one not in known]
             follow_new_marks(copies, words, marked, self.actor, self.action)
 

@@ -55,18 +55,19 @@ def settled_copies(case: DisclosureRequest) -> list[Copy]:
 
 
 def follow_new_marks(
-    copies: Sequence[Copy], words: Sequence[str], marked: Document | None, actor: Actor, action: str
+    copies: Sequence[Copy], words: Sequence[str], marked: Collection[int], actor: Actor, action: str
 ) -> None:
     """Reopen the copies that show the newly withheld `words`; of one that has left, tell the office.
 
-    `marked` is the document that got a new box.
+    `marked` are the keys of the pages that got a new box.
     """
     for copy in copies:
         copy.document.case = copy.case
         draft, is_handed = Draft(copy.document), copy.execution is not None and not copy.execution.is_removed
         if not is_handed and draft.copy != copy:
             continue
-        is_concerned = copy.document == marked or (words and any(not one.reason for one in findings_of(copy, words)))
+        is_marked = any(leaf.pk in marked for leaf in draft.leaves)
+        is_concerned = is_marked or (words and any(not one.reason for one in findings_of(copy, words)))
         if is_concerned and is_handed:
             about = f"交付済みの写し（文書{copy.document.position + 1}、第{copy.version}版）"
             tell_checkers(

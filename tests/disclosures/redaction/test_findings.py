@@ -6,9 +6,9 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from disclosures.decisions.services.documents import Found
-from disclosures.models import Copy, MarkState
+from disclosures.models import Copy
 from disclosures.redaction.copies import FitCopy, fit_copy
-from disclosures.redaction.marks import content_of, marks_of
+from disclosures.redaction.marks import marks_of
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.findings import confirm_findings
@@ -172,11 +172,10 @@ def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
 
 def test_readings_beside_hidden_names_are_found(built):
     def names_alone(document):
+        suggested = list(marks_of(document).values_list("pk", flat=True))
+        marks.reject_marks(document, **at(document, 1), marks=suggested, former=None, actor=SYSTEM)
         for name in ("見本沢千鶴", "見本田浩二", "見本野優子"):
-            hide(document, name)
-        black = marks_of(document).filter(state=MarkState.ACCEPTED)
-        kana = [one.pk for one in black if "見本" not in content_of(one, document.case.key).text]
-        marks.reject_marks(document, **at(document, 1), marks=kana, former=None, actor=SYSTEM)
+            cover(document, next(hits_in(document, name)).content.boxes[0])
 
     left = found(handed_in(built, "3-furigana", names_alone))
     assert {kind for kind, _ in left} == {"reading"}

@@ -130,7 +130,8 @@ class Undrawn:
         runs: list[Found] = []
         for font, mark in painting.unembedded:
             lost = [one for one in mark.pieces if placed(one.box).width and placed(one.box).height]
-            if not (_is_pictorial(font) or _cid_font(font).get("/CIDSystemInfo", {}).get("/Ordering") == "Identity"):
+            ordering = _cid_font(font).get("/CIDSystemInfo", pikepdf.Dictionary()).get("/Ordering")
+            if not _is_pictorial(font) and ordering != "Identity":
                 lost = [one for one in lost if not one.text.isascii() and (one.text == UNKNOWN or not has_ink(one))]
             runs += joined("glyph", lost, "".join(_meaning(font, one.text) for one in lost))
         if len(runs) > _MOST_GLYPHS:
@@ -166,7 +167,7 @@ def _cid_font(font: pikepdf.Object) -> pikepdf.Object:
 
 
 def _is_unembedded(font: pikepdf.Object) -> bool:
-    descriptor = _cid_font(font).get("/FontDescriptor", {})
+    descriptor = _cid_font(font).get("/FontDescriptor", pikepdf.Dictionary())
     return "/CharProcs" not in font and not any(key.startswith("/FontFile") for key in descriptor.keys())  # noqa: SIM118
 
 

@@ -4,6 +4,7 @@ Cells are measured in a frame in which their text runs to the right and the next
 turned pages and skewed scans need no rules of their own.
 """
 
+import re
 import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -12,9 +13,13 @@ from functools import cached_property
 from itertools import groupby, pairwise
 from statistics import median, median_low
 
-from files.blackout.characters import PageText, folded_character
+from files.blackout.characters import PageText, comparable, folded, folded_character
 from files.blackout.geometry import Box, Size, around, turned
+from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
+KANA = KATAKANA + HIRAGANA
+_SPACED = re.compile(rf"(?<![{KANJI}{KATAKANA}])[{KANJI}{KANA}](?: [{KANJI}{KANA}]){{2,}}")
+_SPREAD = 5  # em between two letters of a spaced word, at most
 _APART = 1.6  # em between two cells; a full-width space stays inside one
 _NEXT_LINE = 2.6  # em from a line to the next, at most
 _PROSE = 18  # characters: a shorter line is a value in a table
@@ -61,13 +66,93 @@ class Passage:
         """The places of the characters of `text[start:end]`."""
         return tuple(dict.fromkeys(place for letter in self.places[start:end] for place in letter))
 
+    @cached_property
+    def comparable(self) -> str:
+        """The text as it is searched."""
+        return comparable(self.text)
+
+    @cached_property
+    def offsets(self) -> dict[int, int]:
+        """The reverse: where in `text` the character at a place is."""
+        return {place: offset for offset, letter in enumerate(self.places) for place in letter}
+
 
 class Layout:
     """Of one page."""
 
     def __init__(self, page: PageText) -> None:
         self.page = page
-        self.cells = cells_of(page)
+        self.letters = folded("".join(one.text for one in page.characters))
+        self.alphabet = set(comparable(self.letters))
+
+    @cached_property
+    def cells(self) -> list[Cell]:
+        """In reading order."""
+        return cells_of(self.page)
+
+    @cached_property
+    def cell_at(self) -> dict[int, Cell]:
+        """By the place of a character."""
+        return {place: cell for cell in self.cells for place in cell.places}
+
+    @cached_property
+    def ruby(self) -> set[Cell]:
+        """Small kana close over a line. The text runs on past them."""
+        return {
+            cell
+            for cell in self.cells
+            if any(cell.em < 0.75 * one.em and one.box.top - cell.box.bottom < one.em / 2 for one in cell.below)
+            and re.fullmatch(f"[{KANA} ・]+", self.alone[cell].text)
+        }
+
+    @cached_property
+    def whole(self) -> Passage:
+        """The page as one text, without its ruby."""
+        return self.passage([cell for cell in self.cells if cell not in self.ruby])
+
+    @cached_property
+    def upright(self) -> list[Passage]:
+        """Letters that stand apart, read at right angles to the lines: their places do not tell which way they run."""
+        loose = [
+            (place, self.page.characters[place].box)
+            for cell in self.cells
+            if len(cell.places) < _PROSE or not re.search("[、。のをには]", self.alone[cell].text)
+            for at, place in enumerate(cell.places)
+            if all(b.left - a.right > 0.15 * cell.em for a, b in pairwise(cell.boxes[max(0, at - 1) : at + 2]))
+        ]
+        main = self.cells[0].turn if loose else 0
+        return [
+            self.passage(cells)
+            for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))  # vertical, or a page on its side
+            for row in _rows([Cell([at], [turned(box, Size(0, 0), turn)], turn) for at, box in loose], self.page)
+            for cells in _stretches(row)
+        ]
+
+    @cached_property
+    def spread(self) -> list[Passage]:
+        """The spaced words along the lines, closed up, each with the letters that touch it."""
+        found = []
+        for cells in (some for cell in self.cells if cell is cell.row[0] for some in _stretches(cell.row)):
+            line = Cell([at for one in cells for at in one.places], [box for one in cells for box in one.boxes], 0)
+            text = self.passage([line], has_every_gap=len(line.places) < _PROSE)
+            for word in _SPACED.finditer(text.text):
+                start, end = text.text.rfind(" ", 0, word.start()) + 1, f"{text.text} ".find(" ", word.end())
+                places = [own for own in text.places[start:end] if own]
+                found.append(Passage(text.text[start:end].replace(" ", ""), places, cells))
+        return found
+
+    def lines_of(self, places: Sequence[int]) -> list[Cell]:
+        """The straight lines of a word, whichever cells its letters were put in."""
+        boxes = [self.page.characters[place].box for place in places]
+        is_upright = any(len(places) > 1 and set(places) <= one.offsets.keys() for one in self.upright)
+        turn = _turn(boxes[0], boxes[-1]) if is_upright else self.cell_at[places[0]].turn
+        lines: list[Cell] = []
+        for place, box in zip(places, (turned(one, Size(0, 0), turn) for one in boxes), strict=True):
+            if not lines or abs(box.middle[1] - lines[-1].boxes[-1].middle[1]) > box.height / 2:
+                lines.append(Cell([], [], turn))
+            lines[-1].places.append(place)
+            lines[-1].boxes.append(box)
+        return lines
 
     @cached_property
     def alone(self) -> dict[Cell, Passage]:
@@ -89,12 +174,12 @@ class Layout:
             passages.append(self.passage(chain) if len(chain) > 1 else self.alone[cell])
         return passages
 
-    def passage(self, cells: Sequence[Cell]) -> Passage:
+    def passage(self, cells: Sequence[Cell], *, has_every_gap: bool = False) -> Passage:
         """These cells as one text."""
         letters: list[str] = []
         places: list[tuple[int, ...]] = []
         for cell in cells:
-            for place, is_spaced in zip(cell.places, self._spaces(cell), strict=True):
+            for place, is_spaced in zip(cell.places, self._spaces(cell, has_every_gap), strict=True):
                 if is_spaced:
                     letters.append(" ")
                     places.append(())
@@ -107,10 +192,10 @@ class Layout:
                         places.append((place,))
         return Passage("".join(letters), places, cells)
 
-    def _spaces(self, cell: Cell) -> list[bool]:
+    def _spaces(self, cell: Cell, has_every_gap: bool) -> list[bool]:
         """Whether a space stands before each character; letters that are spread evenly have none."""
         gaps = [(after.left - before.right) / cell.em for before, after in pairwise(cell.boxes)]
-        usual = median_low(gaps) if len(gaps) > 1 else 0.0
+        usual = median_low(gaps) if len(gaps) > 1 and not has_every_gap else 0.0
         return [False, *(gap - usual > (0.17 if self.page.how == "text" else 0.33) for gap in gaps)]
 
     def is_ruled(self, cell: Cell, reach: float) -> bool:
@@ -122,8 +207,8 @@ class Layout:
 
     def _continuation(self, cell: Cell) -> Cell | None:
         """The cell under a line that fills its column."""
-        following, length = _under(cell), len(cell.places)
-        if not following or length < 2 or self.page.characters[cell.places[-1]].text == "。":
+        following, length = _under(cell, self.ruby), len(cell.places)
+        if not following or cell in self.ruby or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
         is_prose = length >= _PROSE
         if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
@@ -145,12 +230,19 @@ def in_reading_order(page: PageText) -> PageText:
     )
 
 
-def _under(cell: Cell) -> Cell | None:
+def _stretches(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
+    """The row, cut at gaps that are too wide for a spaced word."""
+    cuts = [at for at, (a, b) in enumerate(pairwise(row), 1) if b.box.left - a.box.right > _SPREAD * a.em]
+    return (row[start:end] for start, end in pairwise([0, *cuts, len(row)]))
+
+
+def _under(cell: Cell, ruby: set[Cell]) -> Cell | None:
     box, em = cell.box, cell.em
     for row in cell.rows_below():
         if row[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
             break
-        if near := [one for one in row if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
+        lines = (one for one in row if one not in ruby)
+        if near := [one for one in lines if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
             return min(near, key=lambda one: abs(one.box.left - box.left))
     return None
 
@@ -158,6 +250,15 @@ def _under(cell: Cell) -> Cell | None:
 def _is_parted(page: PageText, one: int, other: int) -> bool:
     ends = page.characters[one].box.middle, page.characters[other].box.middle
     return any(rule.parts(*ends) for rule in page.rules)
+
+
+def _is_ruby(page: PageText, one: int, other: int) -> bool:
+    """Whether one of two neighbours is a kana of half the other's size, as beside a letter of an upright word."""
+    small, large = page.characters[one], page.characters[other]
+    if small.box.height > large.box.height:
+        small, large = large, small
+    is_half = small.box.height < 0.65 * large.box.height and small.box.width < 0.65 * large.box.width
+    return is_half and bool(re.match(f"[{KANA}][{KANJI}]", small.text + large.text))
 
 
 def cells_of(page: PageText) -> list[Cell]:
@@ -213,7 +314,8 @@ def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
     for run in sorted(runs, key=lambda run: run.box.left):
         for place, box in zip(run.places, run.boxes, strict=True):
             gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
-            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, cells[-1].places[-1], place)):
+            last = cells[-1].places[-1] if cells else place
+            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, last, place)) or _is_ruby(page, last, place):
                 cells.append(Cell([], [], run.turn))
             cells[-1].places.append(place)
             cells[-1].boxes.append(box)

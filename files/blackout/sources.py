@@ -11,7 +11,7 @@ from math import sqrt
 from typing import IO, Any, BinaryIO, cast
 
 import pikepdf
-from PIL import ExifTags, Image, ImageFile, ImageOps
+from PIL import ExifTags, Image, ImageChops, ImageFile, ImageOps
 
 from files.blackout.geometry import Box, Size
 from files.errors import BrokenFile, FileRefused, TooManyPages, TooMuchContent
@@ -175,7 +175,8 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
     """Told by the content. It changes settings of the libraries for the whole process. Raises FileRefused."""
     if content.startswith(b"%PDF-"):
         pikepdf.settings.set_qpdf_limits(flate_max_memory=_INFLATED, run_length_max_memory=_INFLATED)
-        with opened(name, BytesIO(content), MAX_PAGES) as pdf, open(os.memfd_create("original"), "w+b") as file:
+        original = opened(name, BytesIO(content), MAX_PAGES, takes_restricted=True)
+        with original as pdf, open(os.memfd_create("original"), "w+b") as file:
             file.write(content)  # in memory and without a name: nothing is left when the process is killed
             file.flush()
             yield PdfSource(name, pdf, file)
@@ -190,6 +191,12 @@ def source_of(name: str, content: bytes) -> Iterator[Source]:
         raise FileRefused(
             f"「{name}」は、受け付けられる種類のファイルではありません。PDF、JPEGまたはTIFFで保存し直してください。"
         )
+
+
+def is_grey(picture: Image.Image) -> bool:
+    """Whether an RGB picture has no colour at all."""
+    red, green, blue = picture.split()
+    return not any(ImageChops.difference(green, band).getbbox() for band in (red, blue))
 
 
 def turn_picture(picture: Image.Image, turn: int) -> Image.Image:

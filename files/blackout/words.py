@@ -1,0 +1,131 @@
+"""Where a word stands on a page, and where its reading does: for the search, the suggestions and the comparison.
+
+To ask about many words on one page, pass its `Layout`, which is then worked out once.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from files.blackout import names
+from files.blackout.characters import Character, PageText, comparable, folded
+from files.blackout.geometry import Box, Size, around, turned
+from files.blackout.layout import KANA, Cell, Layout
+from files.blackout.patterns import KANJI, KATAKANA
+
+_CONTEXT = 15  # characters
+_LABEL = r"\(?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"
+_READING = rf"(?P<kana>[{KANA}][{KANA} ・]*)"
+_LINE = re.compile(rf"(?P<label>{_LABEL}[ :]+|フリガナ|ふりがな)?(?P<bracket>\()? ?{_READING}\)?")
+_REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # of the name, when the word is its first half
+_IN_BRACKETS = re.compile(rf"{_REST}[(〔\[【《〈<] ?(?:{_LABEL}[ :]+)?{_READING}[)〕\]】》〉>、,/]")
+_AFTER = re.compile(rf"{_REST}(?:{_LABEL}[ :]+|(?<= )(?=[{KATAKANA} ]{{4,}}$)){_READING}")
+_AFTER_LABEL = re.compile(rf"(?:^|\|){_LABEL}((?:\|[{KANA} ]+)*)$")  # of cells; a form may have one for each kana
+_BEFORE_BRACKETS = re.compile(rf"(?P<kana>[{KATAKANA}][{KATAKANA} ・]+)\($")
+
+
+class Hit(NamedTuple):
+    """Words on a page, with what stands around them. `boxes` has one for each line, `places` index the page's list."""
+
+    boxes: list[Box]
+    before: str
+    text: str
+    after: str
+    places: tuple[int, ...]
+    characters: list[Character]
+
+
+def hit_at(page: PageText, places: Sequence[int]) -> Hit:
+    """The characters at these places; at least one."""
+    first, last, characters = places[0], places[-1] + 1, [page.characters[place] for place in places]
+    parts = page.characters[max(0, first - _CONTEXT) : first], characters, page.characters[last : last + _CONTEXT]
+    before, text, after = ("".join(one.text for one in part) for part in parts)
+    return Hit(page.boxes(places), before, text, after, tuple(places), characters)
+
+
+def occurrences(page_text: PageText | Layout, word: str) -> list[Hit]:
+    """Wherever the word stands, in any width and kind of kana: spaced, upright, or over a line's end."""
+    layout, wanted = _layout(page_text), comparable(folded(word))
+    if not wanted or not layout.alphabet.issuperset(wanted):  # spares most pages their layout
+        return []
+    pattern = re.compile(" ?".join(map(re.escape, wanted)))
+    found = {
+        passage.at(*match.span())
+        for passage in [*layout.passages, layout.whole, *layout.upright]
+        for match in pattern.finditer(passage.comparable)
+    }
+    return [hit_at(layout.page, places) for places in sorted(found)]
+
+
+def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
+    """What tells how the word at this place is read: its ruby, kana in brackets, a フリガナ line or column."""
+    layout = _layout(page_text)
+    if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
+        return []
+    beside = (one for line in layout.lines_of(place.places) for one in _beside(layout, line))
+    hits = (hit_at(layout.page, places) for places in sorted({*_in_line(layout, place), *beside}) if places)
+    return [hit for hit in hits if not names.is_no_name(text := folded(hit.text)) and not re.fullmatch(_LABEL, text)]
+
+
+def with_readings(page_text: PageText | Layout, place: Hit) -> tuple[list[Box], str]:
+    """The boxes that hide the word and its reading, and a note for the clerk if it has one."""
+    found = readings(page_text, place)
+    note = f"ふりがな「{''.join(one.text for one in found)}」を含む" if found else ""
+    return [box for one in (place, *found) for box in one.boxes], note
+
+
+def _layout(page_text: PageText | Layout) -> Layout:
+    return page_text if isinstance(page_text, Layout) else Layout(page_text)
+
+
+def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
+    """In brackets or after it; on a page that asks for フリガナ, also in the fields next to the word's."""
+    first, last = word.places[0], word.places[-1]
+    for passage in (one for one in [*layout.passages, layout.whole] if last in one.offsets):
+        start, end = passage.offsets.get(first, 0), passage.offsets[last] + 1
+        before = _BEFORE_BRACKETS.search(passage.text, max(0, start - 30), start)
+        matches = [_IN_BRACKETS.match(passage.text, end), before]
+        if passage is not layout.whole:
+            matches.append(_AFTER.match(passage.text, end))
+        yield from (passage.at(*match.span("kana")) for match in matches if match)
+    cell = layout.cell_at[last]
+    if len(cell.places) < len(word.places) + 5 and re.search(_LABEL, layout.whole.text):
+        row = [layout.alone[one] for one in cell.row if not re.fullmatch(_LABEL, layout.alone[one].text)]
+        at = row.index(layout.alone[cell]) if layout.alone[cell] in row else len(row)
+        for passage in [*row[at + 1 : at + 2], *row[:at][-1:]]:
+            if (match := _LINE.fullmatch(passage.text)) and len(match["kana"]) > max(2, len(word.places)):
+                yield passage.at(*match.span("kana"))
+                break
+
+
+def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
+    """Kana over one line of a word (to the right of an upright one), or else under it."""
+    characters, line, em = layout.page.characters, word.box, word.em
+
+    def framed(*places: int) -> Box:
+        return turned(around(characters[at].box for at in places), Size(0, 0), word.turn)
+
+    rest = (at for at in layout.cell_at[word.places[0]].places if at not in word.places)
+    kanji = (framed(at) for at in rest if re.match(f"[{KANJI}]", characters[at].text))
+    neighbours = [one for one in kanji if line.top < one.middle[1] < line.bottom]
+    over: list[tuple[int, ...]] = []
+    under: list[tuple[int, ...]] = []
+    for cell, passage in layout.alone.items():
+        if not (match := _LINE.fullmatch(passage.text)) or word.places[0] in cell.places:
+            continue
+        places = passage.at(*match.span("kana"))
+        called = _AFTER_LABEL.search("|".join(layout.alone[one].text for one in cell.row[: cell.row.index(cell)]))
+        kana, reach = framed(*places), em * (4 + 1.5 * len(called[1]) if called else 4 if match["label"] else 0.3)
+        gap = max(line.top - kana.bottom, kana.top - line.bottom) / em
+        if kana.right < line.left - reach or kana.left > line.right + reach or not -0.5 < gap < 3:
+            continue
+        is_small, is_over = kana.height < 0.9 * em, kana.top < line.top
+        side = over if is_over else under
+        if called or match["label"] or (match["bracket"] and gap < 1.2):
+            side.append(places)
+        elif is_small and gap < 0.6 and (is_over or cell not in layout.ruby):  # ruby, but for that of the neighbours
+            middles = {at: framed(at).middle[0] for at in places}
+            side.append(tuple(at for at, x in middles.items() if not any(a.left < x < a.right for a in neighbours)))
+        elif is_over and gap < 1.5 and not neighbours and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):
+            over.append(places)
+    return over or under

@@ -30,7 +30,7 @@ class ReportsOwed(TaskSource):
     """Incidents in which a report, a judgement or a notice is owed."""
 
     code, title, order = "incident_clocks", "報告の期限がある事故", 10
-    actions, roles = ("answer_duties", "reopen_incident"), [Role.OFFICE]
+    actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
     day_label, button = "期限", "対応"
     calendar = Calendar("incidents", "事故の報告", 10)
@@ -71,8 +71,8 @@ def _owed_words(duties: Duties) -> list[str]:
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
     words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
-    words += ["続報"] if duties.follow_ups else []
-    left = duties.notice.gap.words
+    words += dict.fromkeys(one.label for one in duties.follow_ups)
+    left = duties.notice.groups.gap
     return words + ([f"本人への通知{left and f'（{left}）'}"] if duties.notice.is_open else [])
 
 

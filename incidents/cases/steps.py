@@ -47,7 +47,7 @@ def tab_url(incident: Incident, tab: str) -> str:
 
 @dataclass(frozen=True)
 class Progress:
-    """An incident that is not cancelled, with `shares` and `counts`, as it stands today; `may`: the user's actions."""
+    """An incident with `shares` and `counts`, as it stands today; `may`: the user's actions."""
 
     incident: Incident
     duties: Duties
@@ -56,7 +56,9 @@ class Progress:
     may: Collection[str]
 
     def steps(self) -> list[Step]:
-        """In the order in which they fall due."""
+        """In the order in which they fall due. A cancelled incident has only those towards the Commission."""
+        if self.duties.is_cancelled:
+            return [*(one for kind in LEAK_REPORTS for one in self._sent_unasked(kind)), *self._follow_ups()]
         return [
             self._acceptance(),
             *self._of_the_department(),
@@ -81,8 +83,8 @@ class Progress:
         """Leads to the short form of what the case lacks for `purpose`."""
         return Button(label, f"{self._url('edit_incident')}?only={purpose}") if "edit_incident" in self.may else None
 
-    def _links(self, label: str, action: str) -> list[Link]:
-        return [Link(label, self._url(action))] if action in self.may else []
+    def _links(self, label: str, action: str, query: str = "") -> list[Link]:
+        return [Link(label, self._url(action) + query)] if action in self.may else []
 
     @property
     def _is_closed(self) -> bool:
@@ -212,9 +214,24 @@ class Progress:
         for deadline in owed:
             yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
         due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
+        yield from (sent := list(self._sent_unasked(kind)))
+        is_followed_up = any(one.kind == kind for one in self.duties.follow_ups)
         # The report under the guideline stands in for both only once no head may apply.
-        if not owed and (due or not self.duties.guideline_report):
-            yield self._undecided(title, due)
+        if not (owed or sent or is_followed_up) and (due or not self.duties.guideline_report):
+            step = self._undecided(title, due)
+            if kind == StatementKind.PROMPT and "draft_statement" in self.may:
+                url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
+                step = replace(step, links=[Link("任意で報告", url)])
+            yield step
+
+    def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
+        """Reports that have left under a law that asks for none now."""
+        asking = [one.law for one in self.duties.deadlines] + [Law.MY_NUMBER] * bool(self.duties.guideline_report)
+        for law in Law:
+            days = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], law) if row.sent_on]
+            if days and law not in asking:
+                title = _REPORT.format(_PAPERS[kind])
+                yield self._sent(title if law == Law.ACT else f"{title}（{law.label}）", max(days), [kind], law)
 
     def _report(self, title: str, deadline: Deadline) -> Step:
         if deadline.met_on:
@@ -227,7 +244,7 @@ class Progress:
 
     def _follow_ups(self) -> Iterator[Step]:
         for one in self.duties.follow_ups:
-            title = _REPORT.format(f"続報（{one.law.label}）")
+            title = _REPORT.format(f"{one.label}（{one.law.label}）")
             yield self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
 
     def _guideline_report(self) -> Iterator[Step]:
@@ -242,18 +259,18 @@ class Progress:
 
     def _notice(self) -> Step:
         notice, title = self.duties.notice, "本人への通知"
+        links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
+        links += self._links("通知しない場合", "exempt_notice") if notice.articles else []
         if notice.issued_on and not notice.is_open:
             sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
-            left = f"。{notice.remainder}{notice.exemption}" if notice.gap.words else ""
-            return replace(sent, note=sent.note + left)
+            note = f"{month_day(notice.issued_on)}通知。{notice.remainder}{notice.exemption}"
+            return replace(sent, note=note, links=[*sent.links, *links])
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
             return self._guideline_notice(title) if is_left_to_us else self._undecided(title)
-        links = self._links("通知しない場合", "exempt_notice")
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
-        note = f"{notice.remainder}{'、'.join(notice.unexcused)}。状況に応じて速やかに通知します。"
-        note += "この通知は、不開示情報を理由に省略できません。" if notice.exemption else ""
+        note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
     def _guideline_notice(self, title: str) -> Step:

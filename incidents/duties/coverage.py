@@ -7,8 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from common.leaks import BY_CODE, Law
-from incidents.models import Counted
-from incidents.models.quantities import PERSONS
+from incidents.models import Counted, IncidentStatus
 
 _SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _MY_NUMBER = re.compile("個人番号|マイナンバー")
@@ -18,7 +17,8 @@ _MY_NUMBER = re.compile("個人番号|マイナンバー")
 class Coverage:
     """The facts of a case at one moment, or those of them that a paper named; stored as `Statement.coverage`.
 
-    `counts`: what was affected, by unit. `heads`: codes. `recipients`: of a notice that went to some persons only.
+    `counts`: what was affected, by unit. `heads`: codes. `recipients`: of a notice that went to some persons only;
+    `reach`: their group. `is_cancelled`: the incident was, so a report is its withdrawal.
     """
 
     counts: Mapping[str, int] = field(default_factory=dict)
@@ -27,6 +27,8 @@ class Coverage:
     has_special_care: bool | None = None
     heads: Sequence[str] = ()
     recipients: int | None = None
+    reach: str = ""
+    is_cancelled: bool = False
 
     @property
     def laws(self) -> set[Law]:
@@ -34,19 +36,11 @@ class Coverage:
         return {BY_CODE[code].law for code in self.heads}
 
 
-@dataclass(frozen=True)
-class Gap:
-    """What is not covered, in words; `persons`: how many are still to be told, where that is known."""
-
-    words: str = ""
-    persons: int | None = None
-
-
 def coverage_of(incident: Any, quantities: Iterable[Any], heads: Iterable[str]) -> Coverage:
     """Of an incident and its quantities, or of their history rows."""
     affected = [row for row in quantities if row.counted == Counted.AFFECTED and not row.is_removed]
-    items = items_in(incident.data_items)
-    return Coverage(counts_of(affected), items, incident.has_my_number, incident.has_special_care, list(heads))
+    facts = (counts_of(affected), items_in(incident.data_items), incident.has_my_number, incident.has_special_care)
+    return Coverage(*facts, list(heads), is_cancelled=incident.status == IncidentStatus.CANCELLED)
 
 
 def items_in(text: str) -> list[str]:
@@ -86,34 +80,30 @@ def has_grown(before: Coverage, now: Coverage) -> bool:
 def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
     """What the last report under `law` did not tell the Commission; "" where it told all."""
     heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]
-    more = _in_words(growth(last.counts, now.counts))
+    more = in_words(growth(last.counts, now.counts))
     return "、".join(filter(None, [more and f"増加した{more}", _items_in_words(last, now), *heads]))
 
 
-def notice_gap(notices: Sequence[Coverage], now: Coverage, laws: Collection[Law]) -> Gap:
-    """Who has not been told of all the present items under all of `laws`."""
-    complete = [notice for notice in notices if not _unnamed(notice, now, laws)]
-    if not complete:
-        more = _in_words(growth(notices[-1].counts, now.counts))
-        return Gap("、".join(filter(None, [_unnamed(notices[-1], now, laws), more and f"増加した{more}"])))
-    told: dict[str, int] = {}
-    for notice in complete:
-        reached = dict(notice.counts)
-        if notice.recipients:
-            total = told.get(PERSONS, 0) + notice.recipients
-            reached[PERSONS] = min(total, reached.get(PERSONS, total))
-        told |= {unit: max(value, told.get(unit, 0)) for unit, value in reached.items()}
-    left = growth(told, now.counts)
-    return Gap(f"残りの{_in_words(left)}", left.get(PERSONS)) if left else Gap()
+def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
+    """`report_gap`, and what the last report told and is no longer so."""
+    if last.is_cancelled or now.is_cancelled:
+        return "" if last.is_cancelled == now.is_cancelled else "事故の取消し" if now.is_cancelled else "事故の復元"
+    gone = [BY_CODE[code] for code in last.heads if code not in now.heads]
+    counts = "→".join(in_words(one.counts) or "不明" for one in (last, now))
+    changes = [
+        f"件数・人数の変更（{counts}）" if last.counts != now.counts and not growth(last.counts, now.counts) else ""
+    ]
+    changes += [_items_in_words(now, last, "除かれた"), *(f"{one.article}の非該当" for one in gone if one.law == law)]
+    return "、".join(filter(None, [report_gap(last, now, law), *changes]))
 
 
-def _unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
+def unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
     """A notice that went out before any head was judged cites no law, and stands for all that bind its data."""
     uncited = [f"{law.label}の対象であること" for law in laws if notice.laws and law not in notice.laws]
     return "、".join(filter(None, [_items_in_words(notice, now), *uncited]))
 
 
-def _items_in_words(before: Coverage, now: Coverage) -> str:
+def _items_in_words(before: Coverage, now: Coverage, verb: str = "追加された") -> str:
     # 住所 that became 現住所 is reworded, not added. A case that listed no items left them to the paper's own text.
     replaced = [item for item in before.items if item not in now.items]
     added = [
@@ -125,8 +115,8 @@ def _items_in_words(before: Coverage, now: Coverage) -> str:
         added.append("個人番号")
     if now.has_special_care and before.has_special_care is False:
         added.append("要配慮個人情報")
-    return f"追加された項目（{'、'.join(added)}）" if added else ""
+    return f"{verb}項目（{'、'.join(added)}）" if added else ""
 
 
-def _in_words(counts: Mapping[str, int]) -> str:
+def in_words(counts: Mapping[str, int]) -> str:
     return "、".join(f"{value:,}{unit}" for unit, value in counts.items())

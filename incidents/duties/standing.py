@@ -4,21 +4,22 @@ Nothing is counted from today alone: `day` is given, and what was answered or we
 The facts themselves are those recorded now.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.wareki import format_date
-from dispatches.models import Status
+from dispatches.models import Dispatch, Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
-from incidents.duties.coverage import Coverage, Gap, coverage_of, has_grown, notice_gap, report_gap
-from incidents.duties.facts import suggest
+from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap
+from incidents.duties.facts import persons_of, suggest
+from incidents.duties.groups import EXCUSED, Groups, groups_of
 from incidents.duties.holders import holders_of
-from incidents.duties.past_facts import PastFacts
+from incidents.duties.past_facts import Decision, PastFacts
 from incidents.duties.scope import Scope, scope_of
 from incidents.duties.severity import Severity, severity_of
 from incidents.models import (
@@ -29,22 +30,25 @@ from incidents.models import (
     LeakPolicy,
     NoticeExemption,
     Quantity,
+    Reach,
     Statement,
     StatementKind,
     StatementStatus,
+    Telling,
 )
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
 Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
+Entry = tuple[date, datetime, Coverage]  # its day, and when it was entered
 
 
 @dataclass(frozen=True)
 class PersonsNotice:
     """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
 
-    `unexcused`: those of `articles` that the exemption does not reach. `gap`: what the notices so far leave out.
-    `is_exemption_outgrown`: an exemption was decided for fewer persons or items, and no longer counts.
+    `unexcused`: those of `articles` that the ground of the exemption does not reach.
+    `is_exemption_outgrown`: it was decided for fewer persons or items.
     """
 
     articles: Sequence[str]
@@ -52,28 +56,33 @@ class PersonsNotice:
     exemption: str
     measure: str
     unexcused: Sequence[str]
-    gap: Gap
+    groups: Groups
     is_exemption_outgrown: bool = False
 
     @property
     def is_open(self) -> bool:
-        """Owed, and neither issued for all the present facts nor exempted."""
-        return bool(self.unexcused) and (self.issued_on is None or bool(self.gap.words))
+        """Whether somebody is still owed it."""
+        return bool(self.articles) and not self.groups.is_met
 
     @property
     def remainder(self) -> str:
-        """Why it is owed again, in sentences."""
+        """The groups, and why it is still owed, in sentences."""
+        if not self.is_open:
+            return str(self.groups)
         again = "通知しないと判断した後に、本人の数または項目が増えました。" if self.is_exemption_outgrown else ""
-        return again + (f"{self.gap.words}について、通知していません。" if self.gap.words else "")
+        if self.exemption and self.unexcused:
+            again = f"{'、'.join(self.unexcused)}の通知は、不開示情報を理由に省略できません。"
+        return f"{self.groups}{again}{self.groups.gap and f'{self.groups.gap}について、通知していません。'}"
 
 
 @dataclass(frozen=True)
 class FollowUp:
-    """続報: what the Commission has not been told, after the report that had met the duty."""
+    """続報: what the Commission has not been told, after a report has left. `label`: 続報, 確報 or 取下げ."""
 
     law: Law
     kind: StatementKind
     words: str
+    label: str
 
 
 @dataclass(frozen=True)
@@ -100,6 +109,7 @@ class Duties:
     severity: Severity | None
     warnings: Sequence[str]
     follow_ups: Sequence[FollowUp]
+    is_cancelled: bool = False
 
     @property
     def is_known(self) -> bool:
@@ -119,7 +129,7 @@ class Duties:
     @property
     def lacks_the_day(self) -> bool:
         """Whether the day of knowing must be written down first: a law may ask, and from which day is not known."""
-        return not (self.is_known and self.knowing.is_exact) and not self.is_before_the_law
+        return not (self.is_known and self.knowing.is_exact) and not (self.is_before_the_law or self.is_cancelled)
 
     @property
     def answerable(self) -> list[Question]:
@@ -204,10 +214,10 @@ class Duties:
         found += [deadline.title for deadline in self.running]
         if self.lacks_guideline_report:
             found.append(f"特定個人情報の漏えい等報告（{GUIDELINE}）")
-        found += [f"続報（{one.law.label}）：{one.words}" for one in self.follow_ups]
+        found += [f"{one.label}（{one.law.label}）：{one.words}" for one in self.follow_ups]
         if self.notice.is_open:
-            left = f"：{self.notice.gap.words}" if self.notice.gap.words else ""
-            found.append(f"本人への通知、または通知しない場合とその措置（{'、'.join(self.notice.unexcused)}）{left}")
+            left, articles = self.notice.groups.gap, "、".join(self.notice.unexcused or self.notice.articles)
+            found.append(f"本人への通知、または通知しない場合とその措置（{articles}）{left and f'：{left}'}")
         return found
 
 
@@ -217,11 +227,12 @@ def duties_of(incident: Incident, day: date) -> Duties:
 
 
 def may_owe(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Those under way, and the closed ones whose facts can have outgrown what was done about them."""
+    """Those under way, and the ended ones whose facts can have outgrown what was done about them."""
     papers = Statement.objects.filter(status=StatementStatus.ISSUED, kind__in=DUTY_PAPERS).values("incident")
     was_handled = Q(pk__in=papers) | (Q(has_my_number=True) & ~Q(closed_under=""))
-    closed = Q(status=IncidentStatus.CLOSED) & was_handled & ~Q(pk__in=disposed_incidents().values("document"))
-    return incidents.filter(Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN]) | closed)
+    ended = (Q(status=IncidentStatus.CLOSED) | Q(ended_on__isnull=False)) & was_handled
+    ended &= ~Q(pk__in=disposed_incidents().values("document"))
+    return incidents.filter(Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN]) | ended)
 
 
 def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duties]]:
@@ -231,20 +242,27 @@ def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duti
 
 
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
-    """報告義務 of each case on `day`, in five queries for all; more only for exemptions and for older papers."""
+    """報告義務 of each case on `day`, in five queries for all; more only for exemptions, tellings and older papers."""
     numbers = [incident.pk for incident in incidents]
-    answers, excused = _answers(numbers, day), _excused(incidents, day)
+    answers = _answers([one.pk for one in incidents if one.status != IncidentStatus.CANCELLED], day)
     policies = list(LeakPolicy.objects.all())
-    figures = _by_case(Quantity.objects.filter(incident__in=numbers, is_removed=False))
-    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day))
-    issued, past = _by_case(papers), PastFacts(papers, [number for number, (ground, _) in excused.items() if ground])
+    counted = Telling.objects.as_of(day).exclude(reach="")
+    quantities = Quantity.objects.filter(incident__in=numbers, is_removed=False)
+    # Few cases have tellings that count, so the figures say whether to query for them.
+    figures = _by_case(quantities.annotate(is_told=Exists(counted.filter(incident=OuterRef("incident")))))
+    told = [one for one in numbers if (figures[one][0].is_told if one in figures else one in answers)]
+    tellings = list(counted.filter(incident__in=told))
+    options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
+    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day).annotate(options=Subquery(options)))
+    excused = [one.pk for one in incidents if one.notice_exemption or one.exemption_decided_on]
+    issued, contacts, past = _by_case(papers), _by_case(tellings), PastFacts(papers, excused, tellings)
     holders = holders_of(numbers)
     found = []
     for incident in incidents:
         answered = answers.get(incident.pk, {})
         scope = scope_of(incident, holders[incident.pk], is_answered=bool(answered))
         read = Asked(figures.get(incident.pk, []), answered, policies, scope)
-        found.append(_judged(incident, read, excused[incident.pk], issued.get(incident.pk, []), past, day))
+        found.append(_judged(incident, read, issued.get(incident.pk, []), contacts.get(incident.pk, []), past, day))
     return found
 
 
@@ -265,25 +283,18 @@ def _by_case(rows: Iterable) -> dict[int, list]:
     return found
 
 
-def _excused(incidents: Sequence[Incident], day: date) -> dict[int, tuple[str, str]]:
-    """By case the ground on which the persons are not told and the measure in its place, as they stood on `day`."""
-    found = {incident.pk: (incident.notice_exemption, incident.substitute_measure) for incident in incidents}
-    later = [one.pk for one in incidents if one.exemption_decided_on and one.exemption_decided_on > day]
-    if later:
-        found |= dict.fromkeys(later, ("", ""))
-        trail = Incident.history.filter(id__in=later, exemption_decided_on__lte=day).order_by("history_id")
-        rows = trail.values_list("id", "notice_exemption", "substitute_measure")
-        found |= {number: (ground, measure) for number, ground, measure in rows}
-    return found
-
-
 def _judged(
-    incident: Incident, read: Asked, excuse: tuple[str, str], issued: Sequence[Statement], past: PastFacts, day: date
+    incident: Incident,
+    read: Asked,
+    issued: Sequence[Statement],
+    tellings: Sequence[Telling],
+    past: PastFacts,
+    day: date,
 ) -> Duties:
-    known, scope = knowing(incident), read.scope
+    known, scope, is_cancelled = knowing(incident), read.scope, incident.status == IncidentStatus.CANCELLED
     laws: list[LawPart] = []
     running: list[Deadline] = []
-    if known.day is not None and known.day <= day:
+    if known.day is not None and known.day <= day and not is_cancelled:
         # 法第68条 is always listed, to say why it is not asked.
         laws = [part_of(law, incident, known.day, read) for law in Law if law in scope.laws or law == Law.ACT]
         for clock in clocks(known.day, [head for part in laws for head in part.found]):
@@ -299,32 +310,43 @@ def _judged(
     now = coverage_of(incident, read.quantities, [head.code for part in laws for head in part.found])
     covered = [(paper, past.of_paper(paper)) for paper in issued if paper.kind in DUTY_PAPERS]
     owed = [part.law for part in laws if part.found]
-    is_outgrown = bool(excuse[0] and has_grown(past.of_exemption(incident.pk), now))
-    notice = _notice(owed, covered, now, *(("", "") if is_outgrown else excuse), is_legacy=scope.is_legacy)
+    by_guideline = report is not None and not scope.is_legacy
     return Duties(
         day=day,
         knowing=known,
         laws=laws,
         deadlines=running,
-        notice=replace(notice, is_exemption_outgrown=is_outgrown),
+        notice=_notice(owed, list(_notices(covered, tellings, past)), past.exemptions(incident, day), now, read),
         strays=strays,
         scope=scope,
         guideline_report=None if scope.is_legacy else report,
         severity=severity_of(incident, read.quantities, replies),
         warnings=_warnings(incident, laws, is_report_waived=scope.is_legacy and report is not None),
-        follow_ups=_follow_ups(owed, covered, now, by_guideline=report is not None and not scope.is_legacy),
+        follow_ups=list(_follow_ups(incident, owed, covered, now, by_guideline=by_guideline)),
+        is_cancelled=is_cancelled,
     )
 
 
-def _follow_ups(laws: Sequence[Law], covered: Covered, now: Coverage, *, by_guideline: bool) -> list[FollowUp]:
-    """What changes after a 速報 is told by the 確報; under no head there is none, and any report is the last."""
-    found = []
-    for law in [*laws, *([Law.MY_NUMBER] if by_guideline else [])]:
-        last = [pair for pair in covered if pair[0].law == law]
-        last = [pair for pair in last if pair[0].kind == StatementKind.FINAL or law not in laws]
-        if last and (words := report_gap(last[-1][1], now, law)):
-            found.append(FollowUp(law, StatementKind(last[-1][0].kind), words))
-    return found
+def _follow_ups(
+    incident: Incident, owed: Sequence[Law], covered: Covered, now: Coverage, *, by_guideline: bool
+) -> Iterator[FollowUp]:
+    """Under each law that was reported under, the last word is a 確報 of the present facts.
+
+    Under the guideline any report may be the last. A case that an earlier release ended owes only what has grown.
+    """
+    is_legacy = incident.status in (IncidentStatus.CLOSED, IncidentStatus.CANCELLED) and not incident.ended_on
+    for law in Law:
+        sent = [(StatementKind(paper.kind), named) for paper, named in covered if paper.law == law]
+        is_guideline = by_guideline and law == Law.MY_NUMBER
+        finals = [pair for pair in sent if pair[0] == StatementKind.FINAL or is_guideline]
+        if not sent or (law in owed and not finals) or (is_legacy and law not in owed and not is_guideline):
+            continue  # an owed 確報 is among the deadlines
+        kind, last = (finals or sent)[-1]
+        words = report_changes(last, now, law) or report_changes(sent[-1][1], now, law)
+        if not finals:
+            yield FollowUp(law, StatementKind.FINAL, words or "調査の結果", "取下げ" if now.is_cancelled else "確報")
+        elif words := report_gap(last, now, law) if is_legacy else words:
+            yield FollowUp(law, kind, words, "取下げ" if now.is_cancelled else "続報")
 
 
 def _guideline_report(
@@ -349,20 +371,44 @@ def _warnings(incident: Incident, laws: Sequence[LawPart], *, is_report_waived: 
     return []
 
 
+def _notices(covered: Covered, tellings: Sequence[Telling], past: PastFacts) -> Iterator[Entry]:
+    """Papers and tellings. A paper's own line among the tellings is no second notice: it corrects the number."""
+    lines = {row.pk: row for row in tellings}
+    for paper, named in covered:
+        # A correction of a notice without a `reach` has none either, and is counted in its place.
+        is_superseded = named.recipients and not named.reach and paper.stage == Status.REPLACED
+        if line := lines.pop((vars(paper)["options"] or {}).get("telling", 0), None):
+            named = replace(named, reach=line.reach, recipients=line.persons)
+        if paper.kind == StatementKind.NOTICE and paper.sent_on and not is_superseded:
+            yield paper.sent_on, past.entered_at(paper), named
+    for row in lines.values():
+        named = replace(past.of_telling(row), reach=row.reach, recipients=row.persons)
+        yield row.told_on.end or row.told_on.start, past.entered_at(row), named
+
+
 def _notice(
-    laws: Sequence[Law], covered: Covered, now: Coverage, ground: str, measure: str, *, is_legacy: bool
+    laws: Sequence[Law], entries: list[Entry], decisions: Sequence[Decision], now: Coverage, read: Asked
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
-    days = [paper.sent_on for paper, _ in covered if paper.kind == StatementKind.NOTICE]
-    # A correction goes to the same persons, who must not be counted twice.
-    counted = [(paper, named) for paper, named in covered if not (named.recipients and paper.stage == Status.REPLACED)]
-    notices = [named for paper, named in counted if paper.kind == StatementKind.NOTICE]
-    excuses_all = ground == NoticeExemption.DIFFICULT or is_legacy
+    first = min((on for on, _, named in entries if named.reach != Reach.UNDELIVERED), default=None)
+    last, _, facts = decisions[-1] if decisions else (Incident(), None, now)
+    ground, persons = last.notice_exemption, persons_of(read.quantities)
+    excuses_all = ground == NoticeExemption.DIFFICULT or read.scope.is_legacy
+    unexcused = [NOTICE_ARTICLES[law] for law in laws if not (ground and (excuses_all or law == Law.ACT))]
+    for case, moment, then in decisions:
+        # An earlier number still says whom a notice of its time left out.
+        number = case.exempt_persons or 0
+        if case is last:
+            number = case.exempt_persons if ground and not unexcused else 0
+        excuse = replace(then, heads=(), reach=EXCUSED, recipients=number)
+        entries.append((case.exemption_decided_on or date.min, moment, excuse))
+    in_order = [named for *_, named in sorted(entries, key=lambda entry: entry[:2])]
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],
-        issued_on=min((day for day in days if day), default=None),
+        issued_on=first,
         exemption=str(NoticeExemption(ground).label) if ground else "",
-        measure=measure,
-        unexcused=[NOTICE_ARTICLES[law] for law in laws if not (ground and (excuses_all or law == Law.ACT))],
-        gap=notice_gap(notices, now, laws) if notices else Gap(),
+        measure=last.substitute_measure,
+        unexcused=unexcused,
+        groups=groups_of(in_order, now, laws, is_bounded=bool(persons and persons.most)),
+        is_exemption_outgrown=bool(ground) and has_grown(facts, now),
     )

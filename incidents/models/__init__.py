@@ -28,7 +28,7 @@ from incidents.models.statements import (
     Style,
     YearlyTable,
 )
-from incidents.models.tellings import Audience, Means, Telling
+from incidents.models.tellings import Audience, Means, Reach, Telling
 from incidents.models.timeline import Measure, Strand, TimelineEvent
 
 __all__ = [
@@ -56,6 +56,7 @@ __all__ = [
     "Publication",
     "PublicationPolicy",
     "Quantity",
+    "Reach",
     "Recipient",
     "Recovery",
     "SecondaryDamage",

@@ -155,10 +155,13 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
     )
     notice_exemption = models.CharField("本人に通知しない場合", max_length=16, choices=NoticeExemption, blank=True)
     substitute_measure = models.TextField("本人への通知に代わる措置", blank=True, validators=[reason_text])
+    exempt_persons = models.PositiveIntegerField("通知しない本人の数", null=True, blank=True)  # null: all not yet told
     # When that was decided or taken back: on a day before it, it is read from the trail.
     exemption_decided_on = models.DateField("通知の例外を判断した日", null=True, blank=True)
     # The codes of the laws that were asked, with commas; empty unless it was closed here (incidents.duties.scope).
     closed_under = models.CharField("終了時に適用した法律", max_length=40, blank=True, editable=False)
+    # Null also where an earlier release closed or cancelled it, which asked for no last report.
+    ended_on = models.DateField("終了・取消しの日", null=True, blank=True, editable=False)
     # The office's decision, with the ground that the facts gave then (incidents.duties.severity); null: none.
     is_serious = models.BooleanField("重大事故の判定", null=True, blank=True)
     serious_reason = models.TextField("重大事故の判定の理由", blank=True, validators=[reason_text])

@@ -57,10 +57,10 @@ class StatementQuerySet(PaperQuerySet):
         return self.annotate(is_destroyed=models.ExpressionWrapper(destroyed, models.BooleanField()))
 
     def leak_reports_in(self, year: int, law: str = "") -> Self:
-        """漏えい等報告 that went to the Commission in a fiscal year, under one law or any."""
+        """漏えい等報告 that went to the Commission in a fiscal year, under one law or any; no voluntary ones."""
         last = fiscal_year.last_day(year)
         found = self.as_of(last).filter(kind__in=LEAK_REPORTS, sending_day__gte=fiscal_year.first_day(year))
-        return found.filter(law=law) if law else found
+        return (found.filter(law=law) if law else found).filter(is_voluntary=False)
 
 
 class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
@@ -72,6 +72,7 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     kind = models.CharField("種類", max_length=20, choices=StatementKind)
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
+    is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
     status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
     # The day on the paper, which chooses its layout; its Dispatch has the day on which it was sent.
     paper_day = models.DateField("書類の日付")

@@ -39,6 +39,15 @@ class Means(models.TextChoices):
     OTHER = "other", "その他"
 
 
+class Reach(models.TextChoices):
+    """本人通知の区分: to which group of the persons a notice went, or that it did not arrive."""
+
+    OWED = "owed", "未通知の本人"
+    RETURNED = "returned", "不達だった本人"
+    TOLD = "told", "通知済みの本人"
+    UNDELIVERED = "undelivered", "不達（返戻など）"
+
+
 class TellingQuerySet(TrackedQuerySet):
     """Reads of who was told."""
 
@@ -63,6 +72,8 @@ class Telling(TrackedModel):
     )
     means = models.CharField("方法", max_length=12, choices=Means, blank=True)
     persons = models.PositiveIntegerField("通知した人数", null=True, blank=True)
+    # Empty: it counts nobody. The line of an issued notice is empty too, unless it corrects that paper's number.
+    reach = models.CharField("本人通知の区分", max_length=12, choices=Reach, blank=True, default="")
     asked = models.TextField("依頼事項", blank=True, validators=[reason_text])
     note = models.TextField("内容", blank=True, validators=[reason_text])
     letter = models.ForeignKey(

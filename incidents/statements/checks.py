@@ -10,6 +10,7 @@ from history import facts as stored_facts
 from history.errors import DomainError
 from history.facts import ChangedFact
 from incidents.duties import owed_laws
+from incidents.duties.scope import read_scope
 from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
@@ -38,7 +39,10 @@ class NotOwed(DomainError):
     """義務のない報告: no head of this law was found."""
 
     def __init__(self) -> None:
-        super().__init__("この法律の報告対象に該当する号がありません。先に報告義務を判定してください。")
+        super().__init__(
+            "この法律の報告対象に該当する号がありません。先に報告義務を判定してください。"
+            "義務がなくても報告する場合は、「任意の報告」を選択して作成してください。"
+        )
 
 
 class HeadsUndecided(DomainError):
@@ -191,10 +195,18 @@ def section_of(statement: Statement, one: composition.Drafted) -> StatementSecti
     )
 
 
-def require_owed(incident: Incident, kind: str, law: str) -> None:
-    """Raise NotOwed for a report under a law that asks for none."""
-    if kind in LEAK_REPORTS and law not in owed_laws(incident):
+def require_owed(incident: Incident, kind: str, law: str, *, is_voluntary: bool = False) -> bool:
+    """Whether it is a voluntary report. Raises NotOwed for one that is neither that, nor owed, nor follows another."""
+    earlier = list(incident.statements.sent().filter(kind__in=LEAK_REPORTS, law=law)) if kind in LEAK_REPORTS else []
+    if incident.status == IncidentStatus.CANCELLED and not earlier:
+        raise DomainError(
+            "取り消した事故で作成できる書類は、送付済みの漏えい等報告の取下げのみです。他の書類は、事故を復元してから作成してください。"
+        )
+    if kind not in LEAK_REPORTS or law in owed_laws(incident):
+        return False
+    if not earlier and not (is_voluntary and law in read_scope(incident, is_answered=True).laws):
         raise NotOwed
+    return all(row.is_voluntary for row in earlier)
 
 
 def undecided_heads(statement: Statement, on: date) -> HeadsUndecided | None:

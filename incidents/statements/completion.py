@@ -12,7 +12,7 @@ from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
-from incidents.models import LEAK_REPORTS, Counted, Incident, Statement
+from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Statement
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements import completeness
@@ -25,6 +25,8 @@ from organization import rules
 def unknown_facts(statement: Statement) -> set[str]:
     """The keys of the sections whose fact the case still lacks and takes from the draft."""
     incident = statement.incident
+    if incident.status == IncidentStatus.CANCELLED:  # it takes no more facts
+        return set()
     # What everybody has read is corrected only with a reason.
     is_unpublished = not is_published(incident)
     is_unknown = {

@@ -16,9 +16,11 @@ from incidents.models import (
     Audience,
     CauseCertainty,
     Counted,
+    IncidentStatus,
     Means,
     NoticeExemption,
     Publication,
+    Reach,
     SecondaryDamage,
     StatementKind,
     Strand,
@@ -26,7 +28,7 @@ from incidents.models import (
 )
 from incidents.statements import citing
 from incidents.statements.facts import Facts
-from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET
+from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET, WITHDRAWN
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 from printing.prose.cleaning import BAR
@@ -77,6 +79,8 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
     for spec in wording["sections"]:
         text = _text(facts, law, spec, wording)
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
+        if not text and law and is_item and spec["heading"] and facts.incident.status == IncidentStatus.CANCELLED:
+            text = WITHDRAWN
         if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
             text = UNKNOWN_YET
         if not text and kind == StatementKind.PRESS_RELEASE:
@@ -215,7 +219,10 @@ def _is_said(telling: Telling, facts: Facts) -> bool:
 
 def _told(telling: Telling) -> str:
     """「文教委員会で当該事案を報告」, 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
-    to = telling.name or telling.get_audience_display()
+    group = telling.get_reach_display() if telling.reach in (Reach.RETURNED, Reach.TOLD) else ""
+    to = telling.name or group or telling.get_audience_display()
+    if telling.reach == Reach.UNDELIVERED:
+        return f"{to}（{telling.persons:,}名）への通知が不達"
     if telling.means == Means.MEETING:
         return f"{to}で当該事案を報告"
     if telling.means == Means.FORM and (report := re.search("[速確]報", telling.note)):
@@ -273,7 +280,8 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     rows = printed_rows.by_column([Entry(one.told_on, "", _told(one)) for one in told], BLANK)
     lines = [f"{row.when}　{row.text}" for row in rows]
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
-        lines += [incident.get_notice_exemption_display(), incident.substitute_measure]
+        number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
+        lines += [number + incident.get_notice_exemption_display(), incident.substitute_measure]
     return "\n".join(filter(None, lines))
 
 

@@ -7,9 +7,10 @@ from incidents.duties import found_heads
 from incidents.duties.coverage import Coverage, coverage_of, items_in
 from incidents.duties.facts import persons_of
 from incidents.models import Statement, StatementKind
+from incidents.statements.recipients import checked_reach
 
 
-def named_by(statement: Statement, recipients: int | None) -> Coverage:
+def named_by(statement: Statement, recipients: int | None, reach: str = "") -> Coverage:
     """The present facts, since nothing else is issued."""
     incident = statement.incident
     quantities = list(incident.quantities.filter(is_removed=False))
@@ -19,6 +20,8 @@ def named_by(statement: Statement, recipients: int | None) -> Coverage:
         typed_items = items_in(written.text) if written else []
         # `coverage` is in clear, so the words of an encrypted notice are read from it when they are needed.
         named = replace(named, items=[STAND_IN] if typed_items and statement.key_id else typed_items)
-    counted = persons_of(quantities)
-    is_partial = statement.kind == StatementKind.NOTICE and recipients and not (counted and recipients >= counted.least)
-    return replace(named, recipients=recipients) if is_partial else named
+    if statement.kind != StatementKind.NOTICE:
+        return named
+    counted, reach = persons_of(quantities), checked_reach(statement, reach, recipients)
+    is_for_all = not reach and counted and recipients and recipients >= counted.least  # as a released call means it
+    return replace(named, recipients=None if is_for_all else recipients or None, reach=reach)

@@ -5,19 +5,22 @@ Who sends it, on what basis, and the details that the Commission's form asks for
 
 from collections.abc import Sequence
 
+from django.utils import timezone
+
 from common import municipality
 from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from common.regime import Body
 from common.wareki import format_date
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
+from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
     ActorKind,
     Audience,
     Channel,
-    DutyReply,
     Incident,
+    IncidentStatus,
     Statement,
     StatementKind,
     Strand,
@@ -32,6 +35,7 @@ from printing.prose.filling import TO_FILL
 
 LAW = "law"  # the key of what stands for {law} in a layout
 UNKNOWN_YET = "調査中"
+WITHDRAWN = "取下げのため、記載事項なし"
 FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
 # No fact of the incident says these, or not all of them: a later report repeats what was typed into the last one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
@@ -87,7 +91,7 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         LAW: GUIDELINE if by_guideline else citing.in_full(str(Law(statement.law).label)),
         "report_type": _report_type(statement.kind, earlier),
         "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
-        "heads": _no_head(incident) if by_guideline else citing.heads_in_full(heads),
+        "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law),
         "occurred": incident.occurred_words,
         "discovered": _discovered(incident),
         "finder": "",
@@ -96,6 +100,11 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         "events": _events(facts),
         "contact": f"{_contact()}\n担当者　{TO_FILL}\nメール　{TO_FILL}",
     }
+    if statement.is_voluntary and not heads:
+        found |= {LAW: "", "lead": "つぎのとおり、任意の報告をします。"}
+    if incident.status == IncidentStatus.CANCELLED:
+        found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
+        found["heads"] = WITHDRAWN
     notices = [row.sent_on for row in before if row.kind == StatementKind.NOTICE and row.sent_on]
     if notices and not facts.told(Audience.PERSONS):
         found["person_response"] = "\n".join(f"{format_date(day)}　本人に文書で通知" for day in dict.fromkeys(notices))
@@ -131,11 +140,11 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
     return "新規・確報（速報を兼ねる）" if kind == StatementKind.FINAL else "新規・速報"
 
 
-def _no_head(incident: Incident) -> str:
-    codes = [head.code for head in HEADS if head.law == Law.MY_NUMBER]
-    if incident.duty_answers.filter(head__in=codes, reply=DutyReply.NO).count() == len(codes):
-        return f"報告対象事態（{citing.NUMBER_RULE}第2条各号）に該当しない漏えい等事案"
-    return f"報告対象事態（{citing.NUMBER_RULE}第2条各号）に該当するかどうかは{UNKNOWN_YET}"
+def _no_head(incident: Incident, law: str) -> str:
+    rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
+    if any(question.head.law == law for question in duties_of(incident, timezone.localdate()).unsettled):
+        return f"報告対象事態（{rule}各号）に該当するかどうかは{UNKNOWN_YET}"
+    return f"報告対象事態（{rule}各号）に該当しない漏えい等事案"
 
 
 def _discovered(incident: Incident) -> str:

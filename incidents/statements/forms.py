@@ -9,15 +9,18 @@ from django import forms
 from django.utils import timezone
 
 from common.formfields import WholeDateField
+from common.leaks import Law
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.forms.tellings import MOST_PERSONS
+from incidents.duties.scope import read_scope
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
+    Reach,
     SecondaryDamage,
     Statement,
     StatementKind,
@@ -62,6 +65,11 @@ class DraftStatementForm(CaseForm):
 
     kind = forms.ChoiceField(label="種類", choices=StatementKind)
     law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告の場合に選択します。")
+    is_voluntary = forms.BooleanField(
+        label="任意の報告",
+        required=False,
+        help_text="報告義務のない事故を、個人情報保護委員会に報告する場合に選択します。",
+    )
     paper_day = WholeDateField(
         label="書類の日付",
         widget=forms.TextInput(attrs=ECHO),
@@ -78,10 +86,10 @@ class DraftStatementForm(CaseForm):
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["law"].choices = [("", "（なし）"), *((law.value, law.label) for law in owed_laws(incident))]
-        laws = self.fields["law"].choices
-        if len(laws) == 2 and not self.initial.get("law"):
-            self.initial["law"] = laws[1][0]
+        laws = {*read_scope(incident, is_answered=True).laws, *incident.statements.values_list("law", flat=True)}
+        self.fields["law"].choices = [("", "（なし）"), *(choice for choice in Law.choices if choice[0] in laws)]
+        if len(owed := owed_laws(incident)) == 1 and not self.initial.get("law"):
+            self.initial["law"] = owed[0].value
         self.fields["paper_day"].initial = format_date(timezone.localdate())
         self.fields["token"].initial = uuid.uuid4
         others = self.fields["others"]
@@ -95,15 +103,10 @@ class DraftStatementForm(CaseForm):
         given = super().clean() or {}
         is_leak_report = given.get("kind") in LEAK_REPORTS
         if is_leak_report and not given.get("law") and "law" not in self.errors:
-            self.add_error("law", self._no_law())
+            self.add_error("law", "報告の根拠となる法律を選択してください。")
         if not is_leak_report:
             given["law"] = ""
         return given
-
-    def _no_law(self) -> str:
-        if len(self.fields["law"].choices) > 1:
-            return "報告の根拠となる法律を選択してください。"
-        return "報告対象に該当する号がありません。先に報告義務を判定してください。"
 
 
 class StatementForm(CaseForm):
@@ -317,13 +320,22 @@ class IssueForm(CaseForm):
             help_text="送付を登録したときに、送付日の日付で記録します。",
         )
         if not is_report:
+            groups, reach, number = notice_recipients(statement)
+            self.fields["reach"] = forms.ChoiceField(
+                label="通知の相手",
+                choices=[choice for choice in Reach.choices if choice[0] != Reach.UNDELIVERED],
+                required=False,
+                initial=reach,
+                widget=forms.RadioSelect if reach and (groups.reached or groups.gap) else forms.HiddenInput,
+                help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
+            )
             self.fields["persons"] = forms.IntegerField(
                 label="通知した人数",
                 required=False,
                 min_value=1,
                 max_value=MOST_PERSONS,
-                initial=notice_recipients(statement),
-                help_text="この文書を送る人数です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
+                initial=number,
+                help_text="この文書を送る人数です（空欄は全員）。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
 
     @classmethod

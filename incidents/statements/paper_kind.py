@@ -12,7 +12,8 @@ from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
-from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, Means, Statement, StatementKind, Telling
+from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
+from incidents.models.tellings import Audience, Means, Reach, Telling
 from incidents.statements import form_items, services
 from incidents.statements.changes import changes_of, dated, day_at_issue, head_facts
 from incidents.statements.recipients import notice_recipients
@@ -65,7 +66,7 @@ class Statements(PaperKind):
         services.require_ready(row, on, actor)
 
     def cautions(self, row: Any) -> Iterator[str]:
-        if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)):
+        if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)[2]):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 
     def may_go_first(self, row: Any) -> bool:
@@ -115,6 +116,8 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
         return
     note = f"{row.get_kind_display()}　{dispatch.number}".strip()  # in clear, so without a notice's number
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
+    if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
+        given["name"] = Reach(reach).label
     telling = telling or Telling(**given, **RECIPIENTS[row.kind])
     telling.told_on, telling.means = PartialDate.of(day), dispatch.way or telling.means
     telling.full_clean()

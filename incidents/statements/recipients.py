@@ -1,20 +1,37 @@
-"""To how many persons a 本人通知 goes."""
+"""To which persons a 本人通知 goes, and to how many."""
 
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from dispatches import kinds
+from dispatches.models import Dispatch
 from dispatches.services.rows import of_draft
 from incidents.duties.facts import persons_of
+from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
-from incidents.models import Statement
+from incidents.models import Reach, Statement
 
 
-def notice_recipients(statement: Statement) -> int | None:
-    """Those who are still owed one; None while the count is not exact."""
+def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
+    """The groups, which of them is offered (none for a correction), and its number while the count is exact."""
+    groups = duties_of(statement.incident, timezone.localdate()).notice.groups
     counted = persons_of(statement.incident.quantities.filter(is_removed=False))
-    if not counted or counted.least != counted.most:
-        return None
-    left = duties_of(statement.incident, timezone.localdate()).notice.gap.persons
-    if replaced := of_draft(kinds.get(Statement.PAPER_KIND), statement).replaces:
-        left = replaced.options.get("persons") or left  # a correction goes to those who had the paper
-    return left or counted.least
+    sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
+    reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
+    if replaced := _replaced(statement):  # it goes to those who had the paper
+        return groups, "", replaced.options.get("persons")
+    return groups, reach, number if counted and counted.least == counted.most else None
+
+
+def checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
+    """What a notice is issued with. Raises ValidationError for more persons than the group has."""
+    if replaced := _replaced(statement):
+        reach = (Statement.objects.get(pk=replaced.row).coverage or {}).get("reach", "")
+        return Reach.TOLD if reach and replaced.sent_on else reach
+    if why := duties_of(statement.incident, timezone.localdate()).notice.groups.why_not(reach, persons):
+        raise ValidationError({"persons": why})
+    return reach
+
+
+def _replaced(statement: Statement) -> Dispatch | None:
+    return of_draft(kinds.get(Statement.PAPER_KIND), statement).replaces

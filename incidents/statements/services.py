@@ -108,11 +108,13 @@ def draft_statement(
     token: UUID,
     actor: Actor,
     others: Iterable[Incident] = (),
+    is_voluntary: bool = False,
 ) -> Statement:
     """書類の下書き from the facts, in the layout of `paper_day`; the same `token` again gives the first one back.
 
-    `law`: of a leak report, one for whose heads the case was found to be reported. `others`: further incidents
-    that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused, AlreadySent.
+    `law`: of a leak report, one that asks for it or was reported under, unless it `is_voluntary`. `others`: further
+    incidents that a press release announces. Raises NotOwed, NotJoinable, WrongPaperDay, NoLayout, SectionRefused,
+    AlreadySent.
     """
     rules.require(actor, "draft_statement", incident)
     given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
@@ -121,12 +123,12 @@ def draft_statement(
         if incidents_of(there) != incidents:
             raise AlreadySent(there)
         return there
-    require_owed(incident, kind, law)
+    is_voluntary = require_owed(incident, kind, law, is_voluntary=is_voluntary)
     require_joinable(kind, incidents[1:])
     for one in incidents:
         rules.require(actor, "view_incident", one)
         require_known(one, paper_day)
-    row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, token=token, title="-")
+    row = Statement(**given, token=token, title="-", is_voluntary=is_voluntary)
     wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
     head = {fact.name: fact.value for fact in head_facts(row, facts)}
     row.title, row.issuer = head["title"], head["issuer"]
@@ -283,13 +285,14 @@ def issue_statement(
     means: str = "",
     persons: int | None = None,
     particulars: Particulars = NO_PARTICULARS,
+    reach: str = "",
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
     `facts_checked`: facts that changed since it was drafted are taken first. `records_telling`: the recipient of a
     速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
-    HeadsUndecided, NotApproved, MissingGlyphs.
+    HeadsUndecided, NotApproved, MissingGlyphs, ValidationError (more `persons` than the group `reach` has).
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
@@ -297,7 +300,7 @@ def issue_statement(
         row = refresh_statement(row, on=on, actor=actor)
     _require_fit(row, issued_on, on)
     if row.kind in DUTY_PAPERS:
-        row.coverage = asdict(named_by(row, persons))
+        row.coverage = asdict(named_by(row, persons, reach))
     particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
@@ -328,7 +331,7 @@ def _require_fit(row: Statement, issued_on: date, on: date) -> None:
     known = known_day(row.incident)
     if issued_on > on or (known.start and issued_on < known.start):
         raise WrongIssueDay(known, on)
-    require_owed(row.incident, row.kind, row.law)
+    row.is_voluntary = require_owed(row.incident, row.kind, row.law, is_voluntary=row.is_voluntary)
     incidents = incidents_of(row)
     require_joinable(row.kind, incidents[1:])
     for incident in incidents:
@@ -361,12 +364,15 @@ def drop_dispatch(dispatch: Dispatch, actor: Actor, action: str, reason: str) ->
 
 def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
     """For `correct_dispatch`: a paper of today with the words of `old`. Raises DomainError, OtherLayout."""
-    if old.incident.status != IncidentStatus.OPEN:
+    if old.incident.status == IncidentStatus.CANCELLED:
+        require_owed(old.incident, old.kind, old.law)
+    elif old.incident.status != IncidentStatus.OPEN:
         raise DomainError("対応中ではない事故の書類は、訂正できません。終了した事故は、先に対応中に戻してください。")
     rules.require(actor, "draft_statement", old.incident)
     require_same_sections(old, on)
     kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
     row = Statement(**kept, title=f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", paper_day=on, token=uuid4())
+    row.is_voluntary = old.is_voluntary
     if old.issuer == form_items.signer(old):
         row.issuer = form_items.signer(row)
     give_key(row)

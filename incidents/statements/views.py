@@ -72,7 +72,7 @@ class DraftStatementView(IncidentFormView):
     error_fields = {NotJoinable: "others"}
 
     def get_initial(self) -> dict[str, Any]:
-        return {name: self.request.GET.get(name, "") for name in ("kind", "law")}
+        return {name: self.request.GET.get(name, "") for name in ("kind", "law", "is_voluntary")}
 
     def get_success_message(self, result: Any) -> str:
         return "事故の内容から下書きを作成しました。"

@@ -21,6 +21,8 @@ def _office(*states: str) -> dict[Role, Grant]:
 _OWN = {Role.CLERK: own(REPORTED, OPEN), Role.HEAD: own(REPORTED, OPEN)}
 _OWN_OR_OFFICE = {**_OWN, **_office(REPORTED, OPEN)}
 _ALSO_CLOSED = {**_OWN, **_office(REPORTED, OPEN, CLOSED)}
+# A cancelled incident still withdraws its reports; the services refuse it every other paper.
+_PAPERS = _office(OPEN, CANCELLED)
 
 INCIDENTS: dict[str, Rule] = {
     "incident_list": Rule("事故の一覧", _SEE),
@@ -70,18 +72,18 @@ INCIDENTS: dict[str, Rule] = {
     "undo_incident_cancellation": Rule(
         "取り消した事故の復元", _office(CANCELLED), needs_reason=True, reverse="cancel_incident"
     ),
-    "draft_statement": Rule("書類の作成", _office(OPEN), reverse="drop_statement"),
+    "draft_statement": Rule("書類の作成", _PAPERS, reverse="drop_statement"),
     "view_statement": Rule("書類の閲覧", _SEE),
     "print_statement": Rule("書類の印刷", _SEE),
     "export_statement": Rule("書類のWord出力", _SEE),
     "copy_statement": Rule("漏えい等報告の転記", _SEE),
     "compare_statements": Rule("書類の比較", _SEE),
-    "edit_statement": Rule("書類の編集", _office(OPEN), only=EDITS),
-    "complete_statement": Rule("書類の必要事項の入力", _office(OPEN), only=EDITS),
-    "redraft_section": Rule("書類の項目の再作成", _office(OPEN), only=EDITS),
-    "issue_statement": Rule("書類の発出", _office(OPEN), final=finals.ISSUED),
+    "edit_statement": Rule("書類の編集", _PAPERS, only=EDITS),
+    "complete_statement": Rule("書類の必要事項の入力", _PAPERS, only=EDITS),
+    "redraft_section": Rule("書類の項目の再作成", _PAPERS, only=EDITS),
+    "issue_statement": Rule("書類の発出", _PAPERS, final=finals.ISSUED),
     "drop_statement": Rule(
-        "書類の取りやめ", _office(OPEN), needs_reason=True, reverse="draft_statement", caution=finals.DROPPED
+        "書類の取りやめ", _PAPERS, needs_reason=True, reverse="draft_statement", caution=finals.DROPPED
     ),
 }
 

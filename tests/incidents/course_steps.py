@@ -2,12 +2,13 @@
 
 from datetime import date
 from urllib.parse import urlsplit
+from uuid import uuid4
 
 import pytest
 from django.db import transaction
 from django.urls import resolve
 
-from common.wareki import parse
+from common.wareki import PartialDate, parse
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch
 from dispatches.services.issues import Particulars
@@ -16,7 +17,7 @@ from history.writing import SYSTEM
 from incidents.cases.services import measures, reporting, reversals
 from incidents.duties.services import duties, tellings
 from incidents.duties.standing import duties_of
-from incidents.models import DutyReply, IncidentStatus, Publication, StatementKind, StatementStatus
+from incidents.models import DutyReply, IncidentStatus, Publication, Reach, StatementKind, StatementStatus
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
 from incidents.publication.publishing import Period
@@ -30,7 +31,7 @@ from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
 from tests.incidents.factories import edited, spread
-from tests.incidents.test_statements import TODAY, complete, drafted, issued, texts
+from tests.incidents.test_statements import TODAY, complete, issued, texts
 from tests.incidents.test_steps import CLEAR
 from tests.incidents.test_steps import step as leading_step
 
@@ -42,6 +43,7 @@ PERIOD = Period(date(2024, 4, 1), date(2024, 9, 30), "令和6年度上期")
 BY = {"on": TODAY, "actor": SYSTEM}
 REASON = {"reason": WHY, "actor": SYSTEM}
 NO_YES = [False, True]
+REACHES = usually(Reach.OWED, Reach.TOLD, Reach.RETURNED)
 
 
 def in_use(name):
@@ -54,6 +56,10 @@ def statements_of(course):
 
 def is_draft(paper):
     return paper.status == StatementStatus.DRAFT
+
+
+def is_withdrawal(paper):
+    return "取り下げます" in texts(paper)["report_type"]
 
 
 def waits_for(way):
@@ -96,18 +102,19 @@ class IncidentSteps(Sending, Course):
         }
         duties.answer_duties(case, answers=answers, lock=case.lock, **BY)
 
-    @step(ground=[*NoticeExemption.values, ""])
-    def exempt_notice(self, case, ground):
-        duties.exempt_notice(case, exemption=ground, measure="公表", lock=case.lock, **BY)
-        self.memory.exempted_for = (self.memory.count, len(self.memory.items))
+    @step(ground=[*NoticeExemption.values, ""], persons=[None, 20])
+    def exempt_notice(self, case, ground, persons):
+        duties.exempt_notice(case, exemption=ground, measure="公表", persons=persons, lock=case.lock, **BY)
+        self.memory.exempted_for = (persons or self.memory.count, len(self.memory.items))
 
     @step(weight=0.3, is_serious=NO_YES)
     def settle_severity(self, case, is_serious):
         duties.settle_severity(case, is_serious=is_serious, lock=case.lock, **REASON)
 
-    @step(weight=2, kind=KINDS, law=["act", "mynumber"])
-    def draft_statement(self, case, kind, law):
-        drafted(case, kind, law if kind in LEAK_REPORTS else "", TODAY)
+    @step(weight=2, kind=KINDS, law=["act", "mynumber"], voluntary=NO_YES)
+    def draft_statement(self, case, kind, law, voluntary):
+        given = {"kind": kind, "law": law if kind in LEAK_REPORTS else "", "is_voluntary": voluntary}
+        statements.draft_statement(case, paper_day=TODAY, token=uuid4(), actor=SYSTEM, **given)
 
     @step(statements_of, is_draft, weight=0.5)
     def edit_statement(self, paper):
@@ -126,18 +133,26 @@ class IncidentSteps(Sending, Course):
         statements.drop_statement(paper, **REASON)
 
     @step(
-        statements_of, is_draft, weight=2, persons=[None, 20], checked=usually(True, False), hasty=NO_YES, later=NO_YES
+        statements_of,
+        is_draft,
+        weight=2,
+        persons=[None, 20],
+        checked=usually(True, False),
+        hasty=NO_YES,
+        later=NO_YES,
+        reach=REACHES,
     )
     @transaction.atomic  # the typing and the approval are no part of the step that may be refused
-    def issue_statement(self, paper, persons=None, checked=False, hasty=False, later=False):
+    def issue_statement(self, paper, persons=None, checked=False, hasty=False, later=False, reach=Reach.OWED):
         """Perhaps without taking the new facts first, and perhaps to some persons only."""
         if checked:
             self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
-        given = {"persons": persons, "particulars": Particulars(sends_later=later)}
+        given = {"persons": persons, "reach": reach, "particulars": Particulars(sends_later=later)}
         issued(self.approve(complete(paper), hasty), TODAY, **given)
         if paper.kind == StatementKind.NOTICE:
-            self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count)
+            is_repeat = reach == Reach.TOLD and not papers.dispatch_of(paper).replaces
+            self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count, is_repeat)
 
     def approve(self, paper, is_hasty):
         """In haste a 速報 goes first; any other paper is edited after its approval, and tried."""
@@ -181,10 +196,11 @@ class IncidentSteps(Sending, Course):
     def remove_measure(self, measure):
         measures.remove_measure(measure, actor=SYSTEM)
 
-    @step(weight=0.3)
-    def edit_tellings(self, case):
-        values = {"audience": "persons", "told_on": parse("R6.5.11"), "means": "letter", "persons": 20}
-        tellings.edit_tellings(case, values=values, **BY)
+    @step(weight=3, reach=Reach.values, persons=[20, 280, 300])
+    def edit_tellings(self, case, reach, persons):
+        values = {"audience": "persons", "told_on": PartialDate.of(TODAY), "means": "phone", "note": str(len(self.log))}
+        row = tellings.edit_tellings(case, values=values | {"persons": persons, "reach": reach}, **BY)
+        self.memory.calls[row.pk] = "、".join(self.memory.items)
 
     @step(in_use("tellings"), weight=0.3)
     def remove_telling(self, telling):
@@ -214,10 +230,10 @@ class IncidentSteps(Sending, Course):
     def undo_incident_cancellation(self, case):
         reversals.undo_incident_cancellation(case, **REASON)
 
-    @step(when=lambda case: case.status in (IncidentStatus.REPORTED, IncidentStatus.OPEN), weight=12, hasty=NO_YES)
+    @step(when=lambda case: case.status != IncidentStatus.CLOSED, weight=12, hasty=NO_YES)
     def follow_the_page(self, case, hasty):
         """Take the step that the office's page leads to. A case that is not over always has one."""
-        if case.status in (IncidentStatus.CLOSED, IncidentStatus.CANCELLED):
+        if case.status == IncidentStatus.CLOSED or (case.status == IncidentStatus.CANCELLED and not self.unwithdrawn()):
             return
         lead = leading_step(self.office.browser, case)
         assert lead is not None
@@ -236,6 +252,16 @@ class IncidentSteps(Sending, Course):
             "decide_publication": lambda: self.decide_publication(case, Publication.WITHHELD),
             "publish_incident": lambda: self.publish_incident(case),
         }[route.url_name]()
+
+    def sent(self):
+        return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
+
+    def last_reports(self):
+        return {one.law: one for one in self.sent() if one.law}
+
+    def unwithdrawn(self):
+        last = self.last_reports().items()
+        return [law for law, one in last if one.kind != StatementKind.FINAL or not is_withdrawal(one)]
 
     def enter_what_is_unknown(self, case):
         unknown = {name: False for name in CLEAR if getattr(case, name) is None}

@@ -7,14 +7,15 @@ import pytest
 
 from dispatches.models import Approval
 from history.writing import SYSTEM
-from incidents.models import Incident, IncidentStatus, Publication, StatementKind, StatementStatus
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, IncidentStatus, Publication, Reach, StatementKind, StatementStatus
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS
 from tests.courses import every_write_refused
 from tests.dispatches import desk as papers
-from tests.incidents.course_steps import ITEMS, IncidentSteps, leading_step
+from tests.incidents.course_steps import ITEMS, IncidentSteps, is_withdrawal, leading_step
 from tests.incidents.factories import reported
-from tests.incidents.test_statements import texts
+from tests.incidents.test_statements import TODAY, texts
 from tests.incidents.test_steps import CLEAR
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -23,10 +24,8 @@ pytestmark = pytest.mark.django_db
 
 FEW = "reported accept_incident answer_duties"
 MANY = "reported accept_incident edit_incident answer_duties"
-REPORTS_SENT = (
-    f"{MANY} draft_statement:kind=leak-report-prompt issue_statement:hasty=True"
-    " draft_statement:kind=leak-report-final issue_statement"
-)
+PROMPT_SENT = f"{MANY} draft_statement:kind=leak-report-prompt issue_statement:hasty=True"
+REPORTS_SENT = f"{PROMPT_SENT} draft_statement:kind=leak-report-final issue_statement"
 
 
 def _office_with_layouts():
@@ -50,6 +49,10 @@ class IncidentCourse(IncidentSteps):
         f"{FEW} edit_incident:count=40 decide_publication:way=withheld close_incident",
         f"{REPORTS_SENT} draft_statement:kind=incident-notice issue_statement:later=True record_sending close_incident",
         *(f"{REPORTS_SENT} exempt_notice:ground={ground} close_incident" for ground in NoticeExemption.values),
+        f"{REPORTS_SENT} exempt_notice:persons=20 edit_tellings:persons=280 edit_tellings:reach=undelivered"
+        " edit_tellings:reach=told edit_tellings:reach=returned close_incident",
+        f"{PROMPT_SENT} edit_incident:count=40 answer_duties follow_the_page follow_the_page close_incident",
+        f"{PROMPT_SENT} cancel_incident follow_the_page follow_the_page",
     )
     ENDS = (
         IncidentStatus.CLOSED.value,
@@ -58,12 +61,14 @@ class IncidentCourse(IncidentSteps):
         *(f"closed with {kind}" for kind in DUTY_PAPERS),
         *(f"closed with exemption {ground}" for ground in NoticeExemption.values),
         "closed without papers",
+        "withdrawn",
     )
     MEMORY = {
         "count": 40,
         "items": ITEMS[:1],
         "exempted_for": (0, 0),
         "notices": {},
+        "calls": {},
         "approved": {},
         "issued": {},
         "sent_while_open": set(),
@@ -79,13 +84,18 @@ class IncidentCourse(IncidentSteps):
         if case.status == IncidentStatus.CLOSED:
             found |= {f"closed with {one.kind}" for one in self.sent()} or {"closed without papers"}
             found.add(f"closed with exemption {case.notice_exemption}")
+        if case.status == IncidentStatus.CANCELLED and self.last_reports() and not self.unwithdrawn():
+            found.add("withdrawn")
         return found
 
     def check(self):
+        self.the_groups_add_up()
         self.new_papers_tell_the_present_facts()
         self.issued_papers_stay()
         self.issued_papers_were_approved()
         sent = {one.pk for one in self.sent()}
+        if self.case.status == IncidentStatus.CANCELLED and self.unwithdrawn():
+            assert "取下げ" in leading_step(self.office.browser, self.case).title
         if self.case.status != IncidentStatus.CLOSED:
             self.memory.sent_while_open = sent
         elif uncovered := self.uncovered_duties():
@@ -103,8 +113,22 @@ class IncidentCourse(IncidentSteps):
             assert self.take("follow_the_page"), self.tally.refusals["follow_the_page"]
         pytest.fail("the steps do not end")
 
-    def sent(self):
-        return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
+    def the_groups_add_up(self):
+        groups = duties_of(self.case, TODAY).notice.groups
+        numbers = (groups.told, groups.returned, groups.excused, groups.owed)
+        assert (sum(numbers), min(numbers) >= 0) == (self.memory.count, True)
+        assert groups.told <= self.most_told()
+
+    def most_told(self):
+        """No more can know the present items. A repeat adds nobody, but may bring its readers up to date."""
+        notices = [self.memory.notices[one.pk] for one in self.sent() if one.kind == StatementKind.NOTICE]
+        calls = self.case.tellings.in_use().exclude(reach=Reach.UNDELIVERED)
+        notices += [(self.memory.calls[one.pk], one.persons, one.reach == Reach.TOLD) for one in calls]
+        current = [
+            (persons, again) for items, persons, again in notices if all(one in items for one in self.memory.items)
+        ]
+        reached = sum(persons for _, persons, again in notices if not again)
+        return min(reached, sum(persons for persons, _ in current))
 
     def new_papers_tell_the_present_facts(self):
         for one in self.papers().filter(status=StatementStatus.ISSUED).exclude(pk__in=self.memory.issued):
@@ -138,17 +162,18 @@ class IncidentCourse(IncidentSteps):
             reports = [one for one in sent if one.law == law and (one.kind == StatementKind.FINAL or not by_head[law])]
             if not any(self.is_told_in(texts(one)) for one in reports):
                 found.append(f"report under {law}")
+        for law, last in self.last_reports().items():
+            if not self.is_told_in(texts(last)) or is_withdrawal(last):
+                found.append(f"last word under {law}")
         excuses = case.notice_exemption == "difficult" or (case.notice_exemption and not by_head["mynumber"])
-        is_excused = excuses and memory.exempted_for[0] >= memory.count and memory.exempted_for[1] >= len(memory.items)
-        notices = [memory.notices[one.pk] for one in sent if one.kind == StatementKind.NOTICE]
-        told = sum(persons for items, persons in notices if all(one in items for one in memory.items))
-        if any(by_head.values()) and not is_excused and told < memory.count:
+        excused = memory.exempted_for[0] if excuses and memory.exempted_for[1] >= len(memory.items) else 0
+        if any(by_head.values()) and self.most_told() + excused < memory.count:
             found.append("notice")
         return found
 
     def is_told_in(self, said):
         persons = int("".join(filter(str.isdecimal, said["persons"])))
-        return persons >= self.memory.count and all(one in said["data_items"] for one in self.memory.items)
+        return persons == self.memory.count and [one for one in ITEMS if one in said["data_items"]] == self.memory.items
 
 
 def test_no_order_of_steps_closes_an_incident_with_a_duty_uncovered(office):

@@ -13,7 +13,6 @@ from incidents.cases.figures import parse
 from incidents.cases.services.reporting import StillOpen, close_incident
 from incidents.cases.services.rows import count
 from incidents.cases.steps import tab_url
-from incidents.duties.coverage import Coverage, items_in, notice_gap
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
@@ -87,7 +86,7 @@ def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office
 def test_a_notice_covers_those_it_is_sent_to_and_the_next_is_offered_for_the_rest(office):
     incident = leak()
     issued(complete(drafted(incident, NOTICE)), persons=200)
-    assert duties(incident).notice.gap.persons == 100
+    assert duties(incident).notice.groups.owed == 100
     url = page("issue_statement", complete(drafted(changed(incident, "8,000名分"), NOTICE)))
     given = boxes(office, url)
     assert str(given["persons"]) == "7800"
@@ -109,24 +108,9 @@ def test_a_my_number_that_is_added_is_owed_to_everybody_under_its_own_law():
     incident = changed(with_all_papers(leak()), "300名分", has_my_number=True)
     found = duties(answered(incident, TODAY, rule43_4="yes", mynumber_4="yes"))
     assert found.notice.is_open
-    assert all(words in found.notice.gap.words for words in ("個人番号", "番号法"))
+    assert all(words in found.notice.groups.gap for words in ("個人番号", "番号法"))
     assert [(one.law, one.words) for one in found.follow_ups] == [("act", "追加された項目（個人番号）")]
     assert {one.law for one in found.running} == {"mynumber"}
-
-
-@pytest.mark.parametrize(
-    ("counts", "items", "words"),
-    [
-        ({"名分": 250}, "住所・氏名等", ""),
-        ({"名分": 300, "世帯": 120}, "氏名および現住所", ""),
-        ({"名分": 301}, "氏名", "残りの1名分"),
-        ({"世帯": 900}, "氏名", "残りの900世帯"),
-        ({"名分": 300}, "氏名、住所、家族の氏名、口座番号", "追加された項目（家族の氏名、口座番号）"),
-    ],
-)
-def test_only_more_persons_or_items_leave_a_gap(counts, items, words):
-    notice = Coverage({"名分": 300}, ["氏名", "住所"])
-    assert notice_gap([notice], Coverage(counts, items_in(items)), []).words == words
 
 
 def test_an_exemption_holds_for_the_count_that_it_was_decided_for():
@@ -143,7 +127,7 @@ def test_an_exemption_holds_for_the_count_that_it_was_decided_for():
 def test_a_notice_that_left_the_items_open_is_owed_again_once_they_are_known():
     notice = issued(reworded(complete(drafted(leak(data_items=""), NOTICE)), data_items="調査中"))
     assert not duties(notice.incident).notice.is_open
-    assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.gap.words == "追加された項目（氏名）"
+    assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.groups.gap == "追加された項目（氏名）"
 
 
 def test_a_draft_takes_the_new_facts_and_keeps_what_was_typed(office):
@@ -249,9 +233,4 @@ def test_a_notice_names_the_my_number_that_was_found_after_its_drafting():
     notice = complete(drafted(leak(), NOTICE))
     incident = changed(notice.incident, "300名分", has_my_number=True)
     assert texts(issued(notice, facts_checked=True))["data_items"] == "氏名、住所、個人番号"
-    assert duties(incident).notice.gap.words == ""
-
-
-def test_a_count_that_grows_with_an_item_is_named_too():
-    gap = notice_gap([Coverage({"名分": 300}, ["氏名"])], Coverage({"名分": 500}, ["氏名", "口座"]), [])
-    assert gap.words == "追加された項目（口座）、増加した200名分"
+    assert duties(incident).notice.groups.gap == ""

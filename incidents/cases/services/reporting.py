@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.utils import timezone
 
 from common.wareki import BLANK, PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
@@ -168,6 +169,7 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
     if missing:
         raise StillOpen(missing)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
+    incident.ended_on = on
     incident.full_clean()
     return incident.save_as(actor, action="close_incident")
 
@@ -182,7 +184,7 @@ def missing_facts(incident: Incident, *, has_figures: bool, has_departments: boo
 def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Incident:
     """終了の取消し: something more became known. Raises ReasonRequired."""
     incident = locked(incident, actor, "reopen_incident")
-    incident.status, incident.closed_under = IncidentStatus.OPEN, ""
+    incident.status, incident.closed_under, incident.ended_on = IncidentStatus.OPEN, "", None
     incident.full_clean()
     return incident.save_as(actor, action="reopen_incident", reason=reason)
 
@@ -195,7 +197,7 @@ def cancel_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
         raise ReasonRequired(rules.RULES["cancel_incident"].label)
     if incident.spreads.filter(status=SpreadStatus.OPEN).exists():
         raise StillAsked
-    incident.status, incident.cancel_reason = IncidentStatus.CANCELLED, reason
+    incident.status, incident.cancel_reason, incident.ended_on = IncidentStatus.CANCELLED, reason, timezone.localdate()
     incident.full_clean()
     return incident.save_as(actor, action="cancel_incident", reason=reason)
 

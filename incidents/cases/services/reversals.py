@@ -43,5 +43,6 @@ def undo_incident_cancellation(incident: Incident, *, reason: str, actor: Actor)
         raise NotUndoable("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")
     before = incident.history.exclude(status=IncidentStatus.CANCELLED).order_by("history_id").last()
     incident.status, incident.cancel_reason = before.status if before else IncidentStatus.OPEN, ""
+    incident.ended_on = None
     incident.full_clean()
     return incident.save_as(actor, action="undo_incident_cancellation", reason=reason)

@@ -78,6 +78,9 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     )
     if papers:
         tabs["statements"] += f" {len(papers)}"
+    is_over = incident.status == IncidentStatus.CANCELLED and not any(row.law and row.sent_on for row in papers)
+    if is_over:  # there is no report to withdraw
+        may.discard("draft_statement")
     occurred = incident.occurred_on
     context: dict[str, Any] = {
         "incident": incident,
@@ -86,7 +89,7 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
         "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],
         "year_label": fiscal_year.label(fiscal_year.of_span(occurred.start, occurred.end)) if occurred.start else "",
     }
-    if tab == "steps" and incident.status != IncidentStatus.CANCELLED:
+    if tab == "steps" and not is_over:
         today = timezone.localdate()
         duties = duties_of(incident, today)
         context |= {"duties": duties, "steps": Progress(incident, duties, papers, policy_on(today), may).steps()}

@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from common.municipality import localize_lazy
 from common.validators import reason_text
 from incidents.duties.asking import Question
+from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
 from web.forms import CaseForm, area
@@ -115,6 +116,13 @@ class ExemptNoticeForm(CaseForm):
         help_text="個人情報の保護に関する法律第68条第2項ただし書の各号です。番号法第29条の4第2項の通知と、"
         "病院・診療所の通知（法第26条第2項）は、第2号では省略できません。",
     )
+    persons = forms.IntegerField(
+        label="通知しない本人の数",
+        required=False,
+        min_value=1,
+        max_value=MOST_PERSONS,
+        help_text="住所が不明な本人など、一部の本人に通知しない場合に、その合計を入力します。空欄の場合は、通知していない全員が対象です。",
+    )
     measure = forms.CharField(
         label="本人への通知に代わる措置",
         required=False,
@@ -129,6 +137,7 @@ class ExemptNoticeForm(CaseForm):
         """What the boxes show."""
         return {
             "exemption": incident.notice_exemption,
+            "persons": incident.exempt_persons,
             "measure": incident.substitute_measure,
             "lock": incident.lock,
         }

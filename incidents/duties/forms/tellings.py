@@ -11,7 +11,7 @@ from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
-from incidents.models import Audience, Means, Telling
+from incidents.models import Audience, Means, Reach, Telling
 from web.forms import CaseForm, area
 
 MOST_PERSONS = 999_999_999
@@ -40,6 +40,14 @@ class EditTellingForm(CaseForm):
     persons = forms.IntegerField(
         label="通知した人数", required=False, min_value=1, max_value=MOST_PERSONS, help_text="本人などに通知した場合"
     )
+    reach = forms.ChoiceField(
+        label="本人通知の区分",
+        choices=[*Reach.choices, ("", "数えない（通知文の行は、発出時の人数で数える）")],
+        required=False,
+        initial=Reach.OWED,
+        help_text="相手が本人で、概要、項目、原因、二次被害などを伝えた場合に、人数を数えます。謝罪のみの連絡とホームページへの掲載は数えません。"
+        "発出した通知文は、改めて登録しません。",
+    )
     asked = forms.CharField(
         label="依頼事項",
         required=False,
@@ -57,19 +65,22 @@ class EditTellingForm(CaseForm):
     @classmethod
     def of(cls, row: Telling) -> dict[str, Any]:
         """What the boxes show."""
-        return {name: getattr(row, name) for name in TELLING_FIELDS} | {"lock": stamp(row)}
+        return {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach")} | {"lock": stamp(row)}
+
+    def _values(self) -> dict[str, Any]:
+        """A released POST has no `reach`."""
+        return {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, *({"reach"} & self.data.keys()))}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = self.cleaned_data
-        values = {name: given[name] for name in TELLING_FIELDS}
-        return {"values": values, "on": self.on, "lock": given["lock"]}
+        return {"values": self._values(), "on": self.on, "lock": self.cleaned_data["lock"]}
 
 
 class TellingForm(EditTellingForm):
     """報告・通知先の登録."""
 
     lock = None  # type: ignore[assignment]
+    seen = forms.IntegerField(widget=forms.HiddenInput, required=False, min_value=0, max_value=MOST_PERSONS)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -79,5 +90,4 @@ class TellingForm(EditTellingForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        values = {name: given[name] for name in TELLING_FIELDS}
-        return {"values": values, "on": self.on, "letter": given["letter"]}
+        return {"values": self._values(), "on": self.on, "letter": given["letter"], "seen": given["seen"] or 0}

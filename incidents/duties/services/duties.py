@@ -3,11 +3,13 @@
 from collections.abc import Mapping
 from datetime import date
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents.cases.services.rows import locked
+from incidents.duties.groups import EXCUSED
 from incidents.duties.severity import by_the_facts
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, Incident
@@ -71,17 +73,23 @@ def _suggestions(incident: Incident, answers: Mapping[str, tuple[DutyReply, str]
 
 
 @transaction.atomic
-def exempt_notice(incident: Incident, *, exemption: str, measure: str, lock: int, on: date, actor: Actor) -> Incident:
+def exempt_notice(
+    incident: Incident, *, exemption: str, measure: str, lock: int, on: date, actor: Actor, persons: int | None = None
+) -> Incident:
     """本人に通知しない場合: the ground and what is done in its place; without a ground it is taken back.
 
-    Raises StaleEdit, NoticeNotOwed, ValidationError (a difficult notice without a measure in its place).
+    `persons`: how many it covers; None for all who are not yet told. Raises StaleEdit, NoticeNotOwed, ValidationError
+    (a difficult notice without a measure in its place, more persons than are left).
     """
     incident = locked(incident, actor, "exempt_notice")
     incident.check_lock(lock)
-    if exemption and not duties_of(incident, on).notice.articles:
+    notice, persons = duties_of(incident, on).notice, persons if exemption else None
+    if exemption and not notice.articles:
         raise NoticeNotOwed
+    if why := notice.groups.why_not(EXCUSED, persons):
+        raise ValidationError({"persons": why})
     incident.notice_exemption, incident.substitute_measure = exemption, measure if exemption else ""
-    incident.exemption_decided_on = on
+    incident.exemption_decided_on, incident.exempt_persons = on, persons
     incident.full_clean()
     return incident.save_as(actor, action="exempt_notice")
 

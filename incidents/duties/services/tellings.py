@@ -14,8 +14,9 @@ from history.errors import ReasonRequired
 from history.writing import Actor
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
+from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
-from incidents.models import Incident, Telling
+from incidents.models import Audience, Incident, Means, Reach, Telling
 from organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
@@ -23,20 +24,31 @@ TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", 
 
 @transaction.atomic
 def edit_tellings(
-    incident: Incident, *, values: Mapping[str, Any], on: date, actor: Actor, letter: Upload | None = None
+    incident: Incident,
+    *,
+    values: Mapping[str, Any],
+    on: date,
+    actor: Actor,
+    letter: Upload | None = None,
+    seen: int = 0,
 ) -> Telling:
     """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
 
-    The same again (two clicks) gives the first back. Raises ValidationError (told before there was anything to tell,
-    or on a day to come), FileRefused.
+    `values` may name a `reach`; else persons who are told are taken to be owed ones. The same again (two clicks) gives
+    the first back, unless the user has `seen` the rows up to its key. Raises ValidationError (told before there was
+    anything to tell, or on a day to come; more persons than the group has), FileRefused.
     """
     incident = locked(incident, actor, "edit_tellings")
-    row = Telling(incident=incident, **values)
+    row = Telling(incident=incident, **{"reach": Reach.OWED, **values})
     _check(row, on)
     row.full_clean()
-    for there in incident.tellings.in_use().select_related("letter"):
+    for there in incident.tellings.in_use().filter(pk__gt=seen).select_related("letter"):
         if _is_same(there, row, letter):
             return there
+    if "reach" in values and row.reach and duties_of(incident, on).notice.articles:
+        groups = duties_of(incident, min(row.told_on.end or on, on)).notice.groups
+        if why := groups.why_not(row.reach, row.persons):
+            raise ValidationError({"persons": why})
     if letter is not None:
         row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
     return row.save_as(actor, action="edit_tellings")
@@ -47,6 +59,8 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_telling")
     check_stamp(row, lock)
+    if values.get("reach") == Reach.UNDELIVERED != row.reach:
+        raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
@@ -68,11 +82,15 @@ def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:
     """Whether a telling that stands says the same, with the same letter."""
     digest = there.letter.digest if there.letter else None
     same_letter = digest == (digest_of(letter.content) if letter else None)
-    return same_letter and all(getattr(there, name) == getattr(row, name) for name in TELLING_FIELDS)
+    return same_letter and all(getattr(there, name) == getattr(row, name) for name in (*TELLING_FIELDS, "reach"))
 
 
 def _check(row: Telling, on: date) -> None:
     """Nothing is told before it happened or was known, nor before the day has come (ValidationError)."""
+    if row.reach == Reach.UNDELIVERED and not (row.persons and row.audience == Audience.PERSONS):
+        raise ValidationError({"persons": "不達は、相手を「本人」にして、届かなかった人数を入力してください。"})
+    if row.audience != Audience.PERSONS or not row.persons or row.means == Means.WEB:
+        row.reach = ""  # a posting is a substitute measure at most
     incident = row.incident
     told = row.told_on
     for label, day in (("発生日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):

@@ -42,6 +42,9 @@ class ExemptNoticeView(IncidentFormView):
     service = services.exempt_notice
     heading = "本人に通知しない場合"
 
+    def get_explanation(self) -> str:
+        return str(duties_of(self.object, self.today).notice.groups)
+
 
 class SettleSeverityView(IncidentFormView):
     form_class = SettleSeverityForm

@@ -8,6 +8,7 @@ from common.views import as_of
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
+from incidents.duties.standing import duties_of
 from incidents.models import Incident
 from web.forms import ReasonForm
 
@@ -28,7 +29,12 @@ class EditTellingsView(IncidentFormView):
     template_name = "incidents/edit_tellings.html"
 
     def get_initial(self) -> dict[str, Any]:
-        return {}  # the form's `of` is for a 知らせ, not for the case
+        last = self.object.tellings.order_by("pk").last()  # the form's `of` is for a 知らせ, not for the case
+        return {"audience": self.request.GET.get("audience"), "seen": last.pk if last else 0}
+
+    def get_explanation(self) -> str:
+        notice = duties_of(self.object, self.today).notice
+        return f"本人への通知：{notice.remainder}" if notice.articles else ""
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return tellings_panel(self.request, self.object)

@@ -1,0 +1,98 @@
+"""本人通知の内訳: the persons of an incident in groups, counted from notices, tellings and the exemption."""
+
+import sys
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from common.leaks import Law
+from incidents.duties.coverage import Coverage, growth, in_words, unnamed
+from incidents.models import Reach
+from incidents.models.quantities import PERSONS
+
+EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
+
+
+@dataclass(frozen=True)
+class Groups:
+    """`told`, `returned`, `excused` and `owed` add up to `total`, which is None while no 名分 is known.
+
+    `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
+    """
+
+    total: int | None = None
+    told: int = 0
+    returned: int = 0
+    excused: int = 0
+    owed: int = 0
+    reached: int = 0
+    is_met: bool = False
+    gap: str = ""
+
+    def __str__(self) -> str:
+        parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, "未通知": self.owed}
+        words = "、".join(f"{label}{number:,}人" for label, number in parts.items() if number)
+        return f"本人{self.total:,}人のうち、{words}。" if self.total else "本人の数（名分）は未確定です。"
+
+    def why_not(self, reach: str, persons: int | None) -> str:
+        """A sentence where a new entry names more persons than its group has."""
+        rooms: dict[str, int] = dict.fromkeys([Reach.TOLD, Reach.UNDELIVERED], self.reached)
+        room = (rooms | {Reach.RETURNED: self.returned}).get(reach, self.owed + self.returned + self.excused)
+        if not (self.total and reach and persons) or persons <= room:
+            return ""
+        return (
+            f"対象となる本人は{room:,}人のため、{persons:,}人は登録できません。{self}"
+            "人数と区分を確認してください。本人の数が増えた場合は、先に事故の件数・人数を編集してください。"
+        )
+
+
+def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool) -> Groups:
+    """`entries`: in the order of time. `is_bounded`: the count has an upper limit, so numbers alone can meet it."""
+    total, groups = now.counts.get(PERSONS), Groups()
+    is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
+    for one in entries:
+        # An entry covers no more than were counted then. Another unit that has not grown counted the same persons.
+        uncounted = 0 if growth(one.counts, now.counts) else total or 0
+        whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
+        groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
+    if total:  # after the count fell, nobody knows who left it: those whose letter came back are taken to remain
+        returned = min(groups.returned, total)
+        told = min(groups.told, total - returned)
+        excused = min(groups.excused, total - returned - told)
+        groups = Groups(total, told, returned, excused, total - returned - told - excused, min(groups.reached, total))
+    entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
+    current = [one for one in entries if not unnamed(one, now, laws)]
+    named = {unit: max(one.counts.get(unit, 0) for one in current) for each in current for unit in each.counts}
+    left = growth(named | ({PERSONS: total} if total else {}), now.counts)
+    if persons := groups.owed + groups.returned:
+        left = {PERSONS: persons}
+    # A notice of an earlier release has no `reach`, and stood for everybody where the count was open.
+    is_for_all = any(not one.reach or (one.reach in (Reach.OWED, EXCUSED) and not one.recipients) for one in current)
+    if not left and (is_bounded or is_for_all):
+        return replace(groups, is_met=True)
+    notices = [one for one in entries if one.reach != EXCUSED]
+    if notices and not groups.told and (lacking := unnamed(notices[-1], now, laws)):
+        more = in_words(growth(notices[-1].counts, now.counts))
+        return replace(groups, gap=f"{lacking}、増加した{more}" if more else lacking)
+    return replace(groups, gap=f"残りの{in_words(left) or '本人（人数不明）'}" if entries else "")
+
+
+def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:
+    """After one entry. One without a number is for its whole group; one that lacks present items tells nobody."""
+    told, returned, excused, reached = groups.told, groups.returned, groups.excused, groups.reached
+    number = whole if entry.recipients is None else entry.recipients
+    if entry.reach == Reach.UNDELIVERED:
+        return replace(groups, told=max(told - number, 0), returned=returned + number, reached=max(reached - number, 0))
+    if entry.reach == Reach.TOLD:
+        return replace(groups, told=max(told, min(number, reached))) if is_current else groups
+    number += returned + excused if entry.recipients is None else 0
+    owed = 0 if entry.reach == Reach.RETURNED else max(whole - told - returned - excused, 0)
+    if entry.reach == EXCUSED:
+        number = min(number, excused + returned + owed) if is_current else 0
+        return replace(groups, returned=max(returned - max(number - excused, 0), 0), excused=number)
+    of_owed = min(number, owed)
+    of_returned = min(number - of_owed, returned)
+    is_spared = entry.reach == Reach.RETURNED or (keeps_excused and not entry.recipients)
+    of_excused = 0 if is_spared else min(number - of_owed - of_returned, excused)
+    number = of_owed + of_returned + of_excused
+    groups = replace(groups, returned=returned - of_returned, reached=max(reached, min(reached + number, whole)))
+    return replace(groups, told=told + number, excused=excused - of_excused) if is_current else groups

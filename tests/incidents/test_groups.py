@@ -1,0 +1,200 @@
+"""本人通知 counts people: told, returned, excused and owed add up to the whole."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from common.wareki import PartialDate
+from dispatches.services.afterwards import correct_dispatch
+from dispatches.services.issues import Particulars
+from history.writing import SYSTEM
+from incidents.cases.services.reporting import StillOpen, close_incident
+from incidents.duties.coverage import Coverage, items_in
+from incidents.duties.groups import groups_of
+from incidents.duties.services.tellings import edit_tellings, remove_telling
+from incidents.models import Telling
+from tests.dispatches.desk import dispatch_of
+from tests.incidents.factories import answered, known, sent
+from tests.incidents.pages import boxes
+from tests.incidents.test_present_facts import FINAL, NOTICE, PROMPT, _office_with_layouts, changed, duties, leak
+from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued, page, texts
+from tests.incidents.test_steps import CLEAR, listed
+from tests.wards import shared
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+
+_rows, office = shared(_office_with_layouts)
+
+
+def numbers(incident):
+    groups = duties(incident).notice.groups
+    return groups.told, groups.returned, groups.excused, groups.owed
+
+
+def reported_to_the_commission(incident):
+    for kind in (PROMPT, FINAL):
+        sent(incident, kind, KNOWN, law="act")
+    return incident
+
+
+def told(incident, persons, day=KNOWN, **values):
+    given = {"audience": "persons", "told_on": PartialDate.of(day), "means": "phone", "persons": persons} | values
+    return edit_tellings(incident, values=given, on=TODAY, actor=SYSTEM)
+
+
+def post(office, url, **typed):
+    return office.post(url, boxes(office, url) | typed)
+
+
+def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
+    incident = reported_to_the_commission(leak("120名分"))
+    issued(complete(drafted(incident, NOTICE)), persons=60, records_telling=True)
+    url = page("issue_statement", complete(drafted(incident, NOTICE)))
+    assert "通知済みの本人" in office.get(url).text
+    assert "対象となる本人は60人" in post(office, url, persons="61", reach="told").text
+    assert post(office, url, persons="60", reach="told", number_checked="on").status_code == 303
+    assert numbers(incident) == (60, 0, 0, 60)
+    assert "通知済み60人、未通知60人" in listed(office, incident)["本人への通知"].note
+    with refused(StillOpen, match="残りの60名分"):
+        close_incident(incident, on=TODAY, actor=SYSTEM)
+    assert "通知済みの本人（60名）に通知" in texts(drafted(incident, FINAL, "act", TODAY))["person_response"]
+    # A paper's own line corrects what was said at its issue.
+    line = reverse("edit_telling", args=[incident.pk, incident.tellings.last().pk])
+    assert post(office, line, reach="undelivered").status_code == 422
+    assert post(office, line, reach="owed", persons="50").status_code == 303
+    assert numbers(incident) == (110, 0, 0, 10)
+
+
+def test_d2_persons_told_at_a_visit_are_told(office):
+    incident = known(cause="確認不足", **CLEAR | {"has_special_care": True})
+    incident = reported_to_the_commission(answered(incident, KNOWN, rule43_1="yes"))
+    url = listed(office, incident)["本人への通知"].links[0].url
+    visit = {"told_on": "R6.5.11", "means": "visit", "persons": "1", "note": "概要、項目、原因を説明"}
+    assert "対象となる本人は2人" in post(office, url, **visit | {"persons": "3"}).text
+    form = boxes(office, url) | visit
+    assert [office.post(url, form).status_code for _click in range(2)] == [303, 303]
+    assert numbers(incident) == (1, 0, 0, 1)
+    assert post(office, url, **visit).status_code == 303  # the same words from a new page are the next person
+    assert listed(office, incident)["本人への通知"].done
+    assert close_incident(incident, on=TODAY, actor=SYSTEM).status == "closed"
+
+
+def test_d4_an_exemption_covers_its_number(office):
+    incident = reported_to_the_commission(leak("120名分"))
+    url, given = reverse("exempt_notice", args=[incident.pk]), {"exemption": "difficult", "measure": "公表"}
+    assert "対象となる本人は120人" in post(office, url, **given, persons="121").text
+    assert post(office, url, **given, persons="10").status_code == 303
+    assert numbers(incident) == (0, 0, 10, 110)
+    with refused(StillOpen, match="残りの110名分"):
+        close_incident(incident, on=TODAY, actor=SYSTEM)
+    sent(incident, NOTICE, TODAY)
+    assert (numbers(incident), duties(incident).open_points) == ((110, 0, 10, 0), [])
+    told(incident, 5, TODAY, reach="undelivered")
+    assert (numbers(incident), duties(incident).notice.is_open) == ((105, 5, 10, 0), True)
+    assert post(office, url, persons="15").status_code == 303
+    assert (numbers(incident), duties(incident).open_points) == ((105, 0, 15, 0), [])
+    incident.refresh_from_db()
+    said = texts(drafted(incident, FINAL, "act", TODAY))["person_response"]
+    assert ("本人（5名）への通知が不達" in said, "15名：本人への通知が困難" in said) == (True, True)
+
+
+def test_a_correction_goes_to_those_who_had_the_paper_and_they_stay_told_meanwhile():
+    first = issued(complete(drafted(leak("120名分"), NOTICE)), persons=60, reach="owed")
+    correction = complete(correct_dispatch(dispatch_of(first), on=TODAY, actor=SYSTEM))
+    issued(correction, TODAY, persons=60, particulars=Particulars(sends_later=True))
+    assert numbers(first.incident) == (60, 0, 0, 60)
+    correction.refresh_from_db()
+    assert correction.coverage["reach"] == "told"
+
+
+def test_only_a_telling_that_reaches_a_number_of_persons_counts_and_from_its_day():
+    incident = leak("120名分")
+    for persons, values in ((None, {}), (9, {"means": "web"}), (9, {"audience": "police"}), (9, {"reach": ""})):
+        told(incident, persons, **values)
+    stored = Telling(incident=incident, audience="persons", told_on=PartialDate.of(KNOWN), persons=120)
+    stored.save_as(SYSTEM, action="edit_tellings")  # as an earlier release left it
+    assert numbers(incident) == (0, 0, 0, 120)
+    call = told(incident, 130, KNOWN + timedelta(2))  # a released call is not refused
+    assert numbers(incident) == (120, 0, 0, 0)
+    with refused(ValidationError, match="対象となる本人は0人"):
+        told(incident, 5, KNOWN + timedelta(1), reach="undelivered")
+    assert numbers(changed(incident, "150名分")) == (120, 0, 0, 30)
+    assert numbers(changed(incident, "150名分", data_items="氏名、住所、口座番号")) == (0, 0, 0, 150)
+    assert numbers(changed(incident, "80名分", data_items="氏名、住所")) == (80, 0, 0, 0)
+    remove_telling(call, reason="誤り", actor=SYSTEM)
+    assert numbers(incident) == (0, 0, 0, 80)
+
+
+def test_a_telling_counts_before_the_count_is_known():
+    incident = leak("")
+    told(incident, 50)
+    assert duties(incident).notice.groups.gap == "残りの本人（人数不明）"
+    assert numbers(changed(incident, "120名分")) == (50, 0, 0, 70)
+
+
+def entry(words):
+    """「owed:60」; 「owed:60:80」 while 80 were counted; 「owed:60:old」 before an item was added."""
+    reach, number, then = [*words.split(":"), "", ""][:3]
+    counts = {} if then == "unknown" else {"名分": int(then) if then.isdecimal() else 120}
+    items = ["氏名"] if then == "old" else ["氏名", "住所"]
+    return Coverage(counts, items, recipients=int(number) if number else None, reach=reach)
+
+
+@pytest.mark.parametrize(
+    ("entries", "total", "expected"),
+    [
+        ("owed:60 owed:60", 120, (120, 0, 0, 0)),
+        ("owed:100 owed:100", 200, (120, 0, 0, 80)),
+        ("owed:60 told", 120, (60, 0, 0, 60)),
+        ("owed:60:old told:60", 120, (60, 0, 0, 60)),
+        ("owed:60:old told:30 told:30", 120, (30, 0, 0, 90)),
+        ("owed owed undelivered:5", 120, (115, 5, 0, 0)),
+        ("owed undelivered:5 told", 120, (115, 5, 0, 0)),
+        ("owed undelivered:5 owed:3", 120, (118, 2, 0, 0)),
+        ("owed:60 undelivered:5 returned", 120, (60, 0, 0, 60)),
+        ("owed undelivered:5", 80, (75, 5, 0, 0)),
+        ("owed undelivered:5 excused:5:80", 80, (80, 0, 0, 0)),
+        ("owed:60", 80, (60, 0, 0, 20)),
+        ("excused:10 owed:110 owed:3", 120, (113, 0, 7, 0)),
+        ("excused owed:110 undelivered:5", 120, (105, 5, 10, 0)),
+        ("owed:60 excused", 150, (60, 0, 60, 30)),
+        ("excused:10 owed excused:0", 120, (110, 0, 0, 10)),
+        ("excused:10 owed undelivered:5 excused:10", 120, (105, 5, 10, 0)),
+        ("excused::old", 120, (0, 0, 0, 120)),
+        ("owed::unknown", 120, (0, 0, 0, 120)),
+        ("owed:50:unknown undelivered:5:unknown owed:20:unknown", 120, (65, 5, 0, 50)),
+    ],
+)
+def test_the_groups_add_up(entries, total, expected):
+    now = Coverage({"名分": total}, ["氏名", "住所"])
+    groups = groups_of([entry(one) for one in entries.split()], now, [], is_bounded=True)
+    assert (groups.told, groups.returned, groups.excused, groups.owed) == expected
+    assert groups.is_met == (not expected[1] and not expected[3])
+
+
+@pytest.mark.parametrize(
+    ("entries", "is_met"),
+    [("owed:50", False), (":50", True), ("owed", True), ("owed:50 excused", True), ("owed undelivered:1", False)],
+)
+def test_while_the_count_is_open_only_an_entry_for_everybody_meets_the_duty(entries, is_met):
+    found = [entry(f"{one}{':' * (2 - one.count(':'))}unknown") for one in entries.split()]
+    assert groups_of(found, Coverage({}, ["氏名"]), [], is_bounded=False).is_met is is_met
+
+
+@pytest.mark.parametrize(
+    ("counts", "items", "words"),
+    [
+        ({"名分": 250}, "住所・氏名等", ""),
+        ({"名分": 300, "世帯": 120}, "氏名および現住所", ""),
+        ({"名分": 301}, "氏名", "残りの1名分"),
+        ({"世帯": 900}, "氏名", "残りの900世帯"),
+        ({"名分": 300}, "氏名、住所、家族の氏名、口座番号", "追加された項目（家族の氏名、口座番号）"),
+        ({"名分": 500}, "氏名、住所、口座", "追加された項目（口座）、増加した200名分"),
+    ],
+)
+def test_only_more_persons_or_items_leave_a_gap(counts, items, words):
+    notice = Coverage({"名分": 300}, ["氏名", "住所"])
+    assert groups_of([notice], Coverage(counts, items_in(items)), [], is_bounded="名分" in counts).gap == words

@@ -13,6 +13,7 @@ from disclosures.appeals.rules import not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.steps import steps_of
+from disclosures.deadlines.notices import deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.models import (
@@ -44,13 +45,13 @@ class OnOfficeDays(TaskSource):
 @register
 class RequestsToDecide(OnOfficeDays):
     code, title, order = "requests", "処理中の開示等請求", 20
-    actions = ("decide_request",)
+    actions = ("notify_outcome",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
     due, day_label, button, place = "due_on", "期限", "対応", Place.CLOCK
     calendar = Calendar("requests", "開示等請求の決定", 20)
     related, memo = ["requester_kind"], code
     ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
-    queryset = DisclosureRequest.objects.running()
+    queryset = DisclosureRequest.objects.filter(deadline_runs())
 
     def read(self, rows: Any) -> QuerySet:
         return super().read(rows.with_statutory_maximum())

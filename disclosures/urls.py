@@ -38,6 +38,7 @@ urlpatterns = [
             terms.TakeBackRequestCorrectionView.as_view(),
             name="take_back_request_correction",
         ),
+        path("<int:pk>/corrections/<int:row>/days/", terms.RescheduleView.as_view(), name="reschedule_correction"),
         path("<int:pk>/fee/", fees.RecordRequestFeeView.as_view(), name="record_request_fee"),
         path("<int:pk>/extend/", terms.ExtendRequestView.as_view(), name="extend_request"),
         path("<int:pk>/mass/", terms.NotifyMassView.as_view(), name="notify_mass"),
@@ -103,6 +104,11 @@ urlpatterns += in_menu(
     path("<int:pk>/third-parties/new/", afterwards.AskThirdPartyView.as_view(), name="ask_third_party"),
     path(
         "<int:pk>/third-parties/<int:row>/answer/", afterwards.AnswerThirdPartyView.as_view(), name="answer_third_party"
+    ),
+    path(
+        "<int:pk>/third-parties/<int:row>/days/",
+        terms.RescheduleView.as_view(rows="third_parties"),
+        name="reschedule_hearing",
     ),
     path("<int:pk>/third-parties/<int:row>/tell/", afterwards.TellThirdPartyView.as_view(), name="tell_third_party"),
     path(

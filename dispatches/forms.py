@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.validators import reason_text
@@ -69,6 +70,12 @@ class SendingForm(StepForm):
     def __init__(self, *args: Any, ways: Sequence[str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["way"] = _way(ways)
+
+
+class ReturnForm(StepForm):
+    """返戻の登録."""
+
+    returned_on = _day("返戻日", initial=timezone.localdate)
 
 
 class RecordApprovalForm(StepForm):

@@ -42,6 +42,7 @@ class PaperKind:
     ways         how it is sent, the usual way first; none for what is published, and not in the register
     refresh_action     the rule of the button that takes the new facts
     is_dated_at_issue  whether it has `set_day`
+    is_resent_as_new   whether a paper that came back is drafted again, because it bears an address and periods
     """
 
     code: str
@@ -54,7 +55,7 @@ class PaperKind:
     ways: Sequence[str] = ()
     can_be_corrected = False
     refresh_action = "refresh_dispatch"
-    is_dated_at_issue = False
+    is_dated_at_issue = is_resent_as_new = False
 
     def key_of(self, row: Any) -> int:
         """What `Dispatch.row` holds."""

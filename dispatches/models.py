@@ -86,6 +86,9 @@ class Way(models.TextChoices):
 
 IN_FORCE = (Status.ISSUED, Status.SENT)
 OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
+# The stage of a paper that came back (返戻). Its status is ISSUED again, so it counts as unsent everywhere.
+UNDELIVERED = "undelivered"
+IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
 
 
 class DispatchQuerySet(TrackedQuerySet):
@@ -133,6 +136,8 @@ class Dispatch(DepartmentScoped, SealableRow):
     issued_on = models.DateField("発出日", null=True, blank=True)
     sent_on = models.DateField("送付日", null=True, blank=True)
     way = models.CharField("送付の方法", max_length=10, choices=Way, blank=True)
+    # Each posting that came back, the oldest first: `sent_on`, `way` and `returned_on`.
+    returns = models.JSONField("返戻", default=list, blank=True, editable=False)
     replaces = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="corrections", verbose_name="訂正する書類"
     )
@@ -199,8 +204,25 @@ class Dispatch(DepartmentScoped, SealableRow):
         return None if self.status == Status.CANCELLED else self.sent_on
 
     @property
+    def returned_days(self) -> list[tuple[date, date]]:
+        """Of each posting that came back, the day on which it left and that of its return."""
+        return [(date.fromisoformat(one["sent_on"]), date.fromisoformat(one["returned_on"])) for one in self.returns]
+
+    @property
+    def return_note(self) -> str:
+        """The same in words."""
+        return "、".join(f"{format_date(out)}送付、{format_date(back)}返戻" for out, back in self.returned_days)
+
+    @property
+    def is_returned(self) -> bool:
+        """Whether its last posting came back, also if another paper has replaced it since."""
+        return bool(self.returns) and self.sent_on is None
+
+    @property
     def stage(self) -> str:
-        """The approval of a draft, else the status."""
+        """The approval of a draft, else the status, or UNDELIVERED."""
+        if self.status == Status.ISSUED and self.returns:
+            return UNDELIVERED
         return (self.approval or self.status) if self.status == Status.DRAFT else self.status
 
     @property

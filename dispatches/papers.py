@@ -4,13 +4,17 @@ from datetime import date
 from typing import Any, ClassVar, Self
 
 from django.db import models
-from django.db.models import Case, F, OuterRef, Q, Subquery, When
+from django.db.models import Case, F, OuterRef, Q, Subquery, Value, When
 from django.db.models.functions import Coalesce
 
-from dispatches.models import Dispatch, Status
+from dispatches.models import IS_UNDELIVERED, UNDELIVERED, Dispatch, Status
 from history.models import TrackedQuerySet
 
-_STAGE = Case(When(Q(status=Status.DRAFT) & ~Q(approval=""), then=F("approval")), default=F("status"))
+_STAGE = Case(
+    When(Q(status=Status.DRAFT) & ~Q(approval=""), then=F("approval")),
+    When(IS_UNDELIVERED, then=Value(UNDELIVERED)),
+    default=F("status"),
+)
 
 
 class PaperStatus(models.TextChoices):

@@ -6,11 +6,11 @@ from typing import Any
 from django.urls import reverse
 
 from dispatches import kinds
-from dispatches.models import Approval, Mode, Status, approval_mode
+from dispatches.models import UNDELIVERED, Approval, Mode, Status, approval_mode
 from dispatches.services.rows import of_draft
 from web.steps import Button, Link, Step
 
-UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, Status.ISSUED)
+UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, Status.ISSUED, UNDELIVERED)
 SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
 AS_OFFERED = "as_offered"  # its value away from the page of issue: the paper as that page would open
 
@@ -37,6 +37,8 @@ def paper_step(
         return replace(step, note=f"{step.note}決裁待ちです。", links=[*links, *step.links], button=None)
     if stage == Approval.RETURNED:
         note, button = "差し戻されました。", Button("差戻しの内容を確認", url)
+    elif stage == UNDELIVERED:
+        note, button = "返戻されました。宛先を確認して、改めて送付します。", Button("返戻された書類を表示", url)
     elif stage == Approval.APPROVED:
         note, button = "決裁済みです。", Button(f"{paper}を{verb}", issue_url)
     else:

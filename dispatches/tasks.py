@@ -56,6 +56,8 @@ class PapersToSend(Dispatches):
             state, button, url = ("returned", "差戻し"), "確認", row.get_absolute_url()
         elif row.status == Status.DRAFT:
             state, button, url = ("decided", "決裁済"), "発出", row.paper_kind.issue_url(row)
+        elif row.is_returned:
+            state, button, url = ("returned", "返戻"), "再送", row.get_absolute_url()
         elif row.status == Status.ISSUED:
             state, button, url = ("waiting", "未送付"), "送付を登録", reverse("record_sending", args=[row.pk])
         else:

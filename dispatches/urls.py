@@ -16,6 +16,8 @@ urlpatterns = in_menu(
     path("<int:pk>/approval/", actions.RecordApprovalView.as_view(), name="record_approval"),
     path("<int:pk>/sending/", actions.RecordSendingView.as_view(), name="record_sending"),
     path("<int:pk>/sending/revoke/", actions.RevokeSendingView.as_view(), name="revoke_sending"),
+    path("<int:pk>/sending/return/", actions.RecordReturnView.as_view(), name="record_return"),
+    path("<int:pk>/sending/return/revoke/", actions.RevokeReturnView.as_view(), name="revoke_return"),
     path("<int:pk>/correct/", actions.CorrectDispatchView.as_view(), name="correct_dispatch"),
     path("<int:pk>/cancel/", actions.CancelDispatchView.as_view(), name="cancel_dispatch"),
 )

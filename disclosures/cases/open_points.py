@@ -60,6 +60,10 @@ class OpenPoint:
 
 POINTS: Sequence[OpenPoint] = (
     OpenPoint(
+        "correction_notice", "補正の求めの送付", "補正を求める通知が未送付です", RequestCorrection,
+        Q(corrected_on=None, is_notice_unsent=True), _ENDED_EARLY,
+    ),
+    OpenPoint(
         "correction", "補正", "補正が完了していません", RequestCorrection, Q(corrected_on=None), _ENDED_EARLY
     ),
     OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _ENDED_EARLY),

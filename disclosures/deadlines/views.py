@@ -1,5 +1,7 @@
 """期限を動かすことのページ: 補正, extension and the notice of 84条; and the panels that lead there."""
 
+from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -7,29 +9,52 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from common.countdown import Countdown
+from common.wareki import format_date
+from disclosures.cases import related_rows
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import RowFormView
-from disclosures.deadlines.forms.terms import AskCorrectionForm, ExtendForm, MassForm, SettleCorrectionForm
+from disclosures.deadlines.forms.terms import (
+    AskCorrectionForm,
+    ExtendForm,
+    MassForm,
+    RescheduleForm,
+    SettleCorrectionForm,
+)
+from disclosures.deadlines.notices import is_running
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.deadlines.services import corrections, extending
+from disclosures.deadlines.services import corrections, extending, notices
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import WrongExtensionDays
-from disclosures.models import DisclosureRequest, RequestStatus
+from disclosures.models import DisclosureRequest, OutcomeKind
 from organization import rules
 from web.forms import ReasonForm
 
 
 def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
-    """決定の期限 with why it is that day, and the days left of each end while nothing is decided."""
+    """決定の期限 with why it is that day, and the days left of each end until the decision has left."""
     policy = policy_of(case)
     deadline = deadline_of(case, policy)
     today = timezone.localdate()
-    runs = case.status == RequestStatus.OPEN
+    runs = is_running(case)
 
     def left(day: date | None) -> Countdown | None:
         return OfficeDays(policy.closed_days).countdown(day, today) if runs and day else None
 
+    if case.erased_on is None and rules.may(request.user, "view_request_outcome"):
+        deadline = replace(deadline, notes=[*_sending_notes(case, deadline.day, runs=runs), *deadline.notes])
     return {"deadline": deadline, "days_left": left(deadline.day), "part_left": left(deadline.part_by)}
+
+
+def _sending_notes(case: DisclosureRequest, last: date | None, *, runs: bool) -> Iterator[str]:
+    if case.is_notice_unsent:
+        yield f"{'延長' if case.extended_on else '期限の特例'}の通知が未送付のため、期限は延びていません。"
+    if any(row.is_notice_unsent for row in related_rows.standing(case, "corrections")):
+        yield "通知が未送付の補正では、期間は止まりません。"
+    for row in related_rows.standing(case, "outcomes"):
+        if last and row.decided_on <= last < (row.notified_on or last):
+            yield f"期限後の通知です（{format_date(row.notified_on)}）。"
+        elif runs and row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN:
+            yield "決定の通知が未送付です。"
 
 
 def corrections_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
@@ -48,6 +73,23 @@ class AskRequestCorrectionView(RequestFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"asked_on": self.today}
+
+
+class RescheduleView(RowFormView):
+    """Of the `rows` that its route names."""
+
+    form_class = RescheduleForm
+    service = notices.reschedule_notice
+    heading = "期限・送付日の登録"
+    explanation = "{object}　期限を定め直すか、別に作成した通知書を送付した日を登録します。"
+    rows = "corrections"
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"asked_on": self.today, "due_on": self.object.due_on}
+
+    def perform(self, form: RescheduleForm) -> notices.Question:
+        return self.call_service(action=self.url_name, **form.arguments())
 
 
 class SettleRequestCorrectionView(RowFormView):

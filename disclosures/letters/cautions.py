@@ -6,6 +6,7 @@ from common import municipality
 from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.deadlines.notices import is_of_earlier_term
 from disclosures.letters import offer, reasons, sources
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION
@@ -29,12 +30,9 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
 
 def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
     """The holders that have not told of a longer term that another holder has told of."""
-    for kind, day in ((LetterKind.EXTENSION, case.extended_on), (LetterKind.MASS, case.mass_notified_on)):
-        sent = {
-            organ_name(one.organ)
-            for one in letters
-            if one.kind == kind and day and one.sent_on and one.paper_day >= day
-        }
+    for kind in (LetterKind.EXTENSION, LetterKind.MASS):
+        current = [one for one in letters if one.kind == kind and not is_of_earlier_term(case, one)]
+        sent = {organ_name(one.organ) for one in current if one.sent_on}
         holders = [organ_name(organ) for organ in Holders(case).of_notices()] if sent else []
         if len(holders) > 1:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)

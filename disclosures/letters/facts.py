@@ -15,6 +15,7 @@ from disclosures.appeals import papers
 from disclosures.appeals.decisions import documents_of, notice_of, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.cases.holders import Holders, Organ, is_outside_the_act
+from disclosures.deadlines.notices import TERMS
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.outcomes import words_of
@@ -138,7 +139,7 @@ def _suspension_article(letter: Letter, holders: Holders) -> str:
 def _times(letter: Letter) -> Facts:
     """The deadline as it stands, as it was without an extension, and by when a disclosure is applied for."""
     case = letter.case
-    policy, deadline = policy_of(case), deadline_of(case)
+    policy, deadline = policy_of(case), deadline_of(case, as_planned=letter.kind in TERMS)
     return {
         "due": _day(deadline.day),
         "first_due": _day(unextended_deadline_of(case).day),

@@ -4,7 +4,8 @@ from collections.abc import Collection, Iterable
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Value, When
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from disclosures.letters import cautions, services, sources
@@ -19,15 +20,16 @@ from organization.municipality import organ_name
 
 
 def _taken_back(kind: LetterKind, day: str) -> Q:
-    """Or registered again since."""
-    return Q(kind=kind) & (Q((f"case__{day}", None)) | Q((f"case__{day}__gt", F("paper_day"))))
+    """As `disclosures.deadlines.notices.is_of_earlier_term`."""
+    since = Coalesce("case__term_entered_on", f"case__{day}")
+    return Q(kind=kind) & (Q((f"case__{day}", None)) | Q(paper_day__lt=since))
 
 
 class Letters(PaperKind):
     code, label, model = Letter.PAPER_KIND, "通知書等", Letter
     action, route, read_action = "issue_letter", "view_letter", "view_letter"
     ways = (Way.LETTER, Way.VISIT, Way.MAIL, Way.OTHER)
-    can_be_corrected = is_dated_at_issue = True
+    can_be_corrected = is_dated_at_issue = is_resent_as_new = True
     refresh_action = "redraft_letter"
 
     def get(self, key: int) -> Any:
@@ -66,7 +68,10 @@ class Letters(PaperKind):
         return row.case.received_on
 
     def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
-        services.follow_sending(row, before, dispatch.counts_from, on, actor)
+        if before and dispatch.is_returned:
+            services.follow_return(row, before, on, actor)
+        else:
+            services.follow_sending(row, before, dispatch.counts_from, on, actor)
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
         return services.draft_correction(row, sentence, on, actor)

@@ -6,8 +6,8 @@ whoever opens one is written down, since it bears name and address.
 
 import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import date
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,25 +19,28 @@ from disclosures.appeals.decisions import is_revoked
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
 from disclosures.appeals.services.course import consult_appeal
 from disclosures.appeals.services.parties import notify_party
-from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import WrongDay, locked, require_day
+from disclosures.deadlines.notices import ACTS, is_of_earlier_term
+from disclosures.deadlines.services.notices import set_left_on
+from disclosures.deadlines.terms import WrongTerm
 from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.decisions.services.transfers import require_transferred
-from disclosures.execution.services.third_parties import is_told, tell_third_party
-from disclosures.letters import carrying, drafting, offer, sources, waiting
+from disclosures.execution.services.third_parties import tell_third_party
+from disclosures.letters import carrying, drafting, offer, sendings, sources, waiting
 from disclosures.letters.days import EXECUTE_ON
 from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import gaps_of, unfilled, why_barred, why_outdated
 from disclosures.letters.naming import Telling, telling
-from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, Subject, subjects_of
+from disclosures.letters.subjects import ABOUT, Subject, subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import look_at_requester, note_look
 from dispatches import errors
-from dispatches.models import Dispatch
+from dispatches.models import UNDELIVERED, Dispatch
 from dispatches.services import approvals, issues
-from dispatches.services.afterwards import correction_sentence, note_correction
+from dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError
@@ -108,6 +111,7 @@ class TellsWhoAsks(DomainError):
 def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor: Actor) -> Letter:
     """通知書等の下書き of the Subject with the key `about`; where one stands already, that one is given back.
 
+    After a return it replaces the letter that came back.
     Raises NothingToTell, AuthorityLost, WrongDay, NoLayout, NoTermPolicy, ValidationError.
     """
     case = locked(case, actor, "draft_letter")
@@ -118,6 +122,10 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
         return there
     if paper_day < case.received_on:
         require_day(case, "書類の日付", paper_day, paper_day)
+    for old in case.letters.unsent().with_dispatch().filter(organ=subject.organ):
+        if old.stage == UNDELIVERED and subject.is_told_by(old) and not is_of_earlier_term(case, old):
+            dispatch = Dispatch.objects.get(pk=old.dispatch_key)
+            return correct_dispatch(dispatch, on=max(paper_day, dispatch.returned_days[-1][1]), actor=actor)
     letter, words = _new_letter(case, subject, paper_day, actor)
     _seal(letter, words)
     letter.full_clean()
@@ -143,16 +151,16 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     if not subjects:
         raise NothingToTell
     subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
-    replaced = _replaced_by(old)
+    replaced = sendings.replaced_by(old)
     approvals.void(Letter.PAPER_KIND, old, actor=actor, action="redraft_letter")
     issues.drop(old, actor=actor, action="redraft_letter")
     if (there := _standing_draft(old.case, subject)) is not None:
         return there
     typed = words_of(old)
-    if replaced is not None:
+    if keeps_periods := replaced is not None and not replaced.is_returned:
         sources.keep_periods(typed, replaced.paper_day)
     new, words = _new_letter(old.case, subject, counted_from(old, typed), actor)
-    if replaced is not None:
+    if keeps_periods:
         sources.keep_periods(words, new.paper_day)
         _move(new, words, old.paper_day)
     carrying.carry_over(typed, words)
@@ -168,29 +176,29 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
 
 
 def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Letter:
-    """For `correct_dispatch`: a letter of today with what was typed into `old`, and the periods that ran from it."""
+    """For `correct_dispatch`: a letter of today with what was typed into `old`.
+
+    The periods run from `old`, unless that came back.
+    """
     case = locked(old.case, actor, "draft_letter")
     subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
     if subject is None:
         raise NothingToTell
     if _standing_draft(case, subject) is not None:
         raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
-    typed = words_of(old)
-    new, words = _new_letter(case, subject, counted_from(old, typed), actor)
-    if earlier := Dispatch.objects.of(Letter.PAPER_KIND, old.pk).exclude(replaces=None).first():
-        typed["lead"] = typed["lead"].replace(correction_sentence(earlier.replaces), "").strip()
+    typed, is_resent = words_of(old), old.stage == UNDELIVERED
+    new, words = _new_letter(case, subject, on if is_resent else counted_from(old, typed), actor)
+    if earlier := sendings.replaced_by(old):
+        typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
     carrying.carry_over(typed, words)
-    sources.keep_periods(words, new.paper_day)
+    if not is_resent:
+        sources.keep_periods(words, new.paper_day)
     _move(new, words, on)
+    _open_offer(words, old.paper_day if is_resent else on, on)
     words["lead"] = f"{sentence}\n{words['lead']}"
     _seal(new, words)
     new.full_clean()
     return new.save_as(actor, action="draft_letter")
-
-
-def _replaced_by(letter: Letter) -> Dispatch | None:
-    own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
-    return own.replaces if own else None
 
 
 def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
@@ -232,10 +240,10 @@ def set_day(letter: Letter, day: date) -> None:
         sources.keep_periods(words, drafted_on)
     letter.paper_day = drafted_on
     _move(letter, words, day)
-    for section in words["sections"]:
-        if section["key"] == waiting.EXECUTION:
-            section["text"] = offer.opening_on(section["text"], drafted_on, day)
+    _open_offer(words, drafted_on, day)
     drafting.layout_of(letter)
+    if letter.kind in ACTS:  # their days are mended in the request, not in the editor
+        sendings.require_timely(letter, words, day)
     if unfit := [one.label for one in gaps_of(letter, words) or sources.changes_of(letter, words)]:
         raise DomainError(
             f"{format_date(day)}付けでは、「{'」「'.join(dict.fromkeys(unfit))}」の記載が合わなくなります。"
@@ -243,6 +251,12 @@ def set_day(letter: Letter, day: date) -> None:
         )
     _seal(letter, words)
     letter.opened_words = words  # the PDF is printed from these
+
+
+def _open_offer(words: Words, since: date, day: date) -> None:
+    for section in words["sections"]:
+        if section["key"] == waiting.EXECUTION:
+            section["text"] = offer.opening_on(section["text"], since, day)
 
 
 def _refuse_barred(case: DisclosureRequest, kind: str) -> None:
@@ -319,6 +333,8 @@ def require_ready(letter: Letter, on: date, actor: Actor) -> None:
     _refuse_barred(row.case, row.kind)
     _require_fit(row, day)
     _require_tellable(row, day, actor, tries_step=True)
+    if row.kind in ACTS:
+        sendings.require_timely(row, words_of(row), day)
 
 
 def _require_fit(row: Letter, on: date) -> None:
@@ -423,7 +439,7 @@ def _check_day(letter: Letter) -> None:
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
         raise NothingToTell
     require_transferred(letter)
-    is_correction = _replaced_by(letter) is not None  # it bears its own day; the periods run from the first letter
+    is_correction = sendings.replaced_by(letter) is not None  # it bears its own day
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
     elif letter.follows_ruling:
@@ -432,39 +448,23 @@ def _check_day(letter: Letter) -> None:
         raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
     elif is_correction:
         return
-    elif _shared_writers(letter):
+    elif sendings.shared_writers(letter):
         _require_after_decision(letter)
         _require_day_of_first(letter)
         if letter.paper_day > (letter.outcome.notified_on or date.max):
             raise OtherDay(letter.outcome.notified_on)
-    elif letter.kind != LetterKind.OWN and (day := _registered_day(letter)) not in (None, letter.paper_day):
+    elif letter.kind != LetterKind.OWN and (day := sendings.registered_day(letter)) not in (None, letter.paper_day):
         raise OtherDay(day)
-
-
-def _shared_writers(letter: Letter) -> Sequence[Organ]:
-    """The 実施機関 of a decision that several of them notify; else none."""
-    writers = Holders(letter.case).of_outcome(letter.outcome) if letter.kind == LetterKind.DECISION else []
-    return writers if len(writers) > 1 else []
-
-
-def _registered_day(letter: Letter) -> Any:
-    row, name = _told(letter)
-    is_of_earlier_decision = letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(row, letter.outcome)
-    return None if is_of_earlier_decision else getattr(row, name)
-
-
-def _sets_day(letter: Letter) -> bool:
-    """Whether the request learns from this letter's sending when something was told; other days are entered before."""
-    is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
-    return is_first_notice or letter.kind in (LetterKind.THIRD_PARTY_TOLD, LetterKind.CONSULTATION, *PARTY_LETTERS)
+    elif is_of_earlier_term(letter.case, letter) and (entered := letter.case.term_entered_on):
+        raise ValidationError(f"書類の日付が、延長または期限の特例を登録した日（{format_date(entered)}）より前です。")
 
 
 def _require_tellable(letter: Letter, on: date, actor: Actor, *, tries_step: bool) -> None:
     """`tries_step`: refuse also what the page of the told step would refuse about the letter's own day."""
     _check_day(letter)
-    if letter.kind in (LetterKind.EXTENSION, LetterKind.MASS) and _registered_day(letter) is None:
+    if is_of_earlier_term(letter.case, letter):
         raise NothingToTell
-    if tries_step and _sets_day(letter) and _registered_day(letter) is None:
+    if tries_step and letter.kind not in ACTS and sendings.sets_day(letter) and sendings.registered_day(letter) is None:
         with transaction.atomic():
             _take_step(letter, letter.paper_day, on, actor)
             transaction.set_rollback(True)
@@ -475,43 +475,45 @@ def follow_sending(letter: Letter, before: date | None, now: date | None, on: da
 
     Raises NothingToTell, ValidationError, and what the told step raises.
     """
-    if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
+    if is_of_earlier_term(letter.case, letter) or any(
+        row.is_removed for name in ABOUT if (row := getattr(letter, name))
+    ):
         if before is None:
             raise NothingToTell
         return
-    if before is None:
-        _refuse_barred(letter.case, letter.kind)
-    if not (_sets_day(letter) or letter.follows_ruling):
+    _require_sendable(letter, before, now)
+    if not (sendings.sets_day(letter) or letter.follows_ruling):
         return
-    was, day = _told_days(letter, before, now)
-    registered = was if letter.follows_ruling else _registered_day(letter)
+    was, day = sendings.told_days(letter, before, now)
+    registered = was if letter.follows_ruling else sendings.registered_day(letter)
     if day == registered or registered not in (None, was):
         return
     if registered is not None:
         _require_unused(letter, registered, day)
     if letter.follows_ruling:  # disclosures.appeals.decisions reads the letters themselves
         return
-    row, name = _told(letter)
-    if registered is None and day is not None:
+    row, name = sendings.told_field(letter)
+    if letter.kind in ACTS:
+        set_left_on(letter, day, actor)
+    elif registered is None and day is not None:
         _take_step(letter, day, on, actor)
     else:
         write(row, actor, "record_sending", {name: day}, {})
 
 
-def _told_days(letter: Letter, *own: date | None) -> list[date | None]:
-    """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
-    same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
-    others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
-    if letter.kind == LetterKind.ORDER and _replaced_by(letter) is None:  # an earlier letter told an earlier order
-        others = others.filter(paper_day__gte=letter.paper_day)
-    sent, found = [(one.organ, one.sent_on) for one in others], []
-    writers = [] if letter.follows_ruling else _shared_writers(letter)
-    for day in own:
-        days = [*sent, (letter.organ, day)] if day else sent
-        firsts = [min((one for organ, one in days if organ == writer), default=None) for writer in writers]
-        firsts = firsts or [min((one for _, one in days), default=None)]
-        found.append(None if None in firsts else max(firsts))
-    return found
+def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
+    if before is None:
+        _refuse_barred(letter.case, letter.kind)
+    if now is not None and now > (before or date.min) and not letter.case.key.erased_at:
+        sendings.require_timely(letter, words_of(letter), now)
+
+
+def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None:
+    """It came back, and its request is not over. Its day stays only where a later step rests on it."""
+    if letter.case.status == RequestStatus.CLOSED:
+        letter.case = reopen_request(letter.case, reason="通知書等の返戻のため", actor=actor)
+    with suppress(ValidationError, WrongTerm), transaction.atomic():
+        follow_sending(letter, sent_on, None, on, actor)
 
 
 def _require_unused(letter: Letter, was: date, day: date | None) -> None:
@@ -523,6 +525,8 @@ def _require_unused(letter: Letter, was: date, day: date | None) -> None:
         later += [("審査請求", one.filed_on) for one in appeals]
     elif letter.kind == LetterKind.CONSULTATION:
         later.append(("答申", letter.appeal.reported_on))
+    elif letter.kind == LetterKind.THIRD_PARTY:
+        later.append(("意見書", letter.third_party.answered_on))
     for label, when in later:
         if when and was <= when < (day or date.max):
             raise ValidationError(
@@ -534,7 +538,7 @@ def _require_unused(letter: Letter, was: date, day: date | None) -> None:
 
 
 def _take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
-    row, name = _told(letter)
+    row, name = sendings.told_field(letter)
     if letter.kind == LetterKind.THIRD_PARTY_TOLD:
         tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
     elif letter.kind == LetterKind.DECISION:
@@ -578,17 +582,3 @@ def _require_after_ruling(letter: Letter, *, is_correction: bool) -> None:
 def _require_after_decision(letter: Letter) -> None:
     if letter.paper_day < letter.outcome.decided_on:
         raise ValidationError(f"書類の日付が、決定した日（{format_date(letter.outcome.decided_on)}）より前です。")
-
-
-def _told(letter: Letter) -> tuple[Any, str]:
-    """The row that says on which day this was told, and the name of that day."""
-    return {
-        LetterKind.DECISION: (letter.outcome, "notified_on"),
-        LetterKind.EXTENSION: (letter.case, "extended_on"),
-        LetterKind.MASS: (letter.case, "mass_notified_on"),
-        LetterKind.CORRECTION: (letter.correction, "asked_on"),
-        LetterKind.THIRD_PARTY: (letter.third_party, "asked_on"),
-        LetterKind.THIRD_PARTY_TOLD: (letter.third_party, "told_on"),
-        LetterKind.CONSULTATION: (letter.appeal, "consulted_on"),
-        **{kind: (letter.party, name) for kind, name in PARTY_LETTERS.items()},
-    }[LetterKind(letter.kind)]

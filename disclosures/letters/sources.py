@@ -16,7 +16,7 @@ from disclosures.models import Letter, LetterStatus
 from disclosures.redaction import letters as redaction
 from disclosures.redaction.marks import quoted
 from disclosures.requesters.services.people import person_of
-from dispatches.models import Status
+from dispatches.models import UNDELIVERED, Status
 from history.facts import ChangedFact, Fact, changes, snapshot
 from organization.municipality import organ_name, signature
 from printing.errors import BrokenLayout, NoLayout
@@ -83,7 +83,7 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
 
 def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
     """Of an issued letter that has not left. It stays as it is, but must not be posted so."""
-    if carrying.FACTS not in words or letter.stage != Status.ISSUED:
+    if carrying.FACTS not in words or letter.stage not in (Status.ISSUED, UNDELIVERED):
         return []
     facts = present_facts(letter, words, person_of(letter.case))
     return changes(words[carrying.FACTS], [one for one in facts if one.name in ("name", "postcode", "address")])

@@ -25,6 +25,7 @@ class ThirdParty(AboutRequest, TrackedModel):
     basis = models.CharField("開示しようとする根拠", max_length=12, choices=SpecialBasis, blank=True)
     basis_reason = SealedField("その根拠に該当する理由", blank=True, longest=MAX_REASON)
     asked_on = models.DateField("照会した日")
+    is_notice_unsent = models.BooleanField("照会書が未送付", null=True, blank=True)  # disclosures.deadlines.notices
     due_on = models.DateField("意見書の提出期限")
     answered_on = models.DateField("意見書の届いた日", null=True, blank=True)
     opposes = models.BooleanField("開示に反対", null=True, blank=True)

@@ -22,6 +22,7 @@ class RequestCorrection(AboutRequest, TrackedModel):
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="corrections", verbose_name="開示等請求")
     text = SealedField("補正を求める内容", longest=MAX_REASON)
     asked_on = models.DateField("補正を求めた日")
+    is_notice_unsent = models.BooleanField("通知が未送付", null=True, blank=True)  # disclosures.deadlines.notices
     due_on = models.DateField("補正の期限", null=True, blank=True)
     corrected_on = models.DateField("補正された日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)

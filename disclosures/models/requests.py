@@ -139,6 +139,9 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     mass_notified_on = models.DateField("期限の特例を通知した日", null=True, blank=True)
     rest_by = models.DateField("残りの期限", null=True, blank=True)
     mass_reason = models.TextField("期限の特例の理由", blank=True, validators=[reason_text])
+    # Both are about the extension or the notice of 84条 (disclosures.deadlines.notices).
+    is_notice_unsent = models.BooleanField("延長・期限の特例の通知が未送付", null=True, blank=True)
+    term_entered_on = models.DateField("延長・期限の特例の登録日", null=True, blank=True, editable=False)
     # Follows from the days above and the 補正, and is written with each of them: lists sort by it.
     due_on = models.DateField("決定の期限", null=True, blank=True, editable=False)
     closed_on = models.DateField("終了した日", null=True, blank=True, editable=False)

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Count, Exists, OuterRef
 
 from common import fiscal_year, regime
+from disclosures.deadlines.notices import day_once_left
 from disclosures.deadlines.terms import Correction
 from disclosures.kinds import RequestKind
 from disclosures.models import (
@@ -68,12 +69,12 @@ def requests_by_year() -> dict[int, int]:
 def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     """The requests of each year in the order of their receipt."""
     decided = _of_each(Outcome, years, Decided, "kind", "decided_on")
-    corrections = _of_each(RequestCorrection, years, Correction, "asked_on", "corrected_on")
+    corrections = _of_each(RequestCorrection, years, Correction, day_once_left("asked_on"), "corrected_on")
     policy = TermPolicy.objects.as_of(OuterRef("received_on")).filter(kind=OuterRef("kind"), counts_first_day=True)
     rows = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by("received_on", "serial")
     found = defaultdict(list)
     for year, pk, status, extended_on, mass_notified_on, *facts in rows.values_list(
-        "fiscal_year", "pk", "status", "extended_on", "mass_notified_on",
+        "fiscal_year", "pk", "status", day_once_left("extended_on"), day_once_left("mass_notified_on"),
         "kind", "requester", "is_resident", "received_on", Exists(policy),
     ):  # fmt: skip
         is_open, is_extended = status == RequestStatus.OPEN, bool(extended_on or mass_notified_on)
@@ -81,7 +82,7 @@ def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     return dict(found)
 
 
-def _of_each(model: Any, years: Collection[int], shape: Any, *fields: str) -> Mapping[int, Sequence[Any]]:
+def _of_each(model: Any, years: Collection[int], shape: Any, *fields: object) -> Mapping[int, Sequence[Any]]:
     """The standing rows of each request, as `shape` of these fields."""
     rows = model.objects.standing().filter(case__fiscal_year__in=years)
     found = defaultdict(list)

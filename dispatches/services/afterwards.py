@@ -1,4 +1,4 @@
-"""After the issue: the sending, its correction, and the correction or cancellation of the paper itself."""
+"""After the issue: the sending, its correction or return, and the correction or cancellation of the paper itself."""
 
 from datetime import date
 from typing import Any
@@ -19,9 +19,11 @@ from organization import rules
 
 def mark_sent(dispatch: Dispatch, day: date, way: str, on: date) -> None:
     """Unsaved. Raises ValidationError."""
-    first = dispatch.issued_on or day
+    label, first = (
+        ("返戻日", dispatch.returned_days[-1][1]) if dispatch.returns else ("発出日", dispatch.issued_on or day)
+    )
     if not first <= day <= on:
-        words = f"送付日は、発出日（{format_date(first)}）から本日（{format_date(on)}）までの日にしてください。"
+        words = f"送付日は、{label}（{format_date(first)}）から本日（{format_date(on)}）までの日にしてください。"
         raise ValidationError({"sent_on": words})
     dispatch.sent_on, dispatch.way = day, way
     if dispatch.status == Status.ISSUED:
@@ -37,6 +39,8 @@ def record_sending(dispatch: Dispatch, *, sent_on: date, way: str, on: date, act
     dispatch, row = locked(dispatch, actor, "record_sending")
     if dispatch.counts_from is None:
         _require_in_force(dispatch)
+    if dispatch.is_returned and dispatch.paper_kind.is_resent_as_new:
+        raise OtherStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
     before = dispatch.sent_on
     mark_sent(dispatch, sent_on, way, on)
     require_sent_after_approval(dispatch, row, "sent_on")
@@ -51,6 +55,34 @@ def revoke_sending(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -
         raise OtherStage("この書類の送付は、登録されていません。")
     dispatch.status, dispatch.sent_on, dispatch.way = Status.ISSUED, None, ""
     return _follow(save(dispatch, actor, "revoke_sending", reason), row, before, on, actor)
+
+
+@transaction.atomic
+def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Actor) -> Dispatch:
+    """返戻の登録: the posting stays on record, and the paper is owed again. Raises OtherStage, ValidationError."""
+    dispatch, row = locked(dispatch, actor, "record_return")
+    if (before := dispatch.counts_from) is None or not dispatch.paper_kind.ways:
+        raise OtherStage("送付済みの書類ではないため、返戻は登録できません。")
+    if not before <= returned_on <= on:
+        words = f"返戻日は、送付日（{format_date(before)}）から本日（{format_date(on)}）までの日にしてください。"
+        raise ValidationError({"returned_on": words})
+    dispatch.returns.append({"sent_on": str(before), "way": dispatch.way, "returned_on": str(returned_on)})
+    dispatch.status = Status.ISSUED if dispatch.is_in_force else dispatch.status
+    dispatch.sent_on, dispatch.way = None, ""
+    return _follow(save(dispatch, actor, "record_return"), row, before, on, actor)
+
+
+@transaction.atomic
+def revoke_return(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
+    """返戻の登録の取消し: it had not come back. Raises OtherStage, ReasonRequired, and what its case refuses."""
+    dispatch, row = _with_reason(dispatch, reason, actor, "revoke_return")
+    if not dispatch.is_returned:
+        raise OtherStage("この書類の返戻は、登録されていません。")
+    if dispatch.corrections.filter(status=Status.DRAFT).exists():
+        raise OtherStage("再送の書類の下書きがあります。先にその下書きを取りやめてください。")
+    posting = dispatch.returns.pop()
+    mark_sent(dispatch, date.fromisoformat(posting["sent_on"]), posting["way"], on)
+    return _follow(save(dispatch, actor, "revoke_return", reason), row, None, on, actor)
 
 
 @transaction.atomic
@@ -70,7 +102,7 @@ def cancel_dispatch(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) 
 
 @transaction.atomic
 def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
-    """訂正: the draft of a new paper that names this one, and replaces it once issued; two clicks make one.
+    """訂正 or 再送: the draft of a new paper that names this one, and replaces it once issued; two clicks make one.
 
     Raises OtherStage, and as the drafting of its kind.
     """
@@ -87,7 +119,9 @@ def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
 
 
 def correction_sentence(replaced: Dispatch) -> str:
-    """With which a correction begins."""
+    """With which a correction begins, or a paper that is sent again."""
+    if replaced.is_returned:
+        return f"{replaced.citation}の書面が返戻されましたので、改めてこの書面を送付します。"
     return f"{replaced.citation}の書面に誤りがありましたので、この書面のとおり訂正します。"
 
 

@@ -8,7 +8,7 @@ from django.utils.safestring import SafeString
 
 from common.templatetags.ui import chip
 from dispatches import kinds
-from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.models import UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing
 from dispatches.steps import awaits_request
@@ -25,12 +25,13 @@ _CHIPS: dict[str, list[tuple[str, str, str]]] = {
     Approval.APPROVED: [("決裁済", "ok", "check")],
     Status.ISSUED: [_ISSUED, ("未送付", "warn", "clock")],
     Status.SENT: [_ISSUED, ("送付済", "ok", "check")],
+    UNDELIVERED: [_ISSUED, ("返戻", "err", "back")],
     Status.REPLACED: [("訂正済", "", "dash")],
     Status.CANCELLED: [("取消し", "err", "x")],
 }
 _ACTIONS = [
     "view_dispatch", "approve_dispatch", "submit_dispatch", "withdraw_dispatch", "record_approval", "record_sending",
-    "revoke_sending", "correct_dispatch", "cancel_dispatch",
+    "revoke_sending", "record_return", "revoke_return", "correct_dispatch", "cancel_dispatch",
 ]  # fmt: skip
 
 

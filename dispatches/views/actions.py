@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
-from dispatches.forms import DecisionForm, RecordApprovalForm, SendingForm
+from dispatches.forms import DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
 from dispatches.services import afterwards, approvals
@@ -137,6 +137,22 @@ class RevokeSendingView(DispatchFormView):
     explanation = "{object}　送付していない書類を、未送付に戻します。日付や方法の誤りは、「送付を修正」で訂正します。"
 
 
+class RecordReturnView(DispatchFormView):
+    form_class = ReturnForm
+    service = afterwards.record_return
+    heading = "返戻の登録"
+    submit_label = "登録"
+    explanation = "{object}　届かずに戻った書類を登録します。送付の記録は残り、改めて送付するまで未了として扱います。"
+    success_message = "返戻を登録しました。宛先を確認して、改めて送付してください。"
+
+
+class RevokeReturnView(DispatchFormView):
+    form_class = ReasonForm
+    service = afterwards.revoke_return
+    heading = "返戻の登録の取消し"
+    submit_label = "送付済みに戻す"
+
+
 class CancelDispatchView(DispatchFormView):
     form_class = ReasonForm
     service = afterwards.cancel_dispatch
@@ -154,3 +170,7 @@ class CorrectDispatchView(ActionView):
     service = afterwards.correct_dispatch
     success_message = "訂正の書類の下書きを作成しました。誤りのある箇所を編集してください。"
     opens_result = True
+
+    def get_success_message(self, result: Model) -> str:
+        resent = "再送の書類の下書きを作成しました。宛先を確認してください。"
+        return resent if self.object.is_returned else self.success_message

@@ -72,6 +72,7 @@ class DispatchListView(ListView):
             is_unapproved = row.status in OUT and row.approval and not row.approved_on
             remarks = [
                 marks.get(row.pk),
+                row.return_note,
                 row.replaces and f"{row.replaces.citation}に代わるもの",
                 "事後決裁が未了" if is_unapproved else "",
                 "文書番号の重複" if row.pk in reused else "",

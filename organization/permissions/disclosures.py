@@ -88,6 +88,7 @@ DISCLOSURES |= {
         reverse="report_authority_loss",
     ),
     "ask_third_party": Rule("第三者への意見照会", _office(OPEN), reverse="remove_third_party"),
+    "reschedule_hearing": Rule("意見照会の期限・送付日の登録", _RUNNING, only=EDITS),
     "answer_third_party": Rule("第三者の意見の登録", _RUNNING, only=EDITS),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
     "remove_third_party": Rule(
@@ -131,6 +132,7 @@ DISCLOSURES |= {
     "edit_requester": Rule("請求者の氏名・住所の編集", _office(OPEN, DECIDED, WITHDRAWN, CLOSED), only=EDITS),
     "record_request_fee": Rule("開示請求の手数料の登録", _NOT_CLOSED, only=EDITS),
     "ask_request_correction": Rule("補正の求め", _office(OPEN), reverse="take_back_request_correction"),
+    "reschedule_correction": Rule("補正の期限・送付日の登録", _office(OPEN), only=EDITS),
     "settle_request_correction": Rule("補正の完了", _office(OPEN), only=EDITS),
     "take_back_request_correction": Rule(
         "補正の取消し", _office(OPEN), needs_reason=True, reverse="ask_request_correction"

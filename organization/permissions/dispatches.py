@@ -20,6 +20,8 @@ DISPATCHES: dict[str, Rule] = {
     "record_approval": Rule("決裁の記録", _SENDERS, only=EDITS),
     "record_sending": Rule("送付の登録", _SENDERS, reverse="revoke_sending"),
     "revoke_sending": Rule("送付の登録の取消し", _SENDERS, needs_reason=True, reverse="record_sending"),
+    "record_return": Rule("返戻の登録", _SENDERS, reverse="revoke_return"),
+    "revoke_return": Rule("返戻の登録の取消し", _SENDERS, needs_reason=True, reverse="record_return"),
     # It only begins a draft, which is dropped like any other.
     "correct_dispatch": Rule("訂正の書類の作成", _SENDERS, only=EDITS),
     "cancel_dispatch": Rule(

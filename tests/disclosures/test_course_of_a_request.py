@@ -18,6 +18,7 @@ from printing.prose.filling import TO_FILL
 from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
+from tests.disclosures.notice_steps import NOTICE_ROUTES, NoticeSteps
 from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
 from tests.organization.factories import DepartmentFactory, person
@@ -62,8 +63,9 @@ def _ward():
 _rows, ward = shared(_ward)
 
 
-class RequestCourse(RequestSteps):
+class RequestCourse(NoticeSteps, RequestSteps):
     ROUTES = (
+        *NOTICE_ROUTES,
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
         *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
@@ -117,6 +119,7 @@ class RequestCourse(RequestSteps):
         self.the_state_follows_from_the_results(case)
         self.nothing_hangs_on_what_was_taken_back(case)
         self.days_are_in_order(case)
+        self.only_what_has_left_moves_the_deadline(case)
         self.what_is_withheld_fits_the_result(case)
         self.nothing_refused_or_revoked_is_shown(case)
         if not case.erased_on:

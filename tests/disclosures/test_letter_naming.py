@@ -57,7 +57,7 @@ class TestALetterThatNamesWhoAsks:
         url = reverse("issue_letter", args=[letter.case_id, letter.pk])
         for page in (url, letter.get_absolute_url()):
             assert "「見本　花子」は、請求者の氏名または住所と同じ語句です" in office.get(page).content.decode()
-        typed = boxes(office, url)
+        typed = boxes(office, url) | {"sent_on": letter.paper_day}
         reason = "同姓同名の別の人であることを、所管課に確かめた。"
         for given, words in [
             ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
@@ -84,5 +84,5 @@ class TestALetterThatNamesWhoAsks:
         office.post(url, boxes(office, url) | {"text_information": "面談の記録"})
         url = reverse("issue_letter", args=[letter.case_id, letter.pk])
         assert set(boxes(office, url)) == {"lock", "sending", "sent_on", "means"}
-        assert office.post(url, boxes(office, url)).status_code == 303
+        assert office.post(url, boxes(office, url) | {"sent_on": letter.paper_day}).status_code == 303
         assert letter.history.filter(action="issue_letter").get().history_change_reason == "通知書等の発出"

@@ -15,6 +15,7 @@ from tests.disclosures.standing import again
 from tests.incidents.pages import boxes, signed_in
 
 pytestmark = pytest.mark.django_db
+SENT = {"sends_later": "False"}
 
 
 @pytest.fixture
@@ -36,7 +37,7 @@ def test_a_correction_is_asked_settled_and_taken_back(case, office):
     refused = office.post(ask, boxes(office, ask) | {"text": "日付が読めません", "asked_on": "R1.5.1"})
     assert refused.status_code == 422
     assert "日付が読めません" in refused.content.decode()
-    assert office.post(ask, boxes(office, ask) | {"text": "日付が読めません"}).status_code == 303
+    assert office.post(ask, boxes(office, ask) | {"text": "日付が読めません"} | SENT).status_code == 303
     page = whole_page(office, case)
     assert "補正を待っています" in page
     row = case.corrections.get()
@@ -60,7 +61,7 @@ def test_an_extension_is_told_and_taken_back(case, office):
     assert "延長しません" in office.post(mass, both).content.decode()
     assert office.post(url("take_back_extension", case.pk), {"reason": "誤り"}).status_code == 303
     both = boxes(office, mass) | {"rest_by": "R20.3.31", "mass_reason": "大量"}
-    assert office.post(mass, both).status_code == 303
+    assert office.post(mass, both | SENT).status_code == 303
     page = whole_page(office, case)
     assert "相当の部分" in page
     assert "令和20年3月31日" in page

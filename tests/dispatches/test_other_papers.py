@@ -10,7 +10,7 @@ from councils.meetings.services.convening import convene_meeting
 from councils.minutes.services.minutes import publish_minutes
 from dispatches.errors import NotApproved, NotApprover
 from dispatches.models import Dispatch, Mode
-from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending
+from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_return, record_sending
 from dispatches.services.approvals import (
     approve_dispatch,
     record_approval,
@@ -105,6 +105,13 @@ def test_a_report_counts_from_its_sending(desk):
         record_sending(dispatch, sent_on=day, way=way, **BY)
         assert facts() == (day, day, [(day, way)])
     assert duties_of(prompt.incident, TODAY).deadlines[0].is_late
+    record_return(dispatch, returned_on=(day := KNOWN + timedelta(8)), **BY)
+    assert facts() == (None, None, [])
+    assert "返戻" in step(browser(desk.clerk), prompt.incident).note
+    with refused(ValidationError, "返戻日"):
+        record_sending(dispatch, sent_on=day - timedelta(1), way="form", **BY)
+    assert record_sending(dispatch, sent_on=day, way="form", **BY).returned_days == [(KNOWN + timedelta(6), day)]
+    assert facts() == (day, day, [(day, "form")])
     new = correct_dispatch(dispatch, **BY)
     assert "付け6練総情第12号の書面に誤り" in browser(desk.clerk).get(new.get_absolute_url()).text
     cancel_dispatch(dispatch, reason="別の事故の報告", **BY)

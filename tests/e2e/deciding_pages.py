@@ -47,6 +47,7 @@ def _asked():
         *[Page("view_disclosurerequest", name, [case.pk]) for name in ("kokai-tanto", "kansa", "suishin-tanto")],
         *[Page(name, "kokai-tanto", [case.pk]) for name in of_the_case],
         Page("answer_third_party", "kokai-tanto", [case.pk, third.pk]),
+        Page("reschedule_hearing", "kokai-tanto", [case.pk, third.pk]),
         Page("referral_list", "suishin-tanto"),
         *[Page(name, "suishin-tanto", [waiting.pk]) for name in ("view_referral", "answer_referral")],
         *[Page(f"{name}_referral", "kokai-tanto", [done.pk]) for name in ("view", "return", "remove")],

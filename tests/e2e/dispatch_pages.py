@@ -24,6 +24,7 @@ def dispatches():
     asked = submit_paper(waiting.PAPER_KIND, waiting, on=TODAY, actor=person("kokai-tanto"))
     choose(Mode.NONE)
     afterwards = ("record_approval", "record_sending", "revoke_sending", "cancel_dispatch")
+    afterwards += ("record_return", "revoke_return")
     return [
         Page("dispatch_list", "kokai-tanto"),
         Page("home", "kokai-kacho"),

@@ -27,7 +27,7 @@ def requests():
         "view_disclosurerequest", "edit_request", "look_at_requester", "ask_request_correction", "extend_request",
         "notify_mass", "close_request", "record_request_fee",
     ]  # fmt: skip
-    of_the_correction = ["settle_request_correction", "take_back_request_correction"]
+    of_the_correction = ["settle_request_correction", "reschedule_correction", "take_back_request_correction"]
     return [
         Page("request_list", office),
         Page("request_list", auditor, query="?q=見本"),

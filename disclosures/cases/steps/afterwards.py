@@ -14,7 +14,7 @@ from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
-from dispatches.models import Status
+from dispatches.models import UNDELIVERED, Status
 from web.steps import Link, Step
 
 
@@ -162,5 +162,6 @@ def _erasure(progress: Progress, note: str) -> Step:
 
 
 def _drafts(progress: Progress) -> list[Link]:
-    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT or one.stage == Status.ISSUED]
+    unsent = (Status.ISSUED, UNDELIVERED)
+    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT or one.stage in unsent]
     return [link for one in drafts for link in progress.links(one.get_kind_display(), "view_letter", one.pk)]

@@ -10,9 +10,17 @@ from disclosures.decisions.outcomes import words_of
 from disclosures.decisions.services.deciding import waits
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
 from disclosures.kinds import RequestKind
-from disclosures.models import LetterKind, OutcomeKind, Referral, RequestStatus
+from disclosures.models import LetterKind, OutcomeKind, Referral, RequestCorrection, RequestStatus, ThirdParty
 from disclosures.requesters.services.people import unproven
 from web.steps import Button, Link, Step
+
+# Where an unsent act gets a new period, or the day on which a letter that was written elsewhere left.
+_SENDING_ROUTES = {
+    LetterKind.CORRECTION: "reschedule_correction",
+    LetterKind.THIRD_PARTY: "reschedule_hearing",
+    LetterKind.EXTENSION: "extend_request",
+    LetterKind.MASS: "notify_mass",
+}
 
 
 def receipt(progress: Progress) -> Iterator[Step]:
@@ -36,7 +44,7 @@ def corrections(progress: Progress) -> Iterator[Step]:
         yield from _letters(progress, "補正の求め", LetterKind.CORRECTION, row.asked_on, is_awaited, correction=row)
         if row.corrected_on is not None:
             yield Step("補正", done=True, note=f"{day_text(row.corrected_on)}補正済み")
-        elif is_awaited:
+        elif is_awaited and not row.is_notice_unsent:
             button = progress.button("補正の完了を登録", "settle_request_correction", row.pk)
             yield Step("補正", note="補正に要する日数は、決定の期間に算入しません。", button=button, due=row.due_on)
 
@@ -98,10 +106,12 @@ def third_parties(progress: Progress) -> Iterator[Step]:
         yield Step("第三者への意見照会", optional=True, note="第三者に関する情報を含むときに行います。", button=button)
     for number, row in enumerate(rows, 1):
         is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
-        title = f"第三者{number}への意見照会"
-        yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_awaited, third_party=row)
+        title, is_owed = f"第三者{number}への意見照会", progress.is_open if row.is_notice_unsent else is_awaited
+        yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_owed, third_party=row)
         title, button = f"第三者{number}の意見書", progress.button("意見書を登録", "answer_third_party", row.pk)
-        if row.answered_on is not None:
+        if row.is_notice_unsent:
+            yield Step(title, optional=not progress.is_open, note="提出を求める期間は、照会書の送付から始まります。")
+        elif row.answered_on is not None:
             yield Step(
                 title, done=True, note=f"{day_text(row.answered_on)}　{'反対あり' if row.opposes else '反対なし'}"
             )
@@ -121,7 +131,9 @@ def longer_term(progress: Progress) -> Iterator[Step]:
         ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
     ):
         for step in _letters(progress, title, kind, day, is_owed) if day else ():
-            yield replace(step, optional=is_overtaken and not step.done)
+            if case.is_notice_unsent and progress.today > (case.due_on or date.max):
+                step = replace(step, optional=True, note=f"期限までに送付していない通知は、算入しません。{step.note}")
+            yield replace(step, optional=(step.optional or is_overtaken) and not step.done)
 
 
 def decision(progress: Progress) -> Iterator[Step]:
@@ -154,15 +166,25 @@ def decision(progress: Progress) -> Iterator[Step]:
 
 
 def _letters(
-    progress: Progress, title: str, kind: LetterKind, day: date, is_awaited: bool, **rows: object
+    progress: Progress,
+    title: str,
+    kind: LetterKind,
+    day: date,
+    is_awaited: bool,
+    **rows: RequestCorrection | ThirdParty,
 ) -> Iterator[Step]:
-    """A letter about a registered day. No service waits for it, so it is left out once it is too late to send."""
+    """The letter of an act (disclosures.deadlines.notices); it is left out once it is too late to send."""
     paper = "照会書" if kind == LetterKind.THIRD_PARTY else "通知書"
-    note = f"{day_text(day)}付け。別の方法で通知済みのときは不要です。"
+    note, links = f"{day_text(day)}付け。別の方法で通知済みのときは不要です。", []
+    is_unsent = next(iter(rows.values()), progress.case).is_notice_unsent
+    if is_unsent:
+        note, day = "送付した日から算入します。", max(day, progress.today)
+        links = progress.links("期限・送付日を登録", _SENDING_ROUTES[kind], *(one.pk for one in rows.values()))
+    told_on = day if is_unsent is False else None
     for subject in progress.subjects(kind, **rows):
-        step = progress.letter_step(title, subject, paper_day=day, paper=paper, note=note)
+        step = progress.letter_step(title, subject, told_on=told_on, paper_day=day, paper=paper, note=note)
         if step.done or is_awaited:
-            yield step
+            yield replace(step, links=[*step.links, *links])
 
 
 def _state(referral: Referral) -> str:

@@ -11,9 +11,10 @@ from django.urls import reverse
 from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
+from disclosures.deadlines.notices import is_of_earlier_term
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
-from dispatches.models import Status
+from dispatches.models import UNDELIVERED, Status
 from dispatches.steps import UNDER_WAY, paper_step
 from organization.municipality import organ_name
 from web.steps import Button, Link, Step
@@ -87,14 +88,16 @@ class Progress:
         """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
         issued = self._letters(subject, LetterStatus.ISSUED)
-        if not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval moves its date on
-            issued = []
+        issued = [one for one in issued if not is_of_earlier_term(self.case, one)]
         if sent := [one.sent_on for one in issued if one.sent_on]:
             shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)
             return Step(title, done=True, note=f"{day_text(min(sent))}送付", links=shown)
-        if issued and issued[-1].stage in UNDER_WAY:
+        if issued and issued[-1].stage == UNDELIVERED:
+            note, paper_day = "返戻されました。宛先を確認して、改めて送付します。", None
+            links = [*self.links(f"返戻された{paper}", "view_letter", issued[-1].pk), *links]
+        elif issued and issued[-1].stage in UNDER_WAY:
             return self._under_way(Step(title), issued[-1], paper)
-        if told_on is not None:
+        elif told_on is not None:
             return Step(title, done=True, note=day_text(told_on))
         step = Step(title, note=note, links=links)
         if draft := self.letter(subject, LetterStatus.DRAFT):

@@ -24,7 +24,7 @@ from organization import rules
 
 # What the page offers, for whoever may; the steps and each panel's template ask `may`.
 _ACTIONS = [
-    "record_request_fee", "edit_redaction",
+    "record_request_fee", "edit_redaction", "reschedule_correction", "reschedule_hearing",
     "edit_request", "look_at_requester", "unlock_requester", "repeat_request", "read_request_subject",
     "ask_request_correction", "settle_request_correction", "take_back_request_correction", "extend_request",
     "notify_mass", "take_back_extension", "close_request", "reopen_request", "erase_request", "print_erasure",

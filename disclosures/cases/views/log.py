@@ -14,6 +14,7 @@ from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.open_points import WAITS, with_waits
 from disclosures.cases.views.number_columns import number_options
+from disclosures.deadlines.notices import deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
@@ -87,8 +88,8 @@ class RequestListView(ListView):
         ]
 
     def running_until(self, row: Any) -> date | None:
-        """None once it is decided, and while a 補正 is open."""
-        return row.due_on if row.state == RequestStatus.OPEN else None
+        """None once the decision has left, and while a 補正 is open."""
+        return row.due_on if row.state == RequestStatus.OPEN or getattr(row, "is_running", False) else None
 
     def get_rows(self) -> Any:
         rows = self.get_queryset().as_of(self.day).with_state_on(self.day)
@@ -101,7 +102,9 @@ class RequestListView(ListView):
     def with_details(self, rows: Any) -> QuerySet:
         """What a request waits for is known of today alone."""
         rows = rows.with_statutory_maximum()
-        return with_waits(rows) if self.day == self.today else rows.annotate(waits_for=Value(""))
+        if self.day != self.today:
+            return rows.annotate(waits_for=Value(""))
+        return with_waits(rows).annotate(is_running=Case(When(deadline_runs(), then=True), default=False))
 
     def is_filtered(self) -> bool:
         return bool(self.values or self.request.GET.get("as_of"))

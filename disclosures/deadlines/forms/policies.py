@@ -19,6 +19,6 @@ class TermPolicyForm(forms.ModelForm):
             return
         for case in received_under(self.instance):
             try:
-                deadline_of(case, self.instance)
+                deadline_of(case, self.instance, as_planned=True)
             except WrongTerm as refusal:
                 self.add_error(None, f"{case.number}の期限を計算できなくなります。{refusal}")

@@ -10,9 +10,34 @@ from disclosures.models import DisclosureRequest
 from web.forms import CaseForm, area
 
 
+def sending_field(*, required: bool = False) -> forms.TypedChoiceField:
+    """Whether an act's notice has left. A released POST lacks the field, and its day counts."""
+    return forms.TypedChoiceField(
+        label="通知書",
+        choices=[(True, "これから送付する（送付した日から算入します）"), (False, "下記の日に送付済み")],
+        coerce=lambda text: text == "True",
+        empty_value=None,
+        initial=True,
+        required=required,
+        widget=forms.RadioSelect,
+        help_text="このシステムで作成した通知書の送付を登録すると、下記の日は送付日に変わります。",
+    )
+
+
+class RescheduleForm(CaseForm):
+    """期限・送付日の登録 of an unsent 補正 or 意見照会."""
+
+    sends_later = sending_field(required=True)
+    asked_on = day_box("通知の日")
+    due_on = day_box("期限", help_text="送付する日から、相当の期間を定めます。")
+
+
 class AskCorrectionForm(CaseForm):
     """補正を求める."""
 
+    needed = frozenset({"sends_later"})
+
+    sends_later = sending_field()
     asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
     due_on = day_box("補正の期限", required=False)
     text = forms.CharField(label="補正を求める内容", widget=area(4), validators=[reason_text])
@@ -28,12 +53,16 @@ class SettleCorrectionForm(CaseForm):
 class _LockedForm(CaseForm):
     """A form about columns of the request itself."""
 
+    needed = frozenset({"sends_later", "extension_days"})
+
     lock = forms.IntegerField(widget=forms.HiddenInput)
+    sends_later = sending_field()
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show."""
-        return {name: getattr(case, name) for name in cls.base_fields}  # type: ignore[attr-defined]
+        shown = {name: getattr(case, name, None) for name in cls.base_fields}  # type: ignore[attr-defined]
+        return shown | {"sends_later": case.is_notice_unsent or not (case.extended_on or case.mass_notified_on)}
 
 
 class ExtendForm(_LockedForm):
@@ -49,8 +78,6 @@ class ExtendForm(_LockedForm):
     extension_reason = forms.CharField(
         label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
     )
-
-    needed = frozenset({"extension_days"})
 
     def clean_extension_days(self) -> int | None:
         """The page must say it; a program that does not know the field extends by the policy's days."""

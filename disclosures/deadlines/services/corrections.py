@@ -5,17 +5,26 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.wareki import format_date
 from disclosures.cases.services.rows import locked, locked_row, require_day
-from disclosures.deadlines.services.deadlines import save_recounted
+from disclosures.deadlines.services.deadlines import deadline_of, save_recounted
+from disclosures.deadlines.terms import CorrectionOutOfOrder
 from disclosures.models import DisclosureRequest, RequestCorrection
 from history.writing import Actor
 
 
 @transaction.atomic
 def ask_request_correction(
-    case: DisclosureRequest, *, text: str, asked_on: date, due_on: date | None, on: date, actor: Actor
+    case: DisclosureRequest,
+    *,
+    text: str,
+    asked_on: date,
+    due_on: date | None,
+    on: date,
+    actor: Actor,
+    sends_later: bool | None = None,
 ) -> RequestCorrection:
-    """補正の求め: the clock stands still from `asked_on`; `on`: today.
+    """補正の求め: the clock stands still from `asked_on`, or with `sends_later` once its letter has left; `on`: today.
 
     Raises ValidationError (another one is open), WrongDay, WrongTerm (after the end).
     """
@@ -23,7 +32,9 @@ def ask_request_correction(
     require_day(case, "補正を求めた日", asked_on, on)
     if due_on is not None and due_on < asked_on:
         raise ValidationError({"due_on": "補正の期限は、補正を求めた日より後の日にしてください。"})
-    row = RequestCorrection(case=case, asked_on=asked_on, due_on=due_on)
+    if sends_later and (last := deadline_of(case).day) and asked_on > last:
+        raise CorrectionOutOfOrder(f"補正は、期限（{format_date(last, 'weekday')}）までに求めます。")
+    row = RequestCorrection(case=case, asked_on=asked_on, due_on=due_on, is_notice_unsent=sends_later)
     row.seal(text=text)
     row.full_clean()
     row.save_as(actor, action="ask_request_correction")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from disclosures.deadlines.notices import left_on
 from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
@@ -14,27 +15,29 @@ def policy_of(case: DisclosureRequest) -> TermPolicy:
     return TermPolicy.objects.of(RequestKind(case.kind), case.received_on)
 
 
-def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None) -> Deadline:
+def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as_planned: bool = False) -> Deadline:
     """By when the request is decided, and why that day; under `policy`, or that of its day.
 
-    Raises NoTermPolicy, WrongTerm.
+    `as_planned`: with an extension or a notice of 84条 that has not left. Raises NoTermPolicy, WrongTerm.
     """
-    corrections = [
-        Correction(row.asked_on, row.corrected_on)
-        for row in (case.corrections.standing().order_by("asked_on", "pk") if case.pk else [])
-    ]
-    mass = MassNotice(case.mass_notified_on, case.rest_by) if case.mass_notified_on and case.rest_by else None
-    facts = Facts(case.received_on, corrections, case.extended_on, mass, case.extension_days)
+    day_of = getattr if as_planned else left_on
+    mass_on = day_of(case, "mass_notified_on")
+    mass = MassNotice(mass_on, case.rest_by) if mass_on and case.rest_by else None
+    facts = Facts(case.received_on, _corrections(case), day_of(case, "extended_on"), mass, case.extension_days)
     return decision_deadline(policy or policy_of(case), facts)
 
 
 def unextended_deadline_of(case: DisclosureRequest) -> Deadline:
     """The deadline as it stood before the extension, without a 補正 that was asked for after it."""
-    if case.extended_on is None:
+    if (extended_on := left_on(case, "extended_on")) is None:
         return deadline_of(case)
-    rows = case.corrections.standing().filter(asked_on__lt=case.extended_on).order_by("asked_on", "pk")
-    corrections = [Correction(row.asked_on, row.corrected_on) for row in rows]
+    corrections = [one for one in _corrections(case) if one.asked_on < extended_on]
     return decision_deadline(policy_of(case), Facts(case.received_on, corrections))
+
+
+def _corrections(case: DisclosureRequest) -> list[Correction]:
+    rows = case.corrections.standing().order_by("asked_on", "pk") if case.pk else []
+    return [Correction(day, row.corrected_on) for row in rows if (day := left_on(row, "asked_on"))]
 
 
 def received_under(policy: TermPolicy) -> Iterator[DisclosureRequest]:
@@ -63,6 +66,8 @@ def recount(case: DisclosureRequest) -> None:
 
     Under 84条 that is the day for the part, until something is decided, and then the day for the rest.
     """
+    if case.is_notice_unsent:
+        deadline_of(case, as_planned=True)  # its letter must stay possible
     deadline = deadline_of(case)
     waits_for_part = deadline.part_by is not None and not (case.pk and case.outcomes.standing().exists())
     case.due_on = deadline.part_by if waits_for_part else deadline.day

@@ -6,7 +6,8 @@ from django.db import transaction
 
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.services.deadlines import recount
-from disclosures.models import DisclosureRequest
+from disclosures.deadlines.services.notices import enter_term
+from disclosures.models import DisclosureRequest, LetterKind
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -28,8 +29,9 @@ def extend_request(
     on: date,
     actor: Actor,
     extension_days: int | None = None,
+    sends_later: bool | None = None,
 ) -> DisclosureRequest:
-    """決定の期限の延長: told on `extended_on`, before the end; a second time mends it.
+    """決定の期限の延長: told on `extended_on` or, with `sends_later`, by a letter; a second time mends it.
 
     Without `extension_days` those entered before hold, else all that the policy allows. Raises StaleEdit, WrongDay,
     NoExtension, WrongExtensionDays, NoticeTooLate.
@@ -37,7 +39,8 @@ def extend_request(
     case = locked(case, actor, "extend_request")
     case.check_lock(lock)
     require_day(case, "延長を通知した日", extended_on, on)
-    case.extended_on, case.extension_reason = extended_on, extension_reason
+    enter_term(case, LetterKind.EXTENSION, extended_on, sends_later)
+    case.extension_reason = extension_reason
     if extension_days is not None:
         case.extension_days = extension_days
     return _saved(case, actor, "extend_request")
@@ -53,12 +56,14 @@ def notify_mass(
     lock: int,
     on: date,
     actor: Actor,
+    sends_later: bool | None = None,
 ) -> DisclosureRequest:
     """期限の特例の通知: a part within its days, the rest by `rest_by`. Raises as `extend_request`."""
     case = locked(case, actor, "notify_mass")
     case.check_lock(lock)
     require_day(case, "期限の特例を通知した日", mass_notified_on, on)
-    case.mass_notified_on, case.rest_by, case.mass_reason = mass_notified_on, rest_by, mass_reason
+    enter_term(case, LetterKind.MASS, mass_notified_on, sends_later)
+    case.rest_by, case.mass_reason = rest_by, mass_reason
     return _saved(case, actor, "notify_mass")
 
 
@@ -69,6 +74,7 @@ def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -
     if case.extended_on is None and case.mass_notified_on is None:
         raise NothingExtended
     case.extended_on = case.mass_notified_on = case.rest_by = case.extension_days = None
+    case.is_notice_unsent = case.term_entered_on = None
     case.extension_reason = case.mass_reason = ""
     case.lock += 1
     return _saved(case, actor, "take_back_extension", reason)

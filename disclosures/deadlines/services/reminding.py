@@ -8,15 +8,15 @@ from django.db.models import Max, Q
 from common import failures
 from common.wareki import format_date
 from disclosures.cases.services.rows import locked
+from disclosures.deadlines.notices import deadline_runs, is_running
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
-from disclosures.models import DisclosureRequest, EndReminder, EndStep, RequestStatus, TermPolicy
+from disclosures.models import DisclosureRequest, EndReminder, EndStep, TermPolicy
 from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role
-from web.tasks import open_rows
 
 
 def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:
@@ -25,7 +25,7 @@ def remind_request_ends(day: date, *, actor: Actor = SYSTEM) -> int:
     longest = TermPolicy.objects.aggregate(most=Max("reminder_days"))["most"] or 0
     # The part of a mass of documents has an end of its own, which the column does not hold.
     near = Q(due_on__lte=day + timedelta(days=longest)) | Q(mass_notified_on__isnull=False)
-    (rows,) = open_rows("requests", day)
+    rows = DisclosureRequest.objects.filter(deadline_runs())
     return sum(failures.each(rows.filter(near).order_by("due_on", "pk"), lambda case: _remind(case, day, actor)))
 
 
@@ -34,7 +34,7 @@ def _remind(case: DisclosureRequest, day: date, actor: Actor) -> bool:
     """One notice for each end and step that is due; none while nobody holds a charge in the office."""
     case = locked(case, actor, "remind_request_ends")
     people = holders([Role.OFFICE], day)
-    if case.status != RequestStatus.OPEN or not people:
+    if not is_running(case) or not people:
         return False
     due = [(ends_on, step) for ends_on in _ends(case) if (step := _step(case, ends_on, day))]
     note = f"（{STATUTORY_MAXIMUM}）" if due and policy_of(case).is_statutory_maximum else ""

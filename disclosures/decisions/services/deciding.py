@@ -16,6 +16,7 @@ from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import locked, locked_row, require_day, settled_status
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
+from disclosures.deadlines.notices import unsent_requests
 from disclosures.deadlines.services.deadlines import save_recounted
 from disclosures.decisions.outcomes import ACCEPTING, REASONED, SHOWING, outcomes_of
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
@@ -74,15 +75,16 @@ class Particulars:
 
 def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
-    found = []
-    if any(row.corrected_on is None for row in related_rows.standing(case, "corrections")):
+    found = unsent_requests(case)
+    if any(not (row.corrected_on or row.is_notice_unsent) for row in related_rows.standing(case, "corrections")):
         found.append("補正が完了していません。")
     if missing := unproven(case):
         found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
     asked = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
     if names := "、".join(row.department.name for row in asked):
         found.append(f"{names}の回答を待っています。")
-    heard = [row.due_on for row in related_rows.standing(case, "third_parties") if row.answered_on is None]
+    hearings = related_rows.standing(case, "third_parties")
+    heard = [row.due_on for row in hearings if not (row.answered_on or row.is_notice_unsent)]
     if heard and max(heard) >= on:
         found.append(f"第三者の意見書を待っています（{format_date(max(heard))}まで）。")
     return found
@@ -112,7 +114,7 @@ def decide_request(
     not made is what it is for. Raises NotYetDecidable, WrongDay, ValidationError.
     """
     case = locked(case, actor, "decide_request")
-    if kind != OutcomeKind.DISMISSED and (missing := waits(case, on)):
+    if missing := unsent_requests(case, with_hearings=False) if kind == OutcomeKind.DISMISSED else waits(case, on):
         raise NotYetDecidable(missing)
     require_day(case, "決定した日", decided_on, on)
     _check_kind(case, kind, reason)

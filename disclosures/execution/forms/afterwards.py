@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from common.validators import long_text
 from disclosures.cases.forms.parts import day_box, suggest_due, text_box
+from disclosures.deadlines.forms.terms import sending_field
 from disclosures.decisions.services.documents import undecided
 from disclosures.execution.recipients import Recipient, recipients_of
 from disclosures.execution.services.executing import EXECUTION_FIELDS
@@ -39,6 +40,7 @@ class AskThirdPartyForm(CaseForm):
     document = forms.ChoiceField(label="対象文書", required=False, choices=[])
     name = forms.CharField(label="氏名または名称", max_length=200)
     address = forms.CharField(label="住所または所在地", max_length=400, required=False)
+    sends_later = sending_field()
     asked_on = day_box("照会した日")
     due_on = day_box("意見書の提出期限")
     basis = forms.ChoiceField(
@@ -48,6 +50,7 @@ class AskThirdPartyForm(CaseForm):
         help_text="これらの根拠で開示するときは、意見照会が必須です（法第86条第2項）。",
     )
     basis_reason = text_box("その根拠に該当する理由", 2, required=False)
+    needed = frozenset({"sends_later"})
     optional_notes = {"basis_reason": "根拠を選択したときは必須"}
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:

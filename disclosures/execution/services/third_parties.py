@@ -34,10 +34,11 @@ def ask_third_party(
     actor: Actor,
     basis: str = "",
     basis_reason: str = "",
+    sends_later: bool | None = None,
 ) -> ThirdParty:
     """第三者への意見照会 about one document, or all of them; with a `basis` the mandatory one of 法第86条第2項.
 
-    Raises WrongDay, ValidationError.
+    With `sends_later` it counts once its letter has left. Raises WrongDay, ValidationError.
     """
     case = locked(case, actor, "ask_third_party")
     require_day(case, "照会した日", asked_on, on)
@@ -46,6 +47,7 @@ def ask_third_party(
     if basis_reason.strip() and not basis:
         raise ValidationError({"basis": "理由を入力したときは、開示しようとする根拠を選択してください。"})
     values = {"document": document, "asked_on": asked_on, "due_on": due_on, "basis": basis}
+    values["is_notice_unsent"] = sends_later
     texts = {"name": name, "address": address, "basis_reason": basis_reason}
     row, _is_new = enter(ThirdParty(case=case), actor, "ask_third_party", values, texts)
     return row
@@ -57,6 +59,8 @@ def answer_third_party(
 ) -> ThirdParty:
     """第三者の意見書, or that none came: whether the third party opposes. Raises WrongDay, ValidationError."""
     row = locked_row(third_party, actor, "answer_third_party")
+    if row.is_notice_unsent:
+        raise ValidationError("意見照会書が未送付です。先に、その送付を登録してください。")
     require_day(row.case, "意見書の届いた日", answered_on, on)
     values = {"answered_on": answered_on, "opposes": opposes}
     write(row, actor, "answer_third_party", values, {"opinion": opinion})

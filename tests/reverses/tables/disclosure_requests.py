@@ -16,7 +16,7 @@ from disclosures.letters.services import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services import representation
 from disclosures.requesters.services.people import Proof
-from dispatches.services.afterwards import record_sending, revoke_sending
+from dispatches.services.afterwards import record_return, record_sending, revoke_return, revoke_sending
 from dispatches.services.issues import Particulars
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import proof_kind, received, requester_kind, terms
@@ -79,6 +79,11 @@ def letter_issued(w):
     letter = letters.edited(letters.drafted(w.case, paper_day=DAY))
     given = {"harmless": "題名の一部であるため。", "particulars": Particulars(sends_later=True)}
     w.dispatch = dispatch_of(letters.issue_letter(letter, lock=letter.lock, on=DAY, actor=w.office, **given))
+
+
+@start(letter_issued)
+def letter_sent(w):
+    record_sending(w.dispatch, sent_on=DAY, way="letter", on=DAY, actor=w.office)
 
 
 @start(decided)
@@ -228,6 +233,16 @@ PAIRS = [
         letter_issued,
         lambda w: record_sending(w.dispatch, sent_on=DAY, way="letter", on=DAY, actor=w.office),
         lambda w: revoke_sending(w.dispatch, reason=REASON, on=DAY, actor=w.office),
+        stays=dict.fromkeys(
+            ["Dispatch.reason: '' -> *", "Dispatch.sealed: '' -> *"],
+            "the reason is encrypted in the row, and shown only once the paper is cancelled",
+        ),
+    ),
+    Pair(
+        "record_return",
+        letter_sent,
+        lambda w: record_return(w.dispatch, returned_on=DAY, on=DAY, actor=w.office),
+        lambda w: revoke_return(w.dispatch, reason=REASON, on=DAY, actor=w.office),
         stays=dict.fromkeys(
             ["Dispatch.reason: '' -> *", "Dispatch.sealed: '' -> *"],
             "the reason is encrypted in the row, and shown only once the paper is cancelled",

@@ -1,0 +1,63 @@
+"""When an act towards somebody counts: from the day on which its notice left, and not while that is back undelivered.
+
+A 補正, an extension, a notice of 84条 and a 意見照会 have a day from their registration. While `is_notice_unsent` it is
+only the planned one; it is null where the day was given without a word about the sending, and then counts.
+"""
+
+from datetime import date
+
+from django.db.models import Case, DateField, Exists, F, Model, OuterRef, Q, When
+
+from disclosures.cases import related_rows
+from disclosures.models import DisclosureRequest, Letter, LetterKind, Outcome, OutcomeKind, RequestStatus
+from dispatches.models import Dispatch, Status
+
+# By the kind of their letter, the field of the day.
+TERMS: dict[str, str] = {LetterKind.EXTENSION: "extended_on", LetterKind.MASS: "mass_notified_on"}
+ACTS: dict[str, str] = TERMS | {LetterKind.CORRECTION: "asked_on", LetterKind.THIRD_PARTY: "asked_on"}
+
+
+def left_on(row: Model, name: str) -> date | None:
+    """The day in the field `name`, once it counts."""
+    return None if getattr(row, "is_notice_unsent", None) else getattr(row, name)
+
+
+def day_once_left(name: str) -> Case:
+    """`left_on` as a database expression."""
+    return Case(When(is_notice_unsent=True, then=None), default=F(name), output_field=DateField())
+
+
+def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
+    """Whether it tells of an extension or a notice of 84条 that was revoked, or registered again since."""
+    if letter.kind not in TERMS:
+        return False
+    day = getattr(case, TERMS[letter.kind])
+    return day is None or letter.paper_day < (case.term_entered_on or day)
+
+
+def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:
+    """What was to be asked before the decision and has not been, a sentence each."""
+    found = []
+    if any(row.is_notice_unsent and not row.corrected_on for row in related_rows.standing(case, "corrections")):
+        found.append("補正を求める通知が未送付です。送付するか、補正を取り消してください。")
+    if with_hearings and any(row.is_notice_unsent for row in related_rows.standing(case, "third_parties")):
+        found.append("第三者への意見照会書が未送付です。送付するか、意見照会を取り消してください。")
+    return found
+
+
+def deadline_runs() -> Q:
+    """The requests that are open, or have a decision that never left. One that came back had left in time."""
+    posted = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row=OuterRef("pk")).exclude(status=Status.CANCELLED)
+    letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
+    letters = letters.filter(Exists(posted.exclude(sent_on=None, returns=[])))
+    unsent = Outcome.objects.standing().filter(~Exists(letters), case=OuterRef("pk"), notified_on=None)
+    is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None)
+    return Q(status__in=(RequestStatus.OPEN, RequestStatus.DECIDED)) & (Q(status=RequestStatus.OPEN) | is_unsent)
+
+
+def is_running(case: DisclosureRequest) -> bool:
+    """`deadline_runs` of one request; a query only while a decision is not notified."""
+    if case.status != RequestStatus.DECIDED:
+        return case.status == RequestStatus.OPEN
+    is_untold = any(row.notified_on is None for row in related_rows.standing(case, "outcomes"))
+    return is_untold and DisclosureRequest.objects.filter(deadline_runs(), pk=case.pk).exists()

@@ -1,0 +1,121 @@
+"""What the sending of a letter means for its request: which day it sets, and until when the letter can leave."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date
+
+from django.db.models import Model
+
+from common.wareki import format_date
+from disclosures.cases.holders import Holders, Organ
+from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term, left_on
+from disclosures.deadlines.services.deadlines import deadline_of
+from disclosures.deadlines.terms import NoticeTooLate
+from disclosures.execution.services.third_parties import is_told
+from disclosures.letters.days import EXECUTE_ON, days_in
+from disclosures.letters.drafting import COUNTED_FROM, Words
+from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, subjects_of
+from disclosures.letters.waiting import EXECUTION
+from disclosures.models import Letter, LetterKind
+from dispatches.models import Dispatch
+from history.errors import DomainError
+
+# The sections that name the end of a period: one set for a reply, which must begin before it ends, and the others.
+_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebuttal")
+_PERIODS = (*_REPLY_PERIODS, "application", EXECUTION, EXECUTE_ON)
+
+
+def replaced_by(letter: Letter) -> Dispatch | None:
+    """The paper that it corrects, or that came back."""
+    own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
+    return own.replaces if own else None
+
+
+def shared_writers(letter: Letter) -> Sequence[Organ]:
+    """The 実施機関 of a decision that several of them notify; else none."""
+    writers = Holders(letter.case).of_outcome(letter.outcome) if letter.kind == LetterKind.DECISION else []
+    return writers if len(writers) > 1 else []
+
+
+def registered_day(letter: Letter) -> date | None:
+    """Since when the request counts what it tells as told."""
+    row, name = told_field(letter)
+    is_of_earlier_decision = letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(
+        letter.third_party, letter.outcome
+    )
+    return None if is_of_earlier_decision else left_on(row, name)
+
+
+def sets_day(letter: Letter) -> bool:
+    """Whether the request learns from this letter's sending when something was told."""
+    is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
+    return is_first_notice or letter.kind in (
+        LetterKind.THIRD_PARTY_TOLD,
+        LetterKind.CONSULTATION,
+        *PARTY_LETTERS,
+        *ACTS,
+    )
+
+
+def told_days(letter: Letter, *own: date | None) -> list[date | None]:
+    """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
+    same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
+    others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
+    if letter.kind == LetterKind.ORDER and replaced_by(letter) is None:  # an earlier letter told an earlier order
+        others = others.filter(paper_day__gte=letter.paper_day)
+    sent = [(one.organ, _counted_day(one, one.sent_on)) for one in others if not is_of_earlier_term(letter.case, one)]
+    writers, found = [] if letter.follows_ruling else shared_writers(letter), []
+    if letter.kind in ACTS:
+        writers = [one.organ for one in subjects_of(letter.case) if one.is_one_of_several and one.is_told_by(letter)]
+    for day in own:
+        days = [*sent, (letter.organ, _counted_day(letter, day))] if day else sent
+        firsts = [min((one for organ, one in days if organ == writer), default=None) for writer in writers]
+        firsts = firsts or [min((one for _, one in days), default=None)]
+        found.append(None if None in firsts else max(firsts))
+    return found
+
+
+def told_field(letter: Letter) -> tuple[Model, str]:
+    """The row that says on which day this was told, and the name of that day."""
+    return {
+        LetterKind.DECISION: (letter.outcome, "notified_on"),
+        LetterKind.EXTENSION: (letter.case, "extended_on"),
+        LetterKind.MASS: (letter.case, "mass_notified_on"),
+        LetterKind.CORRECTION: (letter.correction, "asked_on"),
+        LetterKind.THIRD_PARTY: (letter.third_party, "asked_on"),
+        LetterKind.THIRD_PARTY_TOLD: (letter.third_party, "told_on"),
+        LetterKind.CONSULTATION: (letter.appeal, "consulted_on"),
+        **{kind: (letter.party, name) for kind, name in PARTY_LETTERS.items()},
+    }[LetterKind(letter.kind)]
+
+
+def require_timely(letter: Letter, words: Words, day: date) -> None:
+    """Raise DomainError where its own days have passed by `day`, unless it only repeats or corrects a notice."""
+    if letter.kind in TERMS:
+        case = copy(letter.case)
+        setattr(case, TERMS[letter.kind], _counted_day(letter, day))
+        try:
+            deadline_of(case, as_planned=True)
+        except NoticeTooLate as late:
+            raise NoticeTooLate(f"{late}。この通知書は送付できません。速やかに決定してください。") from None
+    replaced = replaced_by(letter)
+    if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
+        return
+    for one in (one for one in words["sections"] if one["key"] in _PERIODS):
+        lines = [line for line in one["text"].splitlines() if one["key"] != EXECUTION or "実施できる日" in line]
+        last = max(days_in("\n".join(lines), letter.paper_day), default=date.max)
+        if last < day or (last == day and one["key"] in _REPLY_PERIODS):
+            where = "請求のページの「期限・送付日を登録」で" if letter.kind in ACTS else ""
+            raise DomainError(
+                f"「{one['heading']}」が{format_date(last)}のため、{format_date(day)}には送付できません。"
+                f"{where}期限を定め直し、通知書を作り直してください。発出済みのときは、先に書類を取り消します。"
+            )
+
+
+def _counted_day(letter: Letter, day: date | None) -> date | None:
+    """A longer term that is notified again after a return was in time if its first posting was."""
+    replaced = replaced_by(letter) if day and letter.kind in TERMS else None
+    while day and replaced:
+        day = min(day, replaced.counts_from or day, *(sent_on for sent_on, _ in replaced.returned_days))
+        replaced = replaced.replaces
+    return day

@@ -1,0 +1,289 @@
+"""An act towards somebody counts from the day on which its letter left, and not while that is back undelivered."""
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils import timezone
+
+from disclosures.cases.services.closing import awaited_executions, close_request
+from disclosures.cases.steps import steps_of
+from disclosures.deadlines.services.corrections import ask_request_correction, settle_request_correction
+from disclosures.deadlines.services.extending import extend_request, notify_mass, take_back_extension
+from disclosures.deadlines.services.reminding import remind_request_ends
+from disclosures.deadlines.terms import NoticeTooLate
+from disclosures.decisions.services.deciding import NotYetDecidable, Particulars
+from disclosures.execution.services.third_parties import answer_third_party
+from disclosures.letters.services import issue_letter, redraft_letter, words_of
+from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
+from disclosures.requesters.services.people import edit_requester, person_of
+from disclosures.statistics.reading import bases_of
+from dispatches.errors import OtherStage
+from dispatches.services import issues
+from dispatches.services.afterwards import cancel_dispatch, record_return, record_sending, revoke_sending
+from history.errors import DomainError
+from history.writing import SYSTEM
+from organization.permissions import RULES
+from tests.disclosures.factories import received
+from tests.disclosures.letters import drafted, edited, text, ward
+from tests.disclosures.pages import whole_page
+from tests.disclosures.standing import again
+from tests.disclosures.steps import asked, decided, executed
+from tests.dispatches.desk import approved, browser, choose, dispatch_of, groups, office
+from tests.incidents.pages import boxes
+from tests.organization.factories import DepartmentFactory
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+from web.steps import current
+
+pytestmark = pytest.mark.django_db
+
+NEW_ADDRESS = "転居先町9-9-9"
+
+
+def day(month, number):
+    return date(2027, month, number)
+
+
+FIRST_END, EXTENDED_END = day(2, 17), day(3, 19)
+
+
+def _desk():
+    ward()
+    desk = office()
+    desk.case = received(day(1, 18))
+    return desk
+
+
+_rows, desk = shared(_desk)
+
+
+@pytest.fixture
+def clerk_on(desk, monkeypatch):
+    """The clerk's browser on a day."""
+
+    def visit(today):
+        monkeypatch.setattr(timezone, "localdate", lambda *args, **kwargs: today)
+        return browser(desk.clerk)
+
+    return visit
+
+
+def by(on):
+    return {"on": on, "actor": SYSTEM}
+
+
+def post(client, route, *keys, **typed):
+    url = reverse(route, args=keys)
+    return client.post(url, boxes(client, url) | typed)
+
+
+def issue(letter, on, **particulars):
+    letter = Letter.objects.get(pk=letter.pk)
+    given = {"harmless": "題名の一部であるため。", "particulars": issues.Particulars(**particulars or {"sent_on": on})}
+    return issue_letter(letter, lock=letter.lock, **given, **by(on))
+
+
+def written(case, kind, on, **texts):
+    return edited(drafted(again(case), kind, on), **texts)
+
+
+def planned_extension(case, on=day(2, 10)):
+    given = {"extension_reason": "確認のため。", "lock": again(case).lock, "sends_later": True}
+    return extend_request(case, extended_on=on, **given, **by(on))
+
+
+def step(case, title, on):
+    return next(one for one in steps_of(again(case), RULES, on) if one.title == title)
+
+
+def is_extended(case):
+    return next(one.is_extended for one in bases_of(2026)[2026].cases if one.pk == case.pk)
+
+
+def test_an_extension_counts_once_its_letter_has_left_and_cannot_leave_after_the_first_term(desk, clerk_on):
+    choose()
+    case = desk.case
+    assert post(clerk_on(day(2, 10)), "extend_request", case.pk, extension_reason="確認のため。").status_code == 303
+    letter = written(case, LetterKind.EXTENSION, day(2, 10))
+    approved(letter, desk, day(2, 10))
+    assert (again(case).due_on, is_extended(case)) == (FIRST_END, False)
+    assert "令和9年3月19日" in text(letter, "due")
+    with rolled_back():
+        assert remind_request_ends(day(2, 18)) == 1
+        clerk = clerk_on(day(2, 22))
+        assert "5日超過" in clerk.get(reverse("request_list")).text.replace("<b>", "").replace("</b>", "")
+        assert "延長の通知が未送付" in whole_page(clerk, case)
+        response = post(clerk, "issue_letter", case.pk, letter.pk)
+        assert (response.status_code, "この通知書は送付できません" in response.text) == (422, True)
+        assert again(case).due_on == FIRST_END
+    dispatch = dispatch_of(issue(letter, FIRST_END))
+    assert (again(case).extended_on, again(case).due_on, is_extended(case)) == (FIRST_END, EXTENDED_END, True)
+    for undo in (revoke_sending, cancel_dispatch):
+        with rolled_back():
+            undo(dispatch, reason="誤り", **by(FIRST_END))
+            assert again(case).due_on == FIRST_END
+            assert not step(case, "期限の延長の通知", FIRST_END).done
+
+
+def test_a_notice_of_a_mass_of_documents_counts_from_the_recorded_sending(desk):
+    given = {"rest_by": day(6, 30), "mass_reason": "大量のため。", "lock": desk.case.lock, "sends_later": True}
+    case = notify_mass(desk.case, mass_notified_on=day(2, 10), **given, **by(day(2, 10)))
+    letter = issue(written(case, LetterKind.MASS, day(2, 10)), day(2, 10), sends_later=True)
+    assert again(case).due_on == FIRST_END
+    with refused(NoticeTooLate):
+        record_sending(dispatch_of(letter), sent_on=day(2, 18), way="letter", **by(day(2, 18)))
+    record_sending(dispatch_of(letter), sent_on=day(2, 12), way="letter", **by(day(2, 18)))
+    assert (again(case).mass_notified_on, again(case).due_on) == (day(2, 12), day(3, 19))
+    assert step(case, "期限の特例の通知", day(2, 18)).done
+    assert dispatch_of(letter).paper_kind.marks([letter.pk]) == {}
+
+
+def test_an_extension_waits_for_every_holder_and_takes_no_letter_of_an_earlier_one(desk):
+    case, board = desk.case, DepartmentFactory(kind="organ", name="教育委員会", parent=None)
+    departments = DepartmentFactory(name="収納課"), DepartmentFactory(name="指導課", parent=board)
+    asked(case, *departments, on=day(1, 18), due_on=day(1, 25))
+    planned_extension(case)
+    for on, end in ((day(2, 10), FIRST_END), (day(2, 12), EXTENDED_END)):
+        button = current(steps_of(again(case), RULES, on)).button
+        assert browser(desk.clerk).post(button.url, button.fields).status_code == 303
+        issue(edited(Letter.objects.latest("pk")), on)
+        assert again(case).due_on == end
+    take_back_extension(case, reason="誤り", actor=SYSTEM)
+    with refused(DomainError, "発出済みの通知書"):
+        planned_extension(case, day(2, 12))
+    planned_extension(case, day(2, 15))
+    assert not any(one.done for one in steps_of(again(case), RULES, day(2, 15)) if "延長" in one.title)
+
+
+def test_a_returned_extension_is_owed_again_and_was_in_time_by_its_first_posting(desk):
+    case = planned_extension(desk.case)
+    first = issue(written(case, LetterKind.EXTENSION, day(2, 10)), day(2, 10))
+    record_return(dispatch_of(first), returned_on=day(2, 19), **by(day(2, 19)))
+    assert again(case).due_on == FIRST_END
+    second = issue(written(case, LetterKind.EXTENSION, day(2, 22)), day(2, 22))
+    assert (again(case).extended_on, again(case).due_on) == (day(2, 10), EXTENDED_END)
+    revoke_sending(dispatch_of(second), reason="誤り", **by(day(2, 22)))
+    assert again(case).due_on == FIRST_END
+
+
+def test_a_correction_stops_the_term_from_its_sending_and_needs_a_new_period_once_its_own_has_passed(desk, clerk_on):
+    choose()
+    case = desk.case
+    post(clerk_on(day(1, 19)), "ask_request_correction", case.pk, text="年度を記入してください。", due_on="R9.1.29")
+    row, letter = case.corrections.get(), written(case, LetterKind.CORRECTION, day(1, 19))
+    approved(letter, desk, day(1, 19))
+    assert again(case).due_on == FIRST_END
+    with refused(NotYetDecidable, "補正を求める通知が未送付"):
+        decided(case, OutcomeKind.DISMISSED, reason="補正がないため。", decided_on=day(2, 2), on=day(2, 2))
+    clerk = clerk_on(day(2, 2))
+    response = post(clerk, "issue_letter", case.pk, letter.pk)
+    assert (response.status_code, "期限を定め直し" in response.text) == (422, True)
+    assert reverse("reschedule_correction", args=[case.pk, row.pk]) in whole_page(clerk, case)
+    assert post(clerk, "reschedule_correction", case.pk, row.pk).status_code == 422
+    assert post(clerk, "reschedule_correction", case.pk, row.pk, due_on="R9.2.12").status_code == 303
+    letter = edited(redraft_letter(letter, actor=SYSTEM))
+    approved(letter, desk, day(2, 2))
+    assert "令和9年2月12日" in text(issue(letter, day(2, 3)), "correct_by")
+    assert again(case).due_on is None
+    settle_request_correction(row, corrected_on=day(2, 8), **by(day(2, 8)))
+    assert again(case).due_on == day(2, 22)
+
+
+def test_an_office_that_writes_elsewhere_records_the_day_and_a_released_post_keeps_its_result(desk, clerk_on):
+    case, clerk = desk.case, clerk_on(day(1, 25))
+    with rolled_back():
+        typed = {"extended_on": "R9.1.25", "extension_reason": "確認のため。", "lock": case.lock}
+        assert clerk.post(reverse("extend_request", args=[case.pk]), typed).status_code == 303
+        assert again(case).due_on == EXTENDED_END
+    with rolled_back():
+        planned_extension(case, day(1, 20))
+        post(clerk, "extend_request", case.pk, sends_later="False", extended_on="R9.1.22")
+        assert (again(case).due_on, step(case, "期限の延長の通知", day(1, 25)).done) == (EXTENDED_END, True)
+    given = {"text": "年度", "asked_on": day(1, 19), "due_on": day(2, 5), "sends_later": True}
+    row = ask_request_correction(case, **given, **by(day(1, 19)))
+    post(clerk, "reschedule_correction", case.pk, row.pk, sends_later="False", asked_on="R9.1.21")
+    assert step(case, "補正の求め", day(1, 25)).done
+    settle_request_correction(row, corrected_on=day(1, 25), **by(day(1, 25)))
+    assert again(case).due_on == day(2, 21)
+    assert "送付済みのため" in post(clerk, "reschedule_correction", case.pk, row.pk).text
+
+
+def test_nothing_is_disclosed_on_a_hearing_whose_letter_never_left(desk, clerk_on):
+    case = desk.case
+    typed = {"name": "第三法人", "due_on": "R9.2.2", "basis": "exception", "basis_reason": "保護のため。"}
+    assert post(clerk_on(day(1, 19)), "ask_third_party", case.pk, **typed).status_code == 303
+    row, letter = case.third_parties.get(), written(case, LetterKind.THIRD_PARTY, day(1, 19))
+    special = {"reason": "保護のため。", "particulars": Particulars(basis="exception")}
+    with refused(NotYetDecidable, "意見照会書が未送付"):
+        decided(case, decided_on=day(2, 4), on=day(2, 4), **special)
+    with refused(ValidationError, "未送付"):
+        answer_third_party(row, answered_on=day(2, 4), opposes=False, opinion="", **by(day(2, 4)))
+    assert step(case, "第三者1への意見照会", day(2, 4)).button
+    for late in (day(2, 2), day(2, 4)):
+        with refused(DomainError, "期限を定め直し"):
+            issue(letter, late)
+    issue(letter, day(1, 21))
+    assert case.third_parties.get().asked_on == day(1, 21)
+    assert decided(case, decided_on=day(2, 4), on=day(2, 4), **special).pk
+
+
+def test_a_returned_decision_is_sent_again_to_the_new_address_and_its_days_run_from_then(desk, clerk_on):
+    case = decided(desk.case, decided_on=day(1, 25), on=day(1, 25)).case
+    offer = "・事務所で実施できる日　令和9年1月26日から令和9年3月31日まで"
+    first = issue(written(case, LetterKind.DECISION, day(1, 25), execution=offer), day(1, 25))
+    assert "令和9年2月24日" in text(first, "application")
+    clerk, key = clerk_on(day(2, 1)), dispatch_of(first).pk
+    assert post(clerk, "record_return", key, returned_on="R9.1.24").status_code == 422
+    assert post(clerk, "record_return", key).status_code == 303
+    for url in (first.get_absolute_url(), reverse("dispatch_list")):
+        assert "令和9年1月25日送付、令和9年2月1日返戻" in clerk.get(url).text
+    assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "返戻"
+    assert (awaited_executions(again(case)), remind_request_ends(day(2, 18))) == ([], 0)
+    with refused(OtherStage, "再送の書類"):
+        record_sending(dispatch_of(first), sent_on=day(2, 1), way="letter", **by(day(2, 1)))
+    edit_requester(case, person=person_of(case) | {"address": NEW_ADDRESS}, lock=again(case).lock, actor=SYSTEM)
+    owed = current(steps_of(again(case), RULES, day(2, 2)))
+    assert (owed.title, "返戻" in owed.note) == ("決定の通知", True)
+    clerk.post(owed.button.url, owed.button.fields)
+    second = issue(edited(redraft_letter(Letter.objects.latest("pk"), actor=SYSTEM), number="6総第2号"), day(2, 2))
+    words = words_of(second)
+    assert (words["to_address"], "返戻" in words["lead"], "誤り" in words["lead"]) == (NEW_ADDRESS, True, False)
+    assert "令和9年3月4日" in text(second, "application")
+    assert [one.apply_by for one in awaited_executions(again(case))] == [day(3, 4)]
+    assert (dispatch_of(first).returned_days, first.stage) == ([(day(1, 25), day(2, 1))], "replaced")
+
+
+def test_a_return_reopens_a_closed_request_and_leaves_a_day_on_which_an_execution_rests(desk):
+    outcome = decided(desk.case, decided_on=day(1, 25), on=day(1, 25))
+    letter = issue(written(desk.case, LetterKind.DECISION, day(1, 25)), day(1, 25))
+    executed(outcome, on=day(1, 26), fee=0)
+    close_request(desk.case, retention_years=1, **by(day(1, 26)))
+    record_return(dispatch_of(letter), returned_on=day(2, 1), **by(day(2, 1)))
+    assert (again(desk.case).status, desk.case.outcomes.get().notified_on) == (RequestStatus.DECIDED, day(1, 25))
+
+
+def test_a_decision_cannot_leave_once_the_days_that_it_gives_have_passed(desk):
+    decided(desk.case, decided_on=day(1, 25), on=day(1, 25))
+    letter = issue(written(desk.case, LetterKind.DECISION, day(1, 25)), day(1, 25), sends_later=True)
+    with refused(DomainError, "令和9年2月24日のため"):
+        record_sending(dispatch_of(letter), sent_on=day(2, 25), way="letter", **by(day(2, 25)))
+
+
+@pytest.mark.parametrize("kind", [LetterKind.DECISION, LetterKind.TRANSFER])
+def test_the_deadline_runs_until_a_decision_or_a_transfer_has_left(desk, clerk_on, kind):
+    transfer = {"kind": OutcomeKind.TRANSFERRED, "particulars": Particulars(transferred_to="見本県知事")}
+    given = transfer if kind == LetterKind.TRANSFER else {"kind": OutcomeKind.ABSENT}
+    case = decided(desk.case, reason="理由", decided_on=day(2, 10), on=day(2, 10), **given).case
+    clerk = clerk_on(day(2, 22))
+
+    def overdue():
+        pages = [clerk.get(url).text for url in (reverse("request_list"), case.get_absolute_url())]
+        with rolled_back():
+            return ["超過" in page for page in pages], "requests" in groups(desk.clerk), remind_request_ends(day(2, 22))
+
+    assert overdue() == ([True, True], True, 1)
+    issue(written(case, kind, day(2, 22)), day(2, 22))
+    assert overdue() == ([False, False], False, 0)
+    assert ("期限後の通知" in whole_page(clerk, case)) == (kind == LetterKind.DECISION)

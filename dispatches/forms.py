@@ -5,7 +5,6 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.validators import reason_text
@@ -75,7 +74,7 @@ class SendingForm(StepForm):
 class ReturnForm(StepForm):
     """返戻の登録."""
 
-    returned_on = _day("返戻日", initial=timezone.localdate)
+    returned_on = _day("返戻日")
 
 
 class RecordApprovalForm(StepForm):

@@ -17,7 +17,7 @@ TERMS: dict[str, str] = {LetterKind.EXTENSION: "extended_on", LetterKind.MASS: "
 ACTS: dict[str, str] = TERMS | {LetterKind.CORRECTION: "asked_on", LetterKind.THIRD_PARTY: "asked_on"}
 
 
-def left_on(row: Model, name: str) -> date | None:
+def left_on(row: Model | None, name: str) -> date | None:
     """The day in the field `name`, once it counts."""
     return None if getattr(row, "is_notice_unsent", None) else getattr(row, name)
 

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from django.utils import timezone
+
 from common import municipality
 from common.regime import Regime
 from disclosures.appeals import papers
@@ -19,6 +21,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
     yield from sources.rewordings(words)
+    yield from _shortened_period(letter)
     yield from papers.doubts(letter, words)
     yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
@@ -36,6 +39,14 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
         holders = [organ_name(organ) for organ in Holders(case).of_notices()] if sent else []
         if len(holders) > 1:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
+
+
+def _shortened_period(letter: Letter) -> Iterator[str]:
+    """No source says how many days a 相当の期間 has, so a short one is not refused."""
+    row, today = letter.correction or letter.third_party, timezone.localdate()
+    if row and row.is_notice_unsent and row.due_on and row.asked_on < today:
+        left = max((row.due_on - today).days, 0)
+        yield f"本日送付すると、回答の期間は{left}日です。足りないときは、「期限・送付日を登録」で定め直してください。"
 
 
 def _absent_items(letter: Letter, words: Words) -> list[str]:

@@ -33,17 +33,15 @@ def replaced_by(letter: Letter) -> Dispatch | None:
 
 def shared_writers(letter: Letter) -> Sequence[Organ]:
     """The 実施機関 of a decision that several of them notify; else none."""
-    writers = Holders(letter.case).of_outcome(letter.outcome) if letter.kind == LetterKind.DECISION else []
+    outcome = letter.outcome if letter.kind == LetterKind.DECISION else None
+    writers = Holders(letter.case).of_outcome(outcome) if outcome else []
     return writers if len(writers) > 1 else []
 
 
 def registered_day(letter: Letter) -> date | None:
     """Since when the request counts what it tells as told."""
-    row, name = told_field(letter)
-    is_of_earlier_decision = letter.kind == LetterKind.THIRD_PARTY_TOLD and not is_told(
-        letter.third_party, letter.outcome
-    )
-    return None if is_of_earlier_decision else left_on(row, name)
+    is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
+    return None if is_of_earlier_decision else left_on(*told_field(letter))
 
 
 def sets_day(letter: Letter) -> bool:
@@ -69,13 +67,13 @@ def told_days(letter: Letter, *own: date | None) -> list[date | None]:
         writers = [one.organ for one in subjects_of(letter.case) if one.is_one_of_several and one.is_told_by(letter)]
     for day in own:
         days = [*sent, (letter.organ, _counted_day(letter, day))] if day else sent
-        firsts = [min((one for organ, one in days if organ == writer), default=None) for writer in writers]
-        firsts = firsts or [min((one for _, one in days), default=None)]
-        found.append(None if None in firsts else max(firsts))
+        each = [[one for organ, one in days if one and organ == writer] for writer in writers]
+        each = each or [[one for _, one in days if one]]
+        found.append(max(map(min, each)) if all(each) else None)
     return found
 
 
-def told_field(letter: Letter) -> tuple[Model, str]:
+def told_field(letter: Letter) -> tuple[Model | None, str]:
     """The row that says on which day this was told, and the name of that day."""
     return {
         LetterKind.DECISION: (letter.outcome, "notified_on"),
@@ -104,7 +102,8 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
     for one in (one for one in words["sections"] if one["key"] in _PERIODS):
         lines = [line for line in one["text"].splitlines() if one["key"] != EXECUTION or "実施できる日" in line]
         last = max(days_in("\n".join(lines), letter.paper_day), default=date.max)
-        if last < day or (last == day and one["key"] in _REPLY_PERIODS):
+        # A day before the letter's own is a wish that it quotes.
+        if last <= day if one["key"] in _REPLY_PERIODS else letter.paper_day <= last < day:
             where = "請求のページの「期限・送付日を登録」で" if letter.kind in ACTS else ""
             raise DomainError(
                 f"「{one['heading']}」が{format_date(last)}のため、{format_date(day)}には送付できません。"

@@ -1,5 +1,6 @@
 """The pages of one Dispatch: the approver's, and those after the issue."""
 
+from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -144,6 +145,9 @@ class RecordReturnView(DispatchFormView):
     submit_label = "登録"
     explanation = "{object}　届かずに戻った書類を登録します。送付の記録は残り、改めて送付するまで未了として扱います。"
     success_message = "返戻を登録しました。宛先を確認して、改めて送付してください。"
+
+    def get_initial(self) -> dict[str, date]:
+        return {"returned_on": self.today}
 
 
 class RevokeReturnView(DispatchFormView):

@@ -171,7 +171,7 @@ def test_a_returned_extension_is_owed_again_and_was_in_time_by_its_first_posting
 def test_a_correction_stops_the_term_from_its_sending_and_needs_a_new_period_once_its_own_has_passed(desk, clerk_on):
     choose()
     case = desk.case
-    post(clerk_on(day(1, 19)), "ask_request_correction", case.pk, text="年度を記入してください。", due_on="R9.1.29")
+    post(clerk_on(day(1, 19)), "ask_request_correction", case.pk, text="年度の記載がありません。", due_on="R9.1.29")
     row, letter = case.corrections.get(), written(case, LetterKind.CORRECTION, day(1, 19))
     approved(letter, desk, day(1, 19))
     assert again(case).due_on == FIRST_END
@@ -221,6 +221,7 @@ def test_nothing_is_disclosed_on_a_hearing_whose_letter_never_left(desk, clerk_o
     with refused(ValidationError, "未送付"):
         answer_third_party(row, answered_on=day(2, 4), opposes=False, opinion="", **by(day(2, 4)))
     assert step(case, "第三者1への意見照会", day(2, 4)).button
+    assert "回答の期間は3日です" in clerk_on(day(1, 30)).get(letter.get_absolute_url()).text
     for late in (day(2, 2), day(2, 4)):
         with refused(DomainError, "期限を定め直し"):
             issue(letter, late)

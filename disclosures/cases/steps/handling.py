@@ -131,7 +131,7 @@ def longer_term(progress: Progress) -> Iterator[Step]:
         ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
     ):
         for step in _letters(progress, title, kind, day, is_owed) if day else ():
-            if case.is_notice_unsent and progress.today > (case.due_on or date.max):
+            if case.is_notice_unsent and (not progress.is_open or progress.today > (case.due_on or date.max)):
                 step = replace(step, optional=True, note=f"期限までに送付していない通知は、算入しません。{step.note}")
             yield replace(step, optional=(step.optional or is_overtaken) and not step.done)
 

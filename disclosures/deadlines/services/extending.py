@@ -39,7 +39,8 @@ def extend_request(
     case = locked(case, actor, "extend_request")
     case.check_lock(lock)
     require_day(case, "延長を通知した日", extended_on, on)
-    enter_term(case, LetterKind.EXTENSION, extended_on, sends_later)
+    is_new_end = extension_days not in (None, case.extension_days)
+    enter_term(case, LetterKind.EXTENSION, extended_on, sends_later, is_new_end=is_new_end)
     case.extension_reason = extension_reason
     if extension_days is not None:
         case.extension_days = extension_days
@@ -62,7 +63,7 @@ def notify_mass(
     case = locked(case, actor, "notify_mass")
     case.check_lock(lock)
     require_day(case, "期限の特例を通知した日", mass_notified_on, on)
-    enter_term(case, LetterKind.MASS, mass_notified_on, sends_later)
+    enter_term(case, LetterKind.MASS, mass_notified_on, sends_later, is_new_end=rest_by != case.rest_by)
     case.rest_by, case.mass_reason = rest_by, mass_reason
     return _saved(case, actor, "notify_mass")
 

@@ -54,12 +54,14 @@ def reschedule_notice(
     return row
 
 
-def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool | None) -> None:
+def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool | None, *, is_new_end: bool) -> None:
     """Put the day of an extension or a notice of 84条 into the locked request, unsaved. Raises DomainError."""
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
     if sends_later:
         require_unissued(case.letters.filter(kind=kind, paper_day__gte=day))
+    elif sends_later is False and is_new_end and case.term_entered_on:
+        require_unissued(case.letters.filter(kind=kind, paper_day__gte=case.term_entered_on))
     case.term_entered_on = day if sends_later else case.term_entered_on and min(case.term_entered_on, day)
 
 

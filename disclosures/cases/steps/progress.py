@@ -11,7 +11,7 @@ from django.urls import reverse
 from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
-from disclosures.deadlines.notices import is_of_earlier_term
+from disclosures.deadlines.notices import ACTS, is_of_earlier_term
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from dispatches.models import UNDELIVERED, Status
@@ -88,7 +88,10 @@ class Progress:
         """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
         issued = self._letters(subject, LetterStatus.ISSUED)
-        issued = [one for one in issued if not is_of_earlier_term(self.case, one)]
+        if subject.kind in ACTS:  # whose day follows the sending
+            issued = [one for one in issued if not is_of_earlier_term(self.case, one)]
+        elif not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval moves its date on
+            issued = []
         if sent := [one.sent_on for one in issued if one.sent_on]:
             shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)
             return Step(title, done=True, note=f"{day_text(min(sent))}送付", links=shown)

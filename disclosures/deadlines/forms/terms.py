@@ -20,7 +20,7 @@ def sending_field(*, required: bool = False) -> forms.TypedChoiceField:
         initial=True,
         required=required,
         widget=forms.RadioSelect,
-        help_text="このシステムで作成した通知書の送付を登録すると、下記の日は送付日に変わります。",
+        help_text="これから送付するときは、下記の日を本日のままにします。送付を登録すると、送付日に変わります。",
     )
 
 

@@ -117,6 +117,7 @@ def test_a_request_is_extended_and_then_withdrawn(ward):
     office.get_by_role("link", name="期限を延長").click()
     field(office, "延長する日数").fill("20")
     field(office, "延長の理由").fill("対象となる文書が多く、確認に時間がかかるため。")
+    office.get_by_label("下記の日に送付済み").check()
     press(office, "延長")
     expect(deadline).not_to_have_text(before)
     office.get_by_text("その他の操作").click()

@@ -62,6 +62,8 @@ class RequestsToDecide(OnOfficeDays):
         return [self.line(case, detail=f"つぎの処理：{self._next_step(case, may)}") for case in items]
 
     def _next_step(self, case: DisclosureRequest, may: set[str]) -> str:
+        if case.status != RequestStatus.OPEN:  # whose later steps would take queries of their own
+            return "決定の通知"
         steps = steps_of(case, may, self.day)
         if step := current(steps):
             return step.title

@@ -71,6 +71,12 @@ class SendingForm(StepForm):
         self.fields["way"] = _way(ways)
 
 
+class ReturnForm(StepForm):
+    """返戻の登録."""
+
+    returned_on = _day("返戻日")
+
+
 class RecordApprovalForm(StepForm):
     """決裁の記録."""
 

@@ -2,10 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
+from django.utils import timezone
+
 from common import municipality
 from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.deadlines.notices import is_of_earlier_term
 from disclosures.letters import offer, reasons, sources
 from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
 from disclosures.letters.waiting import EXECUTION
@@ -18,6 +21,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
     yield from sources.rewordings(words)
+    yield from _shortened_period(letter)
     yield from papers.doubts(letter, words)
     yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
@@ -29,15 +33,20 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
 
 def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
     """The holders that have not told of a longer term that another holder has told of."""
-    for kind, day in ((LetterKind.EXTENSION, case.extended_on), (LetterKind.MASS, case.mass_notified_on)):
-        sent = {
-            organ_name(one.organ)
-            for one in letters
-            if one.kind == kind and day and one.sent_on and one.paper_day >= day
-        }
+    for kind in (LetterKind.EXTENSION, LetterKind.MASS):
+        current = [one for one in letters if one.kind == kind and not is_of_earlier_term(case, one)]
+        sent = {organ_name(one.organ) for one in current if one.sent_on}
         holders = [organ_name(organ) for organ in Holders(case).of_notices()] if sent else []
         if len(holders) > 1:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
+
+
+def _shortened_period(letter: Letter) -> Iterator[str]:
+    """No source says how many days a 相当の期間 has, so a short one is not refused."""
+    row, today = letter.correction or letter.third_party, timezone.localdate()
+    if row and row.is_notice_unsent and row.due_on and row.asked_on < today:
+        left = max((row.due_on - today).days, 0)
+        yield f"本日送付すると、回答の期間は{left}日です。足りないときは、「期限・送付日を登録」で定め直してください。"
 
 
 def _absent_items(letter: Letter, words: Words) -> list[str]:

@@ -95,6 +95,8 @@ urlpatterns += in_menu(
     path("<int:pk>/authority-loss/revoke/", deciding.RevokeAuthorityLossView.as_view(), name="revoke_authority_loss"),
     path("<int:pk>/outcomes/<int:row>/notify/", deciding.NotifyOutcomeView.as_view(), name="notify_outcome"),
     path("<int:pk>/outcomes/<int:row>/remove/", deciding.RemoveOutcomeView.as_view(), name="remove_outcome"),
+    path("<int:pk>/outcomes/<int:row>/revise/", deciding.ReviseOutcomeView.as_view(), name="revise_outcome"),
+    path("<int:pk>/outcomes/<int:row>/revise/undo/", deciding.AbandonRevisionView.as_view(), name="abandon_revision"),
 )
 
 # 第三者, 実施, 審査請求, 提供先.

@@ -1,4 +1,4 @@
-"""The decision in force: the first one, as the rulings on it and the decisions after them have left it.
+"""The decision in force: the first one, as rulings, the decisions after them and the office's own have left it.
 
 It is computed, never stored. A ruling binds from its day (行政不服審査法第52条第1項).
 """
@@ -11,7 +11,17 @@ from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING, outcomes_of
-from disclosures.models import Appeal, Document, Ground, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import (
+    Appeal,
+    Document,
+    Ground,
+    Letter,
+    LetterKind,
+    LetterStatus,
+    Outcome,
+    OutcomeKind,
+    Revision,
+)
 from dispatches.models import Status
 
 
@@ -26,13 +36,17 @@ class Part(NamedTuple):
 
 @dataclass(frozen=True)
 class Decision:
-    """`appeal`: the one whose ruling changed it last. `kind` is empty until the decision after that ruling is made."""
+    """`appeal`: the one whose ruling changed it last. `kind` is empty until the decision after that ruling is made.
+
+    `successor`: the office's 変更決定 or 職権取消し, or the decision after that, which has taken its place.
+    """
 
     outcome: Outcome
     kind: str
     decided_on: date | None
     told_on: date | None
     appeal: Appeal | None = None
+    successor: Outcome | None = None
 
     @property
     def is_suspended(self) -> bool:
@@ -42,7 +56,7 @@ class Decision:
     @property
     def discloses(self) -> bool:
         """Whether something may be shown. What a ruling grants the requester need not wait for the new decision."""
-        if self.is_suspended:
+        if self.is_suspended or self.successor:
             return False
         if self.appeal is None or self.kind:
             return self.kind in SHOWING
@@ -67,6 +81,13 @@ def result_words(outcome: Outcome, kind: str) -> str:
 
 def in_force(outcome: Outcome, on: date = date.max) -> Decision:
     """The decision that holds on a day; without one, now."""
+    rows = related_rows.standing(outcome.case, "outcomes") if outcome.is_replaced else []
+    further = [one for one in rows if one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT]
+    successor = next((one for one in reversed(further) if one.decided_on <= on), None)
+    return replace(_as_ruled(outcome, on), successor=successor)
+
+
+def _as_ruled(outcome: Outcome, on: date) -> Decision:
     decision = Decision(outcome, outcome.kind, outcome.decided_on, outcome.notified_on)
     # Each 実施機関 of a shared decision has a ruling of its own, which leaves the others' documents as they are.
     latest: dict[int | None, Decision] = {}
@@ -167,7 +188,10 @@ def parts_before(appeal: Appeal) -> list[Part]:
 def parts_after(appeal: Appeal) -> list[Part]:
     """What the entered decision after its ruling withholds."""
     rows = appeal.case.new_withholdings.standing().filter(appeal=appeal).select_related("document", "ground")
-    return [Part(row.document, row.opened("part"), row.ground, row.opened("reason")) for row in rows]
+    kept = {one.current: one for one in documents_of(appeal)} if appeal.outcome and appeal.outcome.is_replaced else {}
+    return [
+        Part(kept.get(row.document, row.document), row.opened("part"), row.ground, row.opened("reason")) for row in rows
+    ]
 
 
 def changes(appeal: Appeal) -> tuple[list[str], list[str]]:

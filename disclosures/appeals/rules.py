@@ -38,6 +38,7 @@ NOTICES = {
 IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
 UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
 FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
+_NO_RESULTS = (OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED)  # no decision of the same kind follows these
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
 
@@ -45,7 +46,13 @@ NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on")
 def objectors(appeal: Appeal) -> list[ThirdParty]:
     """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
     rows = appeal.case.third_parties.standing().filter(opposes=True).select_related("document")
-    return [row for row in rows if row.document is None or appeal.outcome_id in (None, row.document.outcome_id)]
+    return [
+        row
+        for row in rows
+        if row.document is None
+        or appeal.outcome_id in (None, row.document.outcome_id)
+        or row.document.former.filter(outcome=appeal.outcome_id).exists()
+    ]
 
 
 def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bool) -> str:
@@ -63,7 +70,7 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
 
 def overturns(appeal: Appeal) -> bool:
     """Whether the ruling revokes or changes a decision, so that another has to follow."""
-    return appeal.ruling in UPHOLDING and appeal.outcome is not None and appeal.outcome.kind != OutcomeKind.TRANSFERRED
+    return appeal.ruling in UPHOLDING and appeal.outcome is not None and appeal.outcome.kind not in _NO_RESULTS
 
 
 def is_won(appeal: Appeal) -> bool:
@@ -115,7 +122,7 @@ def not_carried_out() -> Q:
     same_day = Q(executed_on=OuterRef("ruled_on")) & ~Q(outcome__kind__in=SHOWING)
     since = Q(executed_on__gt=OuterRef("ruled_on")) | same_day
     shown = Execution.objects.standing().filter(since, outcome=OuterRef("outcome"))
-    overturned = Q(ruling__in=UPHOLDING, outcome__isnull=False) & ~Q(outcome__kind=OutcomeKind.TRANSFERRED)
+    overturned = Q(ruling__in=UPHOLDING, outcome__isnull=False) & ~Q(outcome__kind__in=_NO_RESULTS)
     untold = ~Q(Exists(told)) & Q(new_notified_on=None)
     return overturned & NOT_CLOSED_SINCE & untold & (Q(is_by_third_party=True) | ~Q(Exists(shown)))
 

@@ -27,7 +27,7 @@ class Holders:
 
     @cached_property
     def _documents(self) -> list[Document]:
-        return related_rows.standing(self.case, "documents")
+        return [one for one in related_rows.every(self.case, "documents") if one.current_id or not one.is_removed]
 
     @cached_property
     def _disclosers(self) -> list[Department]:
@@ -84,6 +84,8 @@ class Holders:
 
     def of_outcome(self, outcome: Outcome) -> list[Organ]:
         """Who made this decision; each sends a letter of its own."""
+        if outcome.kind == OutcomeKind.REVOKED and outcome.earlier is not None:
+            return self.of_outcome(outcome.earlier)
         if outcome.kind == OutcomeKind.EXISTENCE_REFUSED:  # who writes must not tell who holds something (法第81条)
             return self._organs([outcome.organ] if outcome.organ else self._asked())
         if documents := self.documents(outcome):

@@ -64,6 +64,7 @@ POINTS: Sequence[OpenPoint] = (
     ),
     OpenPoint("referral", "所管課の回答", "回答のない照会があります", Referral, Q(answered_on=None), _ENDED_EARLY),
     OpenPoint("document", "文書の決定", "未決定の文書があります", Document, Q(outcome=None), _WITHDRAWN),
+    OpenPoint("revision", "決定の見直し", "決定の見直しが完了していません", Outcome, ~Q(awaits="")),
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",
         Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN) & ~Q(Exists(_REVOKING)),

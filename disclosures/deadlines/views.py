@@ -14,6 +14,7 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services import corrections, extending
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import WrongExtensionDays
+from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, RequestStatus
 from organization import rules
 from web.forms import ReasonForm
@@ -24,7 +25,7 @@ def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, A
     policy = policy_of(case)
     deadline = deadline_of(case, policy)
     today = timezone.localdate()
-    runs = case.status == RequestStatus.OPEN
+    runs = case.status == RequestStatus.OPEN and not is_decided_in_full(case)
 
     def left(day: date | None) -> Countdown | None:
         return OfficeDays(policy.closed_days).countdown(day, today) if runs and day else None

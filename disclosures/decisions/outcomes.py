@@ -6,8 +6,10 @@
 from collections.abc import Mapping
 
 from common.regime import Regime
+from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind
+from history.errors import DomainError
 
 _WITHDRAWN = {OutcomeKind.WITHDRAWN: "取下げ"}
 _SHOWN = {OutcomeKind.FULL: "全部開示", OutcomeKind.PARTIAL: "部分開示"}
@@ -75,4 +77,23 @@ def outcomes_of(case: DisclosureRequest) -> Words:
 
 def words_of(outcome: Outcome) -> str:
     """What the ward calls this result of its request: 「非開示」, since the Act 「不開示」."""
-    return outcomes_of(outcome.case).get(OutcomeKind(outcome.kind), outcome.get_kind_display())
+    words = outcomes_of(outcome.case).get(OutcomeKind(outcome.kind), outcome.get_kind_display())
+    return f"{outcome.revision_words}：{words}" if outcome.revision_words else words
+
+
+def under_revision(case: DisclosureRequest) -> Outcome | None:
+    """The notified decision that a further one is still to follow; a request has one at a time."""
+    return next((row for row in related_rows.standing(case, "outcomes") if row.awaits), None)
+
+
+def is_decided_in_full(case: DisclosureRequest) -> bool:
+    """Whether an open request is so only for a further decision, for which no deadline runs."""
+    earlier = under_revision(case)
+    return earlier is not None and not earlier.leaves_rest
+
+
+def require_no_revision(case: DisclosureRequest) -> None:
+    """Raise DomainError while a further decision is awaited."""
+    if earlier := under_revision(case):
+        name = earlier.get_awaits_display()
+        raise DomainError(f"通知済みの決定について、{name}の手続中です。先に決定をするか、見直しを取りやめてください。")

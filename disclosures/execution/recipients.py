@@ -12,7 +12,7 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.kinds import RequestKind
-from disclosures.models import Appeal, DisclosureRequest
+from disclosures.models import Appeal, DisclosureRequest, Outcome
 from records.models import Linkage, LinkageVersion, Provision, ProvisionVersion
 from registry.impact_subjects import of_departments
 
@@ -51,9 +51,13 @@ def corrected_on(case: DisclosureRequest) -> date | None:
 
 
 def untold() -> Q:
-    """The recipients who are owed a notice: the first, or another because a ruling corrected more since."""
+    """The recipients who are owed a notice: the first, or another because a ruling or decision corrected more since."""
     since = Appeal.objects.standing().filter(case=OuterRef("case"), ruled_on__gt=OuterRef("notified_on"))
-    return Q(notified_on=None, needless_reason="") | Q(Exists(since.filter(corrects(), NOT_CLOSED_SINCE)))
+    further = Outcome.objects.standing().filter(case=OuterRef("case"), decided_on__gt=OuterRef("notified_on"))
+    again = Exists(since.filter(corrects(), NOT_CLOSED_SINCE)) | Exists(
+        further.filter(kind__in=ACCEPTING, revision__gt="")
+    )
+    return Q(notified_on=None, needless_reason="") | Q(again)
 
 
 def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:

@@ -17,7 +17,7 @@ from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import waiting
+from disclosures.letters import revisions, waiting
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
@@ -61,6 +61,8 @@ def code_of(letter: Letter) -> str:
         return str(letter.layout_code)
     if letter.kind != LetterKind.DECISION:
         return f"{FAMILY}{letter.kind}"
+    if letter.outcome.kind == OutcomeKind.REVOKED:  # of which disclosures.letters.revisions keeps the frame
+        return decision_code(OutcomeKind.ABSENT)
     return decision_code(OutcomeKind.ACCEPTED if _is_partly_accepted(letter) else letter.outcome.kind)
 
 
@@ -122,6 +124,7 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
         papers.add_changes(letter, words["sections"])
+    revisions.name_earlier(letter, words)
     if pages := pages_told(letter):
         words["marks"] = pages
     if tells_disclosure(letter) and (first := waiting.first_day(letter)):

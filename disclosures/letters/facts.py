@@ -6,22 +6,20 @@ Everything here may be personal: it goes into the sealed words of a letter and n
 from collections.abc import Iterable, Mapping
 from datetime import date
 
-from django.db.models import Q
-
 from common import municipality
 from common.regime import Body, Regime
 from common.wareki import format_date
 from disclosures.appeals import papers
-from disclosures.appeals.decisions import documents_of, notice_of, parts_after, redecision_appealed
+from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.cases.holders import Holders, Organ, is_outside_the_act
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.deadlines.terms import application_deadline
-from disclosures.decisions.outcomes import words_of
 from disclosures.execution.recipients import untold
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
 from disclosures.letters.places import PLACES
+from disclosures.letters.revisions import citation
 from disclosures.letters.waiting import execution_day, waits_since
 from disclosures.models import (
     Appeal,
@@ -283,7 +281,10 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
     asked_for = case.opened("subject")
     if letter.is_to_third_party:  # who learns only of the document that they were heard about
         heard = letter.party.third_party
-        documents, asked_for = [one for one in documents if heard and heard.document_id == one.pk], ""
+        documents, asked_for = (
+            [one for one in documents if heard and heard.document_id == (one.current_id or one.pk)],
+            "",
+        )
     facts = {
         "appellant": named[PartyRole.APPELLANT] or _named(AppealParty(case=case), person),
         "participants": named[PartyRole.PARTICIPANT],
@@ -320,13 +321,10 @@ def _appealed(letter: Letter) -> str:
     request = f"{format_date(case.received_on)}付けの{_DATA[case.regime]}の{case.get_kind_display()}"
     if outcome is None:
         return f"{request}に係る不作為"
-    sent = outcome.letters.issued().filter(kind=LetterKind.DECISION, appeal=None)
-    notice = sent.filter(Q(organ=letter.organ) | Q(organ=None)).last()
-    result, decided_on = words_of(outcome), outcome.decided_on
-    if (decision := redecision_appealed(letter.appeal)) and decision.appeal:
-        notice, result, decided_on = notice_of(decision.appeal), decision.words, decision.decided_on
-    told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
-    return f"{request}に対する{format_date(decided_on)}付けの「{result}」の決定{told}"
+    decision = redecision_appealed(letter.appeal) or Decision(outcome, outcome.kind, outcome.decided_on, None)
+    first = letter.appeal.filed_against
+    changed = f"{citation(in_force(first), letter.organ)}を変更した" if first else ""
+    return f"{request}に対する{changed}{citation(decision, letter.organ)}"
 
 
 def _attachments(appeal: Appeal) -> str:

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.subjects import ABOUT
-from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Ruling
+from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Outcome, Revision, Ruling
 from disclosures.requesters.services.people import note_look
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
@@ -75,11 +75,14 @@ class Letters(PaperKind):
         won = Appeal.objects.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD))
         won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself
         overturned = Q(Exists(won.filter(outcome=OuterRef("outcome"))), kind=LetterKind.DECISION, appeal=None)
+        further = Outcome.objects.standing().filter(earlier=OuterRef("outcome")).exclude(revision=Revision.SUPPLEMENT)
+        replaced = Q(Exists(further), kind=LetterKind.DECISION)
         extensions = _taken_back(LetterKind.EXTENSION, "extended_on") | _taken_back(LetterKind.MASS, "mass_notified_on")
         mark = Case(
             When(outcome__is_removed=True, then=Value("決定取消済")),
             *(When(Q((f"{name}__is_removed", True)), then=Value("手続取消済")) for name in ABOUT[1:]),
             When(extensions, then=Value("延長取消済")),
+            When(replaced, then=Value("後の決定で取消し・変更")),
             When(overturned, then=Value("裁決で取消し・変更")),
             default=Value(""),
         )

@@ -521,6 +521,7 @@ def _require_unused(letter: Letter, was: date, day: date | None) -> None:
         later += [("開示の実施", one.executed_on) for one in letter.outcome.executions.standing()]
         appeals = letter.outcome.appeals.standing().filter(is_by_third_party=False).exclude(pk=letter.appeal_id or 0)
         later += [("審査請求", one.filed_on) for one in appeals]
+        later += [("見直しによる決定", one.decided_on) for one in letter.outcome.further.standing()]
     elif letter.kind == LetterKind.CONSULTATION:
         later.append(("答申", letter.appeal.reported_on))
     for label, when in later:

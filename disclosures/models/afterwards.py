@@ -91,6 +91,10 @@ class Appeal(AboutRequest, TrackedModel):
     outcome = models.ForeignKey(
         Outcome, models.PROTECT, null=True, blank=True, related_name="appeals", verbose_name="不服のある決定"
     )
+    # Set where `outcome` replaced the decision that was appealed, and the ruling overturns it.
+    filed_against = models.ForeignKey(
+        Outcome, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="審査請求の時の決定"
+    )
     # Set where several 実施機関 hold the data.
     organ = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="審査庁"

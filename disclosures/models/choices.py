@@ -34,6 +34,15 @@ class OutcomeKind(models.TextChoices):
     DISMISSED = "dismissed", "却下"
     TRANSFERRED = "transferred", "移送"
     WITHDRAWN = "withdrawn", "取下げ"
+    REVOKED = "revoked", "職権取消し"  # of a notified decision; no result of the request
+
+
+class Revision(models.TextChoices):
+    """決定の見直し: what a further decision does to one that was notified."""
+
+    CHANGE = "change", "変更決定"
+    REVOCATION = "revocation", "職権取消し"
+    SUPPLEMENT = "supplement", "追加の決定"
 
 
 class Method(models.TextChoices):

@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common.validators import MAX_REASON
-from disclosures.models.choices import OutcomeKind, SpecialBasis, Unheard
+from disclosures.models.choices import OutcomeKind, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.locking import CountedSaves
@@ -125,6 +125,17 @@ class Outcome(AboutRequest, TrackedModel):
     unheard = models.CharField("意見照会をしない理由", max_length=12, choices=Unheard, blank=True)
     transferred_to = models.CharField("移送先", max_length=100, blank=True)
     conferred_on = models.DateField("移送の協議をした日", null=True, blank=True)
+    # Of a further decision. A 職権取消し has two: the revocation itself, and the decision after it.
+    earlier = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="further", verbose_name="先の決定"
+    )
+    revision = models.CharField("見直しの種類", max_length=12, choices=Revision, blank=True, default="")
+    revision_reason = SealedField("見直しの理由", blank=True, default="", longest=MAX_REASON)
+    # Of the earlier one, until the further decision is made; `leaves_rest`: the request was open in any case.
+    awaits = models.CharField("手続中の見直し", max_length=12, choices=Revision, blank=True, default="")
+    awaits_reason = SealedField("手続中の見直しの理由", blank=True, default="", longest=MAX_REASON)
+    leaves_rest = models.BooleanField("見直しのほかに未決定の部分あり", default=False)
+    is_replaced = models.BooleanField("変更または職権取消しの対象", default=False)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()
@@ -144,6 +155,13 @@ class Outcome(AboutRequest, TrackedModel):
     def __str__(self) -> str:
         return f"{self.case.number}　{self.get_kind_display()}"
 
+    @property
+    def revision_words(self) -> str:
+        """What a further decision with a result is called; else empty."""
+        if self.kind in (OutcomeKind.REVOKED, OutcomeKind.WITHDRAWN):
+            return ""
+        return "取消し後の決定" if self.revision == Revision.REVOCATION else self.get_revision_display()
+
 
 class Document(AboutRequest, TrackedModel):
     """対象文書: one document that a department found, with the decision about it."""
@@ -156,6 +174,10 @@ class Document(AboutRequest, TrackedModel):
     pages = models.PositiveIntegerField("枚数", null=True, blank=True)
     outcome = models.ForeignKey(
         Outcome, models.PROTECT, null=True, blank=True, related_name="documents", verbose_name="処理の結果"
+    )
+    # Set on the row that keeps what a replaced decision said of a document; it is `is_removed`, so in no list.
+    current = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="former", verbose_name="見直し後の文書"
     )
     position = models.PositiveSmallIntegerField("並び順", default=0)
     is_removed = models.BooleanField("取消し", default=False)

@@ -55,7 +55,7 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
     def with_state_on(self, day: date) -> Self:
         """`state`: the 状態 that the request had on `day`, as its days tell; corrections of them reach back."""
         outcomes = self.model._meta.get_field("outcomes").related_model.objects.standing()
-        of_this = outcomes.filter(case=models.OuterRef("pk"))
+        of_this = outcomes.filter(case=models.OuterRef("pk"), earlier=None)
         state = models.Case(
             models.When(closed_on__lte=day, then=models.Value(RequestStatus.CLOSED)),
             models.When(status=RequestStatus.OPEN, then=models.Value(RequestStatus.OPEN)),

@@ -94,7 +94,8 @@ def _count(years: Sequence[int]) -> Counts:
 
     for row in _grouped(DisclosureRequest.objects.all(), "", years).annotate(number=Count("pk")):
         add(row, REQUESTS, row["number"])
-    for row in _grouped(Outcome.objects.standing(), "case__", years, "kind").annotate(number=Count("pk")):
+    first = Outcome.objects.standing().filter(earlier=None)
+    for row in _grouped(first, "case__", years, "kind").annotate(number=Count("pk")):
         add(row, row["kind"], row["number"])
     sums = {code: aggregate for code, (_, _, aggregate) in _EXECUTIONS.items()}
     for row in _grouped(Execution.objects.standing(), "case__", years).annotate(**sums):

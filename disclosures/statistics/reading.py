@@ -4,7 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from django.db.models import Count, Exists, OuterRef
+from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models.functions import Coalesce
 
 from common import fiscal_year, regime
 from disclosures.deadlines.terms import Correction
@@ -66,24 +67,26 @@ def requests_by_year() -> dict[int, int]:
 
 
 def _cases(years: Collection[int]) -> dict[int, list[Case]]:
-    """The requests of each year in the order of their receipt."""
-    decided = _of_each(Outcome, years, Decided, "kind", "decided_on")
-    corrections = _of_each(RequestCorrection, years, Correction, "asked_on", "corrected_on")
+    """The requests of each year in the order of their receipt, with their first decisions and no further one."""
+    decided = _of_each(Outcome.objects.filter(earlier=None), years, Decided, "kind", "decided_on")
+    corrections = _of_each(RequestCorrection.objects.all(), years, Correction, "asked_on", "corrected_on")
     policy = TermPolicy.objects.as_of(OuterRef("received_on")).filter(kind=OuterRef("kind"), counts_first_day=True)
     rows = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by("received_on", "serial")
+    revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
+    rows = rows.annotate(is_open=Q(status=RequestStatus.OPEN) & ~Exists(revised))
     found = defaultdict(list)
-    for year, pk, status, extended_on, mass_notified_on, *facts in rows.values_list(
-        "fiscal_year", "pk", "status", "extended_on", "mass_notified_on",
+    for year, pk, is_open, extended_on, mass_notified_on, *facts in rows.values_list(
+        "fiscal_year", "pk", "is_open", "extended_on", "mass_notified_on",
         "kind", "requester", "is_resident", "received_on", Exists(policy),
     ):  # fmt: skip
-        is_open, is_extended = status == RequestStatus.OPEN, bool(extended_on or mass_notified_on)
+        is_extended = bool(extended_on or mass_notified_on)
         found[year].append(Case(*facts, is_open, is_extended, decided.get(pk, ()), corrections.get(pk, ()), pk))
     return dict(found)
 
 
-def _of_each(model: Any, years: Collection[int], shape: Any, *fields: str) -> Mapping[int, Sequence[Any]]:
+def _of_each(rows: Any, years: Collection[int], shape: Any, *fields: str) -> Mapping[int, Sequence[Any]]:
     """The standing rows of each request, as `shape` of these fields."""
-    rows = model.objects.standing().filter(case__fiscal_year__in=years)
+    rows = rows.standing().filter(case__fiscal_year__in=years)
     found = defaultdict(list)
     for case, *values in rows.order_by().values_list("case_id", *fields):
         found[case].append(shape(*values))
@@ -100,7 +103,9 @@ def _appeals(years: Collection[int]) -> Mapping[int, Mapping[str, int]]:
     """審査請求 filed in each year, by what they were about; the words are those of the request's own regime."""
     days = (fiscal_year.first_day(min(years)), fiscal_year.last_day(max(years)))
     rows = Appeal.objects.standing().filter(filed_on__range=days)
-    facts = rows.values_list("filed_on", "case__received_on", "case__kind", "outcome__kind")
+    facts = rows.values_list(
+        "filed_on", "case__received_on", "case__kind", Coalesce("filed_against__kind", "outcome__kind")
+    )
     found: Mapping[int, Counter[str]] = defaultdict(Counter)
     for filed_on, received_on, kind, outcome in sorted(facts, key=lambda row: RequestKind.values.index(row[2])):
         words = (

@@ -80,6 +80,8 @@ DISCLOSURES |= {
     "remove_outcome": Rule(
         "決定の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True, reverse="decide_request"
     ),
+    "revise_outcome": Rule("決定の見直し", _AFTERWARDS, reverse="abandon_revision"),
+    "abandon_revision": Rule("決定の見直しの取りやめ", _office(OPEN), needs_reason=True, reverse="revise_outcome"),
     "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING, reverse="revoke_authority_loss"),
     "revoke_authority_loss": Rule(
         "代理人の資格喪失の届出の取消し",

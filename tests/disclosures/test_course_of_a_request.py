@@ -18,6 +18,7 @@ from printing.prose.filling import TO_FILL
 from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
+from tests.disclosures.revision_steps import RevisionSteps
 from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
 from tests.organization.factories import DepartmentFactory, person
@@ -62,12 +63,16 @@ def _ward():
 _rows, ward = shared(_ward)
 
 
-class RequestCourse(RequestSteps):
+class RequestCourse(RevisionSteps, RequestSteps):
     ROUTES = (
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
         *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
+        f"{SHOWN} revise_outcome abandon_revision",
+        f"{SHOWN} revise_outcome:revision=revocation notify_outcome decide_request:kind=refused remove_outcome",
+        f"{SHOWN} execute_disclosure revise_outcome:revision=supplement refer_request:row=1",
+        f"{HEARD} revise_outcome decide_request:kind=partial notify_outcome rule_appeal",
         f"{DRAFTED} drop_letter",
         f"{ISSUED} cancel_dispatch",
         f"{DRAFTED} {APPROVED} edit_requester redraft_letter {APPROVED} issue_letter",
@@ -116,6 +121,7 @@ class RequestCourse(RequestSteps):
         assert self.who != "auditor"
         self.the_state_follows_from_the_results(case)
         self.nothing_hangs_on_what_was_taken_back(case)
+        self.whatever_left_is_on_record(case)
         self.days_are_in_order(case)
         self.what_is_withheld_fits_the_result(case)
         self.nothing_refused_or_revoked_is_shown(case)
@@ -146,7 +152,7 @@ class RequestCourse(RequestSteps):
 
     def decided_documents_stay(self, case):
         now = {outcome.pk: [] for outcome in case.outcomes.standing()}
-        for one in case.documents.standing().exclude(outcome=None):
+        for one in case.documents.exclude(outcome=None):  # of a replaced decision, those that it keeps
             now[one.outcome_id].append((one.opened("title"), one.withholdings.standing().count()))
         assert now == {pk: self.memory.decided.get(pk, documents) for pk, documents in now.items()}
         self.memory.decided = now
@@ -165,7 +171,7 @@ class RequestCourse(RequestSteps):
 
     def nothing_hangs_on_what_was_taken_back(self, case):
         assert not case.documents.standing().filter(outcome__is_removed=True).exists()
-        assert not case.withholdings.standing().filter(document__is_removed=True).exists()
+        assert not case.withholdings.standing().filter(document__is_removed=True, document__current=None).exists()
         assert not case.executions.standing().filter(outcome__is_removed=True).exists()
         assert not case.appeals.standing().filter(outcome__is_removed=True).exists()
 

@@ -292,7 +292,7 @@ def test_nobody_else_opens_the_pages_of_the_office(case):
             client = signed_in(role, referral.department)
             for name in ("refer_request", "edit_documents", "decide_request", "withdraw_request", "ask_third_party"):
                 assert client.get(url(name, case.pk)).status_code == 403
-            for name in ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"):
+            for name in ("notify_outcome", "remove_outcome", "revise_outcome", "execute_disclosure", "file_appeal"):
                 assert client.get(url(name, case.pk, outcome.pk)).status_code == 403
             for name in ("return_referral", "remove_referral"):
                 assert client.get(url(name, referral.pk)).status_code == 403

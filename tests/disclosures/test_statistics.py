@@ -167,7 +167,7 @@ def test_a_request_that_is_over_without_an_outcome_breaks_a_rule_instead_of_vani
 
 def _outcomes(kind):
     own = [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED]
-    of_a_disclosure = [one for one in OutcomeKind if one not in own]
+    of_a_disclosure = [one for one in OutcomeKind if one not in (*own, OutcomeKind.REVOKED)]
     return of_a_disclosure if kind == RequestKind.DISCLOSURE else [*own, "dismissed", "transferred", WITHDRAWN]
 
 

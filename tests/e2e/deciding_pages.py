@@ -4,6 +4,7 @@ from disclosures.appeals.services.course import consult_appeal, file_appeal, rul
 from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.appeals.services.parties import Person, join_appeal
 from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.revising import revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind
@@ -66,11 +67,12 @@ def _carried_out():
     event = record_appeal_event(appeal, kind="rebuttal", happened_on=ON, on=ON, actor=SYSTEM)
     won = file_appeal(refused, filed_on=ON, claim="全部の開示を求める。", on=ON, actor=SYSTEM)
     rule_appeal(won, ruled_on=ON, ruling="upheld", on=ON, actor=SYSTEM)
+    revised = revise_outcome(notified(), revision="change", revision_reason="見本の理由", on=ON, actor=SYSTEM)
     rows = {
         event: ("remove_appeal_event",),
         won: ("redecide_appeal", "undo_appeal_ruling"),
         joined: ("notify_party", "remove_participant"),
-        outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
+        outcome: ("notify_outcome", "remove_outcome", "revise_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party"),
         execution: ("pay_fee", "remove_execution"),
         appeal: (
@@ -85,6 +87,7 @@ def _carried_out():
     return [
         Page("view_disclosurerequest", "kokai-tanto", [case.pk]),
         Page("view_disclosurerequest", "kokai-tanto", [case.pk], query="?tab=course"),
+        Page("abandon_revision", "kokai-tanto", [revised.case_id, revised.pk]),
         *[Page(name, "kokai-tanto", [case.pk, row.pk]) for row, names in rows.items() for name in names],
     ]
 

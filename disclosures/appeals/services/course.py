@@ -169,7 +169,19 @@ def rule_appeal(
         message = f"答申の結論（{advised}）と異なる理由を入力してください（行政不服審査法第50条第1項）。"
         raise ValidationError({"departure_reason": message})
     values = {"ruled_on": ruled_on, "ruling": ruling, "inaction_finding": finding}
+    if ruling in UPHOLDING and row.outcome is not None and row.outcome.is_replaced:
+        row.filed_against, row.outcome = row.outcome, _replacement(row.outcome, ruled_on)
     return write(row, actor, "rule_appeal", values, {"ruling_reason": reason, "departure_reason": departure_reason})
+
+
+def _replacement(outcome: Outcome, ruled_on: date) -> Outcome:
+    """An appeal goes on against a decision as the office has changed it. Raises OutOfTurn."""
+    while outcome.is_replaced:
+        successor = in_force(outcome, ruled_on).successor
+        if outcome.awaits or successor is None or successor.kind in (OutcomeKind.REVOKED, OutcomeKind.WITHDRAWN):
+            raise OutOfTurn("決定の見直しが、裁決の日までに完了していません。先に完了するか、取りやめてください。")
+        outcome = successor
+    return outcome
 
 
 def running(appeal: Appeal, actor: Actor, action: str) -> Appeal:

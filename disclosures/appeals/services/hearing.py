@@ -127,6 +127,8 @@ def why_not_redecidable(appeal: Appeal) -> str:
     """A sentence where no new decision can be entered or corrected; else empty."""
     if not results_allowed(appeal):
         return "決定を取り消し、または変更する裁決がないため、新たな決定はありません。"
+    if appeal.outcome is not None and appeal.outcome.is_replaced:
+        return "この決定は、変更または職権取消しの対象になっているため、修正できません。"
     if notice_of(appeal):
         return "裁決に基づく決定の通知書を発出済みのため、決定は修正できません。"
     executions = appeal.case.executions.standing().filter(outcome=appeal.outcome_id)

@@ -25,6 +25,7 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
         raise OutOfTurn("この審査請求には、登録された裁決がありません。")
     if what := _resting_on(appeal, appeal.ruled_on):
         raise OutOfTurn(f"この裁決に基づく{what}があるため、取り消せません。")
+    appeal.outcome, appeal.filed_against = appeal.filed_against or appeal.outcome, None
     appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = None
     appeal.ruling = appeal.inaction_finding = appeal.new_kind = ""
     appeal.seal(ruling_reason="", departure_reason="", new_reason="")
@@ -62,6 +63,8 @@ def _resting_on(appeal: Appeal, ruled_on: date) -> str:
     case, is_changed = appeal.case, overturns(appeal)
     if case.letters.issued().filter(appeal=appeal, kind__in=_LETTERS).exists():
         return "発出済みの書類"
+    if is_changed and appeal.outcome is not None and appeal.outcome.is_replaced:
+        return "決定の見直し"
     since = Q(outcome=appeal.outcome_id, executed_on__gte=ruled_on)
     if (is_changed or appeal.is_by_third_party) and case.executions.standing().filter(since).exists():
         return "開示の実施の登録"

@@ -98,11 +98,12 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
 
 @transaction.atomic
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """終了の取消し: back to what it was, 決定ずみ or 取下げ. Raises ReasonRequired, AlreadyErased."""
+    """終了の取消し: back to what it was, 対応中, 決定ずみ or 取下げ. Raises ReasonRequired, AlreadyErased."""
     case = locked(case, actor, "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased
-    case.status = settled_status(case)
+    before = case.history.exclude(status=RequestStatus.CLOSED).order_by("history_id").last()
+    case.status = RequestStatus.OPEN if before and before.status == RequestStatus.OPEN else settled_status(case)
     case.closed_on = None
     case.lock += 1
     case.full_clean()

@@ -124,7 +124,7 @@ def recipients(progress: Progress) -> Iterator[Step]:
     owed = list(listed.filter(untold()))
     for row in owed:
         note = (
-            "裁決により訂正した内容を、改めて通知します。"
+            "通知の後に訂正した内容を、改めて通知します。"
             if row.notified_on
             else "通知日または通知しない理由を登録します。"
         )

@@ -136,6 +136,7 @@ def decision(progress: Progress) -> Iterator[Step]:
     if not progress.is_open:
         return
     title = "残りの部分の決定" if progress.outcomes else "決定"
+    title = next((f"決定の見直し（{row.get_awaits_display()}）" for row in progress.outcomes if row.awaits), title)
     may_extend = not (case.extended_on or case.mass_notified_on) and progress.today <= (case.due_on or date.min)
     links = progress.links("期限を延長", "extend_request") if may_extend else []
     if missing := waits(case, progress.today):

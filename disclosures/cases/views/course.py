@@ -20,7 +20,7 @@ from disclosures.decisions.outcomes import words_of
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
 from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
-from disclosures.requesters.views.reading import documents_shown, opened
+from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
 from organization import rules
 
 # What the panels offer, for whoever may.
@@ -30,7 +30,7 @@ COURSE_ACTIONS = [
     "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
     "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
     "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
-    "undo_appeal_ruling",
+    "undo_appeal_ruling", "revise_outcome", "abandon_revision",
     "appeal_report_pdf",
 ]  # fmt: skip
 
@@ -47,6 +47,8 @@ class ShownOutcome:
     is_late: bool
     documents: list[int]
     in_force: Decision
+    revision_reason: str
+    former_documents: list[ShownDocument]  # as a replaced decision had them
 
     @property
     def is_told(self) -> bool:
@@ -57,6 +59,11 @@ class ShownOutcome:
     def is_shown(self) -> bool:
         """Whether an execution follows."""
         return self.in_force.discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
+
+    @property
+    def may_be_revised(self) -> bool:
+        """Whether a further decision can change, revoke or supplement it."""
+        return self.row.notified_on is not None and not self.row.is_replaced and self.row.kind != OutcomeKind.REVOKED
 
     @property
     def may_be_appealed(self) -> bool:
@@ -124,13 +131,17 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
             is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
             documents=numbers.get(row.pk, []),
             in_force=in_force(row),
+            revision_reason=opened(row, "revision_reason", reads=reads),
+            former_documents=documents_shown(case, row.documents.exclude(current=None), reads=reads)
+            if row.is_replaced
+            else [],
         )
         for row in rows
     ]
 
 
 def _is_late(row: Outcome, *ends: date | None) -> bool:
-    return any(end is not None and row.decided_on > end for end in ends)
+    return row.earlier_id is None and any(end is not None and row.decided_on > end for end in ends)
 
 
 def _third_parties(case: DisclosureRequest, outcomes: Iterable[ShownOutcome], *, reads: bool) -> list[ShownThirdParty]:

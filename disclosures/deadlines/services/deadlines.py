@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
+from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
 from history.writing import SYSTEM, Actor, current_write
@@ -66,6 +67,8 @@ def recount(case: DisclosureRequest) -> None:
     deadline = deadline_of(case)
     waits_for_part = deadline.part_by is not None and not (case.pk and case.outcomes.standing().exists())
     case.due_on = deadline.part_by if waits_for_part else deadline.day
+    if case.pk and is_decided_in_full(case):
+        case.due_on = None
 
 
 def save_recounted(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> None:

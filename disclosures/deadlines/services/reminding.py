@@ -10,6 +10,7 @@ from common.wareki import format_date
 from disclosures.cases.services.rows import locked
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, EndReminder, EndStep, RequestStatus, TermPolicy
 from history.writing import SYSTEM, Actor
 from notices.services import tell
@@ -34,7 +35,7 @@ def _remind(case: DisclosureRequest, day: date, actor: Actor) -> bool:
     """One notice for each end and step that is due; none while nobody holds a charge in the office."""
     case = locked(case, actor, "remind_request_ends")
     people = holders([Role.OFFICE], day)
-    if case.status != RequestStatus.OPEN or not people:
+    if case.status != RequestStatus.OPEN or not people or is_decided_in_full(case):
         return False
     due = [(ends_on, step) for ends_on in _ends(case) if (step := _step(case, ends_on, day))]
     note = f"（{STATUTORY_MAXIMUM}）" if due and policy_of(case).is_statutory_maximum else ""

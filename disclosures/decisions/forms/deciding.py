@@ -9,14 +9,14 @@ from django import forms
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import AskingRadios, ConditionalForm
-from disclosures.cases.forms.parts import day_box, phrases_of, text_box
+from disclosures.cases.forms.parts import RemovalForm, day_box, phrases_of, text_box
 from disclosures.cases.special_rules import is_barred
-from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of
+from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of, under_revision
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, undecided, withholds
 from disclosures.kinds import RequestKind
 from disclosures.letters.reasons import worded
-from disclosures.models import DisclosureRequest, OutcomeKind, Phrase, SpecialBasis, Unheard
+from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, Phrase, Revision, SpecialBasis, Unheard
 from organization.models import Department, DepartmentKind
 from web.forms import CaseForm
 
@@ -116,6 +116,8 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         else:
             del self.fields["phrase"]
         self.fields["decided_on"].initial = on
+        if earlier := under_revision(case):
+            self._start_from(earlier)
         self.wished_on = case.wished_on
         if wish := "、".join(
             filter(None, [case.get_wished_method_display(), case.wished_on and format_date(case.wished_on)])
@@ -128,6 +130,13 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             del self.fields["basis"], self.fields["unheard"]
         if OutcomeKind.TRANSFERRED not in words:
             del self.fields["transferred_to"], self.fields["conferred_on"]
+
+    def _start_from(self, earlier: Outcome) -> None:
+        """A decision that replaces another is about the same."""
+        if earlier.is_replaced:
+            own = [str(pk) for pk in earlier.documents.exclude(current=None).values_list("current", flat=True)]
+            given = {"documents": own if earlier.leaves_rest else [], "part": earlier.opened("part")}
+            self.initial = given | {"leaves_rest": earlier.leaves_rest, "organ": earlier.organ_id} | self.initial
 
     def clean(self) -> dict[str, Any]:
         """A decision that discloses answers the requester's wish (令第24条第2項)."""
@@ -153,6 +162,46 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
                 **{one.name: given[one.name] for one in fields(Particulars) if one.name in given}
             ),
         }
+
+
+class ReviseOutcomeForm(CaseForm):
+    """決定の見直し."""
+
+    revision = forms.ChoiceField(
+        label="見直しの種類",
+        widget=forms.RadioSelect,
+        choices=[
+            (Revision.CHANGE, "変更決定（開示する範囲、結果または理由を改める）"),
+            (Revision.SUPPLEMENT, "追加の決定（ほかにも対象の文書が見つかった）"),
+            (Revision.REVOCATION, "職権取消し（先に取消しを通知し、後日改めて決定する）"),
+        ],
+    )
+    revision_reason = text_box("理由", help_text="何を、なぜ改めるかを入力します。通知書に記載されます。")
+    decided_on = day_box("職権取消しを決定した日", required=False, help_text="空欄のときは本日です。")
+    optional_notes = {"decided_on": "職権取消しのとき"}
+
+
+class RemoveOutcomeForm(RemovalForm):
+    """Of a decision that is entered as notified it asks whether that is false. A released POST lacks `is_asked`."""
+
+    is_false_entry = forms.BooleanField(label="この決定は、実際には通知していない（誤って登録した）", required=False)
+    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
+    field_order = ("is_false_entry",)
+    optional_notes = {"is_false_entry": "取り消すときは必須"}
+
+    def __init__(self, *args: Any, outcome: Outcome, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if outcome.notified_on is None:
+            del self.fields["is_false_entry"]
+
+    def clean_is_asked(self) -> None:
+        """The checkbox comes first, so it is cleaned by now."""
+        if self.cleaned_data["is_asked"] and self.cleaned_data.get("is_false_entry") is False:
+            self.add_error("is_false_entry", "通知した決定は、取り消せません。「決定の見直し」から改めてください。")
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {"reason": self.cleaned_data["reason"]}
 
 
 class WithdrawRequestForm(ScopeForm):

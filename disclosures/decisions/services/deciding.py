@@ -10,6 +10,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from common.wareki import format_date
+from disclosures.appeals.decisions import in_force
 from disclosures.appeals.rules import check_full_grant
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, Organ
@@ -17,11 +18,28 @@ from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import locked, locked_row, require_day, settled_status
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
 from disclosures.deadlines.services.deadlines import save_recounted
-from disclosures.decisions.outcomes import ACCEPTING, REASONED, SHOWING, outcomes_of
+from disclosures.decisions.outcomes import (
+    ACCEPTING,
+    REASONED,
+    SHOWING,
+    outcomes_of,
+    require_no_revision,
+    under_revision,
+)
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, undecided, withholds
 from disclosures.decisions.services.referring import spare_departments
 from disclosures.decisions.services.transfers import require_conferred
-from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, SpecialBasis, Unheard
+from disclosures.models import (
+    DisclosureRequest,
+    Document,
+    LetterKind,
+    Outcome,
+    OutcomeKind,
+    RequestStatus,
+    Revision,
+    SpecialBasis,
+    Unheard,
+)
 from disclosures.requesters.services.people import unproven
 from history.errors import DomainError
 from history.writing import Actor
@@ -39,6 +57,16 @@ class OutcomeInUse(DomainError):
 
     def __init__(self, what: str) -> None:
         super().__init__(f"この決定には{what}があります。先にその登録を取り消してください。")
+
+
+class AlreadySent(DomainError):
+    """送付済みの決定: what has left is superseded, never erased."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "この決定は、書類を送付済みのため、登録を取り消せません。改めるときは、通知の後に「決定の見直し」から"
+            "変更決定または職権取消しをしてください。実際には送付していないときは、先に書類の送付の登録を取り消してください。"
+        )
 
 
 class NothingToNotify(DomainError):
@@ -109,7 +137,8 @@ def decide_request(
     """開示決定等: one result for what `scope` names; the request is decided once nothing of it is left.
 
     A day after the deadline is taken: late is late, and the pages say so. 却下 waits for nothing, since a 補正 that was
-    not made is what it is for. Raises NotYetDecidable, WrongDay, ValidationError.
+    not made is what it is for. During a 見直し this is the further decision.
+    Raises NotYetDecidable, WrongDay, ValidationError.
     """
     case = locked(case, actor, "decide_request")
     if kind != OutcomeKind.DISMISSED and (missing := waits(case, on)):
@@ -117,6 +146,9 @@ def decide_request(
     require_day(case, "決定した日", decided_on, on)
     _check_kind(case, kind, reason)
     documents = _concerned(case, scope)
+    if earlier := under_revision(case):
+        require_after(earlier, decided_on)
+        _check_further_scope(earlier, scope, documents)
     _check_documents(kind, documents)
     given = particulars or Particulars()
     if kind != OutcomeKind.EXISTENCE_REFUSED:  # which is the same whoever holds something
@@ -141,12 +173,16 @@ def withdraw_request(
     part: str = "",
     on: date,
     actor: Actor,
+    is_deemed: bool = False,
 ) -> Outcome:
     """取下げ of all that is not decided yet, or of some documents or a part in words: then the rest goes on.
 
-    Nobody has to answer for a request that is withdrawn. Raises WrongDay, ValidationError.
+    Nobody has to answer for a request that is withdrawn. What was notified cannot be withdrawn, also during its 見直し,
+    unless the law deems it so (`is_deemed`). Raises DomainError, WrongDay, ValidationError.
     """
     case = locked(case, actor, "withdraw_request")
+    if under_revision(case) and not is_deemed:
+        raise DomainError("決定を通知した請求は、取り下げられません。決定をするか、見直しを取りやめてください。")
     require_day(case, "取り下げた日", withdrawn_on, on)
     scope = Scope(documents, part, leaves_rest=bool(part.strip()))
     concerned = _concerned(case, scope)
@@ -163,6 +199,8 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
     if outcome.kind == OutcomeKind.WITHDRAWN:
         raise NothingToNotify
     _refuse_used(outcome, executions="実施の記録")
+    if outcome.further.standing().filter(decided_on__lt=notified_on).exists() and outcome.notified_on:
+        raise ValidationError({"notified_on": "通知した日が、この決定を見直した決定の日より後です。"})
     require_day(outcome.case, "通知した日", notified_on, on)
     require_conferred(outcome)
     outcome.notified_on = notified_on
@@ -172,27 +210,67 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
 
 @transaction.atomic
 def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
-    """決定の取消し: its documents wait for another one, and the request is open again.
+    """決定の取消し, of one that has not left or of a false entry: its documents wait for another, in an open request.
 
-    Raises OutcomeInUse, ReasonRequired.
+    Raises AlreadySent, OutcomeInUse, DomainError, ReasonRequired.
     """
     outcome = locked_row(outcome, actor, "remove_outcome")
-    _refuse_used(outcome, executions="実施の記録", appeals="審査請求")
-    case = outcome.case
+    case, earlier = outcome.case, outcome.earlier
+    if is_sent(outcome):
+        raise AlreadySent
+    _refuse_used(outcome, executions="実施の記録", appeals="審査請求", further="見直しによる決定")
+    if outcome.kind != OutcomeKind.REVOKED:
+        require_no_revision(case)
+    elif earlier and not earlier.awaits:
+        raise OutcomeInUse("取消し後の決定")
+    if earlier and earlier.further.standing().filter(pk__gt=outcome.pk).exists():
+        raise OutcomeInUse("後の決定")
     if case.authority_lost_on is not None:
         raise OutcomeInUse("代理人の資格喪失の届出")
-    if outcome.kind in ACCEPTING and case.recipient_notices.standing().exists():
+    told = case.recipient_notices.standing()
+    if outcome.kind in ACCEPTING and (told.filter(notified_on__gte=outcome.decided_on) if earlier else told).exists():
         raise OutcomeInUse("提供先への通知の記録")
     take_back(outcome, actor, "remove_outcome", reason)
     for document in outcome.documents.standing():
         document.outcome = None
         document.save_as(actor, action="remove_outcome", reason=reason)
-    save_recounted(case, actor, "remove_outcome", reason)
+    if earlier:  # whose 見直し goes on
+        if outcome.kind == OutcomeKind.REVOKED:
+            earlier.awaits = Revision.CHANGE
+        else:
+            earlier.awaits, earlier.leaves_rest = outcome.revision, case.status == RequestStatus.OPEN
+        earlier.awaits_reason = outcome.revision_reason
+        earlier.save_as(actor, action="remove_outcome", reason=reason)
+    open_again(case, actor, "remove_outcome", reason)
+    return outcome
+
+
+def is_sent(outcome: Outcome) -> bool:
+    """Whether its notice or its 移送書 has left."""
+    return bool(outcome.letters.sent().filter(kind__in=(LetterKind.DECISION, LetterKind.TRANSFER)).exists())
+
+
+def require_after(earlier: Outcome, day: date) -> None:
+    """Raise ValidationError for a further decision that is dated before what it follows."""
+    made = earlier.further.standing().values_list("decided_on", flat=True)
+    if day < (first := max([in_force(earlier).told_on or earlier.decided_on, *made])):
+        raise ValidationError({"decided_on": f"先の決定より前の日です。{format_date(first)}以後の日にしてください。"})
+
+
+def open_again(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> None:
+    """Let a locked request wait for a decision. Raises ValidationError."""
     if case.status != RequestStatus.OPEN:
         case.status = RequestStatus.OPEN
         case.full_clean()
-        case.save_as(actor, action="remove_outcome", reason=reason)
-    return outcome
+        case.save_as(actor, action=action, reason=reason)
+    save_recounted(case, actor, action, reason)
+
+
+def follow(case: DisclosureRequest, actor: Actor, action: str, reason: str = "", *, is_settled: bool) -> None:
+    """Let the deadline and the state of a locked request follow its results. Raises ValidationError."""
+    save_recounted(case, actor, action, reason)
+    if is_settled:
+        _settle(case, actor, action, reason)
 
 
 def _record(
@@ -207,6 +285,10 @@ def _record(
     """Write the result, tie its documents to it, and let the state of the locked request follow."""
     outcome = Outcome(case=case)
     texts = {"part": scope.part, "reason": reason}
+    if earlier := under_revision(case):
+        values = {**values, "earlier": earlier, "revision": earlier.awaits}
+        texts["revision_reason"] = earlier.opened("awaits_reason")
+        write(earlier, actor, action, {"awaits": "", "leaves_rest": False}, {"awaits_reason": ""})
     if documents:  # one that is decided cannot come a second time
         write(outcome, actor, action, values, texts)
     else:
@@ -214,16 +296,14 @@ def _record(
     for document in documents:
         document.outcome = outcome
         document.save_as(actor, action=action)
-    save_recounted(case, actor, action)
-    if not scope.leaves_rest and not undecided(case).exists():
-        _settle(case, actor, action)
+    follow(case, actor, action, is_settled=not scope.leaves_rest and not undecided(case).exists())
     return outcome
 
 
-def _settle(case: DisclosureRequest, actor: Actor, action: str) -> None:
+def _settle(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:
     case.status = settled_status(case)
     case.full_clean()
-    case.save_as(actor, action=action)
+    case.save_as(actor, action=action, reason=reason)
 
 
 def _spare_if_over(case: DisclosureRequest, on: date) -> None:
@@ -309,6 +389,15 @@ def _concerned(case: DisclosureRequest, scope: Scope) -> list[Document]:
     if not set(scope.documents) <= set(left):
         raise ValidationError({"documents": "選択した文書に、決定済みの文書が含まれています。"})
     return [document for document in left if document in scope.documents]
+
+
+def _check_further_scope(earlier: Outcome, scope: Scope, documents: Sequence[Document]) -> None:
+    """One decision ends a 見直し, and leaves of the request what was left before. Raises ValidationError."""
+    left = undecided(earlier.case).exclude(pk__in=[one.pk for one in documents])
+    if earlier.leaves_rest and (not scope.leaves_rest or left.filter(former__outcome=earlier).exists()):
+        raise ValidationError("見直す決定の文書を全て選択し、「残りの部分は後日決定する」にチェックを入れてください。")
+    if not earlier.leaves_rest and (scope.leaves_rest or left.exists()):
+        raise ValidationError("見直しは、未決定の文書の全部について、1件の決定で行います。一部の指定を外してください。")
 
 
 def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:

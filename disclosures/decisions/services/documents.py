@@ -11,6 +11,7 @@ from django.db.models import Max, QuerySet
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked
+from disclosures.decisions.outcomes import under_revision
 from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind, Referral, RequestStatus, Withholding
 from history.errors import DomainError
 from history.writing import Actor
@@ -106,14 +107,15 @@ def write_documents(
         if row is None:
             row, following = Document(case=case, referral=referral, position=following), following + 1
         row = write(row, actor, action, values, {"title": one.title})
-        _write_withheld(row, one.withheld, actor, action)
+        write_withheld(row, one.withheld, actor, action)
 
 
 def _is_decided_by_documents(case: DisclosureRequest) -> bool:
     """Whether there are results, each about documents: of a part in words nobody knows what is left."""
     shown = case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN)
     about_documents = case.documents.standing().exclude(outcome=None).values("outcome")
-    return shown.exists() and not case.outcomes.standing().exclude(pk__in=about_documents).exists()
+    in_words = case.outcomes.standing().exclude(pk__in=about_documents).exclude(kind=OutcomeKind.REVOKED)
+    return shown.exists() and not in_words.filter(is_replaced=False).exists() and not under_revision(case)
 
 
 def _check_ground(one: Held, known: Collection[Ground]) -> None:
@@ -137,7 +139,8 @@ def _paired(rows: list[Document], found: Sequence[Found]) -> list[tuple[Document
     return pairs + list(zip_longest(rest, others))
 
 
-def _write_withheld(document: Document, withheld: Sequence[Held], actor: Actor, action: str) -> None:
+def write_withheld(document: Document, withheld: Sequence[Held], actor: Actor, action: str) -> None:
+    """Exactly these 不開示部分 for a document of a locked request. Raises ValidationError."""
     rows = list(document.withholdings.standing()) if document.pk else []
     for place, (row, one) in enumerate(zip_longest(rows, withheld)):
         if one is None:

@@ -11,6 +11,7 @@ from common.municipality import localize
 from common.wareki import format_date
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import RowTakenBack, locked, require
+from disclosures.decisions.outcomes import under_revision
 from disclosures.decisions.services.documents import Found, write_documents
 from disclosures.models import DisclosureRequest, Referral, Withholding
 from disclosures.requesters.services.people import read_data_subject
@@ -47,7 +48,7 @@ class DocumentsDecided(DomainError):
     """決定ずみの文書: what has been decided upon is not taken from under the decision."""
 
     def __init__(self) -> None:
-        super().__init__("この課の文書は決定済みです。先に決定を取り消してください。")
+        super().__init__("この課の文書は決定済みです。先に決定の取消しまたは見直しをしてください。")
 
 
 @transaction.atomic
@@ -56,16 +57,22 @@ def refer_request(
 ) -> DisclosureRequest:
     """所管課への照会: each of `departments` is asked, and told by the number alone that something waits.
 
+    For a further decision, one that has answered is asked again; its answer stays in its fields.
     Raises DuePassed, ValidationError (nobody chosen, a department asked before).
     """
     case = locked(case, actor, "refer_request")
     require_due(due_on, on)
     if not departments:
         raise ValidationError({"departments": "照会する課を選択してください。"})
+    answered = case.referrals.standing().exclude(answered_on=None) if under_revision(case) else []
+    again = {row.department_id: row for row in answered}
     for department in departments:
-        row = Referral(case=case, department=department)
-        values = {"department": department, "asked_on": on, "due_on": due_on}
-        row, is_new = enter(row, actor, "refer_request", values, {"question": question})
+        if row := again.get(department.pk):
+            values, is_new = {"answered_on": None, "is_held": None, "due_on": due_on}, True
+            write(row, actor, "refer_request", values, {"question": question})
+        else:
+            values = {"department": department, "asked_on": on, "due_on": due_on}
+            row, is_new = enter(Referral(case=case), actor, "refer_request", values, {"question": question})
         if is_new:
             tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on)
     return case
@@ -125,7 +132,8 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
     referral = _locked(referral, actor, "return_referral")
     if referral.answered_on is None:
         raise NotAnswered
-    _refuse_decided(referral)
+    if not under_revision(referral.case):
+        _refuse_decided(referral)
     require_due(due_on, on)
     if not reason.strip():
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})

@@ -12,11 +12,16 @@ from disclosures.cases.holders import Holders
 from disclosures.cases.steps.progress import TO_DECISION, TO_ISSUE, TO_LETTER
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import DayFormView, RowFormView
-from disclosures.decisions.forms.deciding import DecideRequestForm, WithdrawRequestForm
+from disclosures.decisions.forms.deciding import (
+    DecideRequestForm,
+    RemoveOutcomeForm,
+    ReviseOutcomeForm,
+    WithdrawRequestForm,
+)
 from disclosures.decisions.forms.documents import EditDocumentsForm
-from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.outcomes import SHOWING, under_revision
 from disclosures.decisions.services import deciding as services
-from disclosures.decisions.services import documents
+from disclosures.decisions.services import documents, revising
 from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
 from disclosures.models import RequestStatus
@@ -80,6 +85,7 @@ class DecideRequestView(RequestFormView):
         absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if self._nothing_held() else []
         return {
             "documents_url": f"{reverse('edit_documents', args=[self.object.pk])}?then={TO_DECISION}",
+            "earlier": under_revision(self.object),
             "waits": services.waits(self.object, self.today),
             "special_notes": [*absent, *special_rules.notes(self.object, Holders(self.object).bodies())],
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
@@ -122,8 +128,35 @@ class NotifyOutcomeView(DayFormView):
 
 
 class RemoveOutcomeView(RowFormView):
-    form_class = RemovalForm
+    form_class = RemoveOutcomeForm
+    form_takes = {"outcome": "object"}
     service = services.remove_outcome
     heading = "決定の取消し"
     submit_label = "取消しを確定"
+    template_name = "disclosures/remove_outcome.html"
+    rows = "outcomes"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        refusal = str(services.AlreadySent()) if services.is_sent(self.object) and not form.is_bound else ""
+        return {"refusal": refusal, "may_be_revised": not revising.why_not_revisable(self.object)}
+
+
+class ReviseOutcomeView(RowFormView):
+    form_class = ReviseOutcomeForm
+    service = revising.revise_outcome
+    heading = "決定の見直し"
+    explanation = (
+        "通知した決定は記録に残したまま、新たな決定をして通知します。開始すると、照会と対象文書を再び入力できます。"
+        "期限内に決定したかどうかと統計は、最初の決定のままです。"
+    )
+    submit_label = "見直しを開始"
+    rows = "outcomes"
+
+
+class AbandonRevisionView(RowFormView):
+    form_class = RemovalForm
+    service = revising.abandon_revision
+    heading = "決定の見直しの取りやめ"
+    explanation = "先の決定が、そのまま残ります。対象文書と開示しない部分は、見直しを開始する前の内容に戻ります。"
+    submit_label = "取りやめを確定"
     rows = "outcomes"

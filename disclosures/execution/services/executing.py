@@ -107,6 +107,10 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     if lost_on is not None and executed_on >= lost_on:
         raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
     decision = in_force(outcome, executed_on)
+    if decision.successor or (outcome.is_replaced and outcome.awaits):
+        raise NotExecutable(
+            "この決定は、変更または職権取消しの対象です。見直し後の決定を通知してから、その決定で実施してください。"
+        )
     if decision.is_suspended:
         raise NotExecutable(
             "この開示決定は、裁決により取り消され、または変更されたため、実施できません（行政不服審査法第52条第1項）。"

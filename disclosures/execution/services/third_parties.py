@@ -86,7 +86,7 @@ def tell_third_party(
 
 def concerns(third_party: ThirdParty, outcome: Outcome) -> bool:
     """Whether `outcome` shows what the third party was asked about."""
-    if outcome.kind not in SHOWING:
+    if outcome.kind not in SHOWING or outcome.is_replaced:
         return False
     return third_party.document is None or third_party.document.outcome_id == outcome.pk
 

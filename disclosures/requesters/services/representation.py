@@ -37,9 +37,9 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
     if not may_lose_authority(case):
         raise NoAuthorityToLose("資格喪失の届出は、代理人による開示請求について、一度だけ登録できます。")
     require_day(case, "届出のあった日", reported_on, on)
-    shown = case.outcomes.standing().filter(kind__in=SHOWING)
+    shown = case.outcomes.standing().filter(kind__in=SHOWING, is_replaced=False)
     if case.status == RequestStatus.OPEN:
-        withdrawal = withdraw_request(case, withdrawn_on=reported_on, on=on, actor=actor)
+        withdrawal = withdraw_request(case, withdrawn_on=reported_on, on=on, actor=actor, is_deemed=True)
         write(withdrawal, actor, "report_authority_loss", {}, {"reason": _REASON})
         case = withdrawal.case
     elif not shown.exclude(executions__in=case.executions.standing()).exists():

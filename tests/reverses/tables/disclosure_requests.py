@@ -7,7 +7,7 @@ from disclosures.appeals.services.parties import Person
 from disclosures.cases.services import closing
 from disclosures.cases.services.entries import remove_row
 from disclosures.deadlines.services import corrections, extending
-from disclosures.decisions.services import deciding, referring
+from disclosures.decisions.services import deciding, referring, revising
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
@@ -209,6 +209,12 @@ PAIRS = [
         stays_again=NEW_OUTCOME | {"Outcome * kind=withdrawn decided_on=2026-03-02 reason=*": ENCRYPTED_ANEW},
     ),
     Pair("decide_request", answered, decide, remove_outcome, stays_again=NEW_OUTCOME),
+    Pair(
+        "revise_outcome",
+        notified,
+        lambda w: revising.revise_outcome(w.outcome, revision="change", revision_reason=REASON, on=DAY, actor=w.office),
+        lambda w: revising.abandon_revision(w.outcome, reason=REASON, on=DAY, actor=w.office),
+    ),
     Pair(
         "draft_letter",
         decided,

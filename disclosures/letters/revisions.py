@@ -1,0 +1,47 @@
+"""What the notice of a further decision says of the earlier one, and how a letter names a decision."""
+
+from typing import Any
+
+from django.db.models import Q
+
+from common.wareki import format_date
+from disclosures.appeals.decisions import Decision, in_force, notice_of
+from disclosures.cases.holders import Organ
+from disclosures.models import Letter, LetterKind, OutcomeKind, Revision
+
+_LEADS: dict[str, str] = {
+    Revision.CHANGE: "{}を変更し、",
+    Revision.REVOCATION: "{}を職権により取り消したので、改めて、",
+    Revision.SUPPLEMENT: "{}に追加して、",
+}
+
+
+def citation(decision: Decision, organ: Organ) -> str:
+    """「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」."""
+    sent = decision.outcome.letters.issued().filter(kind=LetterKind.DECISION, appeal=None)
+    notice = notice_of(decision.appeal) if decision.appeal else sent.filter(Q(organ=organ) | Q(organ=None)).last()
+    told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
+    return f"{format_date(decision.decided_on or decision.outcome.decided_on)}付けの「{decision.words}」の決定{told}"
+
+
+def name_earlier(letter: Letter, words: dict[str, Any]) -> None:
+    """Put the earlier decision and the reason into a draft. A 職権取消し keeps only the frame of its layout."""
+    outcome = letter.outcome
+    if letter.kind != LetterKind.DECISION or letter.follows_ruling or not (outcome and (earlier := outcome.earlier)):
+        return
+    earlier.case = case = outcome.case = letter.case
+    first = citation(in_force(earlier), letter.organ)
+    if outcome.kind == OutcomeKind.REVOKED:
+        words["form_label"], words["title"] = "", f"{case.get_kind_display()}に対する決定の取消通知書"
+        words["lead"] = (
+            f"{format_date(case.received_on)}付けの{case.get_kind_display()}に対する{first}を、"
+            f"{format_date(outcome.decided_on)}に職権により取り消したので通知します。請求については、改めて決定して通知します。"
+        )
+        words["sections"] = [one for one in words["sections"] if one["key"] in ("subject", "appeal", "contact")]
+    else:
+        words["title"] += f"（{outcome.revision_words}）"
+        words["lead"] = _LEADS[outcome.revision].format(first) + words["lead"]
+    heading = f"{outcome.get_revision_display()}の理由"
+    plain = {"columns": [], "is_numbered": True, "is_required": True}
+    section = {"key": "revision", "heading": heading, "text": outcome.opened("revision_reason"), **plain}
+    words["sections"].insert(1, section)

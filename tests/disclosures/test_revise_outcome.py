@@ -1,0 +1,294 @@
+"""A decision that has left is superseded by a further one, never erased."""
+
+from datetime import date, timedelta
+from functools import partial
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from disclosures.appeals.decisions import Part, changes, in_force
+from disclosures.appeals.proceedings import lateness
+from disclosures.appeals.rules import objectors
+from disclosures.appeals.services import course, hearing, reversals
+from disclosures.appeals.services.parties import Person
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services.closing import awaited_executions, close_request, reopen_request
+from disclosures.deadlines.services.extending import notify_mass
+from disclosures.decisions.services.deciding import AlreadySent, notify_outcome, remove_outcome, withdraw_request
+from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.revising import abandon_revision, revise_outcome
+from disclosures.execution.recipients import Recipient
+from disclosures.execution.services import recipients, third_parties
+from disclosures.execution.services.executing import NotExecutable
+from disclosures.letters.services import words_of
+from disclosures.models import Appeal, Outcome, OutcomeKind, RequestStatus, Revision
+from disclosures.statistics.breakdowns import breakdowns
+from disclosures.statistics.reading import figures_of
+from history.errors import DomainError
+from history.writing import SYSTEM
+from organization.models import Department, Role
+from tests.disclosures import letters, steps
+from tests.disclosures.factories import RECEIVED_ON, ground, received
+from tests.disclosures.pages import tab, whole_page
+from tests.disclosures.redaction import records
+from tests.disclosures.standing import again
+from tests.disclosures.steps import ON, TITLE, name_withheld
+from tests.incidents.pages import signed_in
+from tests.organization.factories import person
+from tests.wards import shared
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+
+LATE = RECEIVED_ON + timedelta(days=40)  # after the deadline
+WHY = "不開示情報に当たらないことが分かったため。"
+BY = {"on": LATE, "actor": SYSTEM}
+FULL, PARTIAL, REFUSED = OutcomeKind.FULL, OutcomeKind.PARTIAL, OutcomeKind.REFUSED
+
+
+def _first():
+    """A 部分開示 whose letter was posted."""
+    letters.ward()
+    case = received()
+    (referral,) = steps.asked(case, Department.objects.get(name="健康推進課"))
+    steps.answered(referral, Found(TITLE, 3, [name_withheld()]))
+    return sent(steps.decided(case, PARTIAL)).outcome
+
+
+def sent(outcome):
+    return letters.issued(letters.drafted(again(outcome.case), paper_day=outcome.decided_on, outcome=outcome))
+
+
+_rows, first = shared(_first)
+_office, office = shared(partial(signed_in, Role.OFFICE))
+
+
+def fresh(outcome):
+    return Outcome.objects.get(pk=outcome.pk)
+
+
+def revised(outcome, revision=Revision.CHANGE):
+    return revise_outcome(outcome, revision=revision, revision_reason=WHY, **BY).case
+
+
+def further(case, kind=FULL, **given):
+    return notify_outcome(steps.decided(case, kind, decided_on=LATE, on=LATE, **given), notified_on=LATE, **BY)
+
+
+def counted():
+    found = figures_of(2024)[2024]
+    return found.groups, found.days, breakdowns(2024)[0].total.cells[:-4]  # without the executions
+
+
+def url(name, outcome):
+    return reverse(name, args=[outcome.case_id, outcome.pk])
+
+
+def test_a_change_has_its_own_day_reason_letter_and_advice_and_the_first_stays_in_time(first, office):
+    before = counted()
+    assert url("revise_outcome", first) in tab(office, first.case, "course")
+    assert office.post(url("revise_outcome", first), {"revision": "change", "revision_reason": WHY}).status_code == 303
+    case = steps.documented(again(first.case), Found(TITLE, 3))
+    assert (case.due_on, counted()) == (None, before)
+    assert "日超過" not in whole_page(office, case)
+    assert (
+        office.post(reverse("decide_request", args=[case.pk]), {"kind": "full", "decided_on": LATE}).status_code == 303
+    )
+    second = case.outcomes.last()
+    letter = sent(second)
+    words = words_of(letter)
+    assert words["title"] == "保有個人情報開示決定通知書（変更決定）"
+    assert words["lead"].startswith(
+        "令和6年6月13日付けの「部分開示」の決定（令和6年6月13日付け6総第1号で通知）を変更し、"
+    )
+    assert (letters.text(letter, "revision"), "審査請求" in letters.text(letter, "appeal")) == (WHY, True)
+    assert [(one.kind, one.notified_on) for one in case.outcomes.standing()] == [(PARTIAL, ON), (FULL, LATE)]
+    page = whole_page(office, case)
+    assert ("期限後の決定" in page, "相談に同席した人の氏名" in page, "変更決定：全部開示" in page) == (
+        False,
+        True,
+        True,
+    )
+    assert (again(case).status, counted()) == (RequestStatus.DECIDED, before)
+    assert [(one.outcome, one.apply_by) for one in awaited_executions(case)] == [(second, date(2024, 8, 13))]
+    with refused(NotExecutable, "見直し後の決定"):
+        steps.executed(first, on=LATE)
+    assert steps.executed(second, on=LATE)
+
+
+def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
+    before = counted()
+    with refused(AlreadySent):
+        remove_outcome(first, reason="誤り", actor=SYSTEM)
+    assert url("revise_outcome", first) in office.get(url("remove_outcome", first)).text
+    assert office.post(url("remove_outcome", first), {"reason": "誤り"}).status_code == 422
+    case = revised(first, Revision.REVOCATION)
+    assert "通知していない決定があります" in refusals(case)
+    words = words_of(sent(case.outcomes.last()))
+    assert "6総第1号で通知）を、令和6年7月13日に職権により取り消した" in words["lead"]
+    assert [one["key"] for one in words["sections"]] == ["subject", "revision", "appeal", "contact"]
+    for step, why in (
+        (partial(withdraw_request, case, withdrawn_on=LATE, **BY), "取り下げられません"),
+        (partial(abandon_revision, first, reason="誤り", **BY), "通知済み"),
+        (partial(close_request, case, retention_years=5, **BY), "見直しが完了していません"),
+        (partial(steps.executed, first, on=LATE), "職権取消し"),
+    ):
+        with refused(DomainError, why):
+            step()
+    with refused(ValidationError, "令和6年7月13日以後"):
+        steps.decided(case, REFUSED, reason="理由", decided_on=ON, on=LATE)
+    anew = steps.decided(case, REFUSED, reason="理由", decided_on=LATE, on=LATE)
+    assert "6総第1号で通知）を職権により取り消したので、改めて、" in words_of(sent(anew))["lead"]
+    assert (counted(), "期限後の決定" in whole_page(office, case)) == (before, False)
+
+
+def test_the_page_asks_whether_a_typed_notice_is_false_but_not_of_a_released_post(office):
+    one, other = steps.notified(), steps.notified()
+    assert 'name="is_false_entry"' in office.get(url("remove_outcome", one)).text
+    typed = {"reason": "誤り", "is_asked": "True"}
+    assert "通知した決定は、取り消せません" in office.post(url("remove_outcome", one), typed).text
+    assert office.post(url("remove_outcome", one), typed | {"is_false_entry": "on"}).status_code == 303
+    assert office.post(url("remove_outcome", other), {"reason": "誤り"}).status_code == 303
+    assert [fresh(row).is_removed for row in (one, other)] == [True, True]
+
+
+def test_a_document_found_after_the_closing_gets_a_further_decision(first):
+    execution = steps.executed(first, paid_on=ON)
+    close_request(first.case, retention_years=5, on=ON, actor=SYSTEM)
+    before, case = counted(), revised(first, Revision.SUPPLEMENT)
+    (referral,) = steps.asked(case, case.referrals.get().department, due_on=LATE, on=LATE)
+    steps.answered(referral, Found(TITLE, 3, [name_withheld()]), Found("電話の記録", 1), on=LATE)
+    second = steps.decided(case, decided_on=LATE, on=LATE)
+    letter = sent(second)
+    assert "6総第1号で通知）に追加して、" in words_of(letter)["lead"]
+    assert letters.text(letter, "documents") == "1｜電話の記録｜1枚"
+    assert "令和6年8月13日までに" in letters.text(letter, "application")
+    assert list(case.executions.standing()) == [execution]
+    steps.executed(second, on=LATE, paid_on=LATE)
+    assert (in_force(fresh(first)).discloses, counted()) == (True, before)
+    assert close_request(case, retention_years=5, **BY)
+
+
+def test_abandoning_restores_the_documents_also_after_a_further_decision_was_taken_back(first):
+    case = steps.documented(again(revised(first)), Found("別の件名", 1), Found("電話の記録"))
+    remove_outcome(steps.decided(case, decided_on=LATE, on=LATE), reason="誤り", actor=SYSTEM)
+    with refused(DomainError, "追加した対象文書"):
+        abandon_revision(first, reason="不要", **BY)
+    assert steps.documented(again(case)).status == RequestStatus.OPEN
+    abandon_revision(first, reason="不要", **BY)
+    document, case = case.documents.standing().get(), again(case)
+    assert (document.opened("title"), document.pages, document.outcome) == (TITLE, 3, first)
+    assert [one.opened("part") for one in document.withholdings.standing()] == [name_withheld().part]
+    assert (case.status, case.due_on) == (RequestStatus.DECIDED, RECEIVED_ON + timedelta(days=30))
+
+
+def test_only_a_notified_decision_in_force_is_revised_and_one_at_a_time(first):
+    untold = steps.decided(received())
+    with refused(DomainError, "通知していない"):
+        revised(untold)
+    with refused(ValidationError, "理由"):
+        revise_outcome(first, revision=Revision.CHANGE, revision_reason=" ", **BY)
+    case = revised(first)
+    with refused(DomainError, "手続中"):
+        revised(first, Revision.SUPPLEMENT)
+    with refused(ValidationError, "1件の決定"):
+        further(case, PARTIAL, documents=list(case.documents.standing()), leaves_rest=True)
+    second = further(case, PARTIAL)
+    with refused(DomainError, "効力のある"):
+        revised(first)
+    assert further(revised(second), REFUSED, reason="理由").earlier == second
+
+
+def test_a_part_under_the_special_term_is_changed_while_the_rest_keeps_its_deadline(office):
+    case, rest_by = steps.documented(received(), Found(TITLE), Found("録音")), RECEIVED_ON + timedelta(days=120)
+    notify_mass(case, mass_notified_on=ON, rest_by=rest_by, mass_reason="大量のため", lock=case.lock, **BY)
+    document = case.documents.first()
+    part = steps.notified(case, kind=REFUSED, documents=[document], reason="理由")
+    with refused(DomainError, "残りの部分"):
+        revised(part, Revision.SUPPLEMENT)
+    assert again(revised(part)).due_on == rest_by
+    with refused(ValidationError, "残りの部分は後日"):
+        further(case)
+    initial = office.get(reverse("decide_request", args=[case.pk])).context["form"].initial
+    assert (initial["documents"], initial["leaves_rest"]) == ([str(document.pk)], True)
+    assert further(case, documents=[document], leaves_rest=True).earlier == part
+    assert (again(case).status, again(case).due_on) == (RequestStatus.OPEN, rest_by)
+    assert (further(case).earlier, again(case).status) == (None, RequestStatus.DECIDED)
+
+
+def test_who_objected_is_told_again_and_has_two_weeks_from_the_further_decision(first):
+    case = revised(first)
+    given = {"name": "見本　次郎", "address": "", "asked_on": LATE, "due_on": LATE}
+    third = third_parties.ask_third_party(case, document=case.documents.standing().get(), **given, **BY)
+    third_parties.answer_third_party(third, answered_on=LATE, opposes=True, opinion="", **BY)
+    second = further(case, PARTIAL)
+    with refused(NotExecutable, "通知していません"):
+        steps.executed(second, on=LATE + timedelta(days=20))
+    third_parties.tell_third_party(third, told_on=LATE, **BY)
+    with refused(NotExecutable, "第三者が反対"):
+        steps.executed(second, on=LATE + timedelta(days=13))
+    assert steps.executed(second, on=LATE + timedelta(days=20))
+    assert objectors(course.file_appeal(first, filed_on=LATE, claim="", **BY)) == [third]
+
+
+def test_each_decision_has_its_own_term_of_appeal(first):
+    second, day = further(revised(first), PARTIAL), ON + timedelta(days=100)
+    appeals = [course.file_appeal(one, filed_on=day, claim="", on=day, actor=SYSTEM) for one in (first, second)]
+    assert [bool(lateness(one)) for one in appeals] == [True, False]
+
+
+def upheld(appeal):
+    course.consult_appeal(appeal, consulted_on=ON, number="1", **BY)
+    course.report_appeal(appeal, reported_on=ON, **BY)
+    return course.rule_appeal(appeal, ruled_on=LATE, ruling="upheld", **BY)
+
+
+def test_a_ruling_binds_the_decision_as_it_was_changed_during_the_appeal(first):
+    appeal = course.file_appeal(first, filed_on=ON, claim="", appellant=Person(name="不服法人"), **BY)
+    second, before = further(steps.documented(again(revised(first)), Found(TITLE))), figures_of(2024)[2024].appeals
+    upheld(appeal)
+    with refused(NotExecutable, "裁決により"):
+        steps.executed(second, on=LATE)
+    assert figures_of(2024)[2024].appeals == before
+    assert reversals.undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM).outcome == first
+
+
+def test_a_change_after_a_ruling_starts_from_the_decision_that_followed_it(first):
+    appeal = upheld(course.file_appeal(first, filed_on=ON, claim="", **BY))
+    with refused(DomainError, "裁決に基づく決定"):
+        revised(first)
+    document = first.documents.get()
+    withheld = [Part(document, "電話番号", ground(), "理由")]
+    hearing.redecide_appeal(appeal, kind=PARTIAL, decided_on=LATE, notified_on=LATE, withheld=withheld, reason="", **BY)
+    before = changes(Appeal.objects.get())
+    revised(first)
+    assert [one.opened("part") for one in document.withholdings.standing()] == ["電話番号"]
+    assert changes(Appeal.objects.get()) == before
+
+
+def test_recipients_are_told_again_of_what_a_change_corrects():
+    case = steps.correction()
+    outcome = steps.notified(case, kind=OutcomeKind.PARTLY_ACCEPTED, reason="理由")
+    recipients.list_recipients(case, recipients=[Recipient("見本市長")], actor=SYSTEM)
+    recipients.tell_recipient(case.recipient_notices.get(), notified_on=ON, needless_reason="", **BY)
+    assert refusals(case) == []
+    further(revised(outcome), OutcomeKind.ACCEPTED)
+    assert refusals(case) == ["通知していない提供先があります"]
+
+
+def test_the_copy_of_the_first_decision_is_void_and_its_marks_go_on():
+    clerk = person(Role.OFFICE)
+    document = records.with_original(records.a_document(), clerk)
+    records.finished(document)
+    outcome = steps.notified(document.case, kind=PARTIAL)
+    assert records.submitted(document, clerk)
+    case = steps.documented(again(revised(outcome)), Found(TITLE, 9, [name_withheld("電話番号")]))
+    second, draft = further(case, PARTIAL), records.draft(document)
+    assert (draft.document.outcome, draft.copy, len(draft.leaves), len(draft.orphans)) == (second, None, 3, 1)
+
+
+def test_a_request_that_was_closed_while_open_is_open_again():
+    case = steps.notified(kind=REFUSED, part="録音", reason="理由", leaves_rest=True).case
+    close_request(case, retention_years=5, **BY)
+    assert reopen_request(case, reason="誤り", actor=SYSTEM).status == RequestStatus.OPEN

@@ -7,6 +7,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from common.regime import Regime
 from disclosures.appeals.decisions import Part, changes, in_force
 from disclosures.appeals.proceedings import lateness
 from disclosures.appeals.rules import objectors
@@ -14,26 +15,31 @@ from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import Person
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request, reopen_request
-from disclosures.deadlines.services.extending import notify_mass
+from disclosures.deadlines.services.extending import extend_request, notify_mass
 from disclosures.decisions.services.deciding import AlreadySent, notify_outcome, remove_outcome, withdraw_request
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revising import abandon_revision, revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.execution.services.executing import NotExecutable
+from disclosures.kinds import RequestKind
 from disclosures.letters.services import words_of
-from disclosures.models import Appeal, Outcome, OutcomeKind, RequestStatus, Revision
+from disclosures.models import Appeal, Outcome, OutcomeKind, Proves, RequestStatus, Revision, TermPolicy
+from disclosures.requesters.services.people import Proof
+from disclosures.requesters.services.representation import report_authority_loss
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.reading import figures_of
+from dispatches.services.afterwards import cancel_dispatch
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Department, Role
 from tests.disclosures import letters, steps
-from tests.disclosures.factories import RECEIVED_ON, ground, received
+from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
 from tests.disclosures.pages import tab, whole_page
 from tests.disclosures.redaction import records
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, TITLE, name_withheld
+from tests.dispatches.desk import dispatch_of
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.wards import shared
@@ -123,7 +129,7 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
         remove_outcome(first, reason="誤り", actor=SYSTEM)
     assert url("revise_outcome", first) in office.get(url("remove_outcome", first)).text
     assert office.post(url("remove_outcome", first), {"reason": "誤り"}).status_code == 422
-    case = revised(first, Revision.REVOCATION)
+    case = again(revised(first, Revision.REVOCATION))
     assert "通知していない決定があります" in refusals(case)
     words = words_of(sent(case.outcomes.last()))
     assert "6総第1号で通知）を、令和6年7月13日に職権により取り消した" in words["lead"]
@@ -133,6 +139,7 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
         (partial(abandon_revision, first, reason="誤り", **BY), "通知済み"),
         (partial(close_request, case, retention_years=5, **BY), "見直しが完了していません"),
         (partial(steps.executed, first, on=LATE), "職権取消し"),
+        (partial(extend_request, case, extended_on=ON, extension_reason="確認", lock=case.lock, **BY), "期限はなく"),
     ):
         with refused(DomainError, why):
             step()
@@ -151,6 +158,30 @@ def test_the_page_asks_whether_a_typed_notice_is_false_but_not_of_a_released_pos
     assert office.post(url("remove_outcome", one), typed | {"is_false_entry": "on"}).status_code == 303
     assert office.post(url("remove_outcome", other), {"reason": "誤り"}).status_code == 303
     assert [fresh(row).is_removed for row in (one, other)] == [True, True]
+
+
+def test_the_page_asks_also_where_the_posted_letter_was_cancelled(first, office):
+    cancel_dispatch(dispatch_of(first.letters.get()), reason="誤り", **BY)
+    assert 'name="is_false_entry"' in office.get(url("remove_outcome", first)).text
+
+
+def test_a_revocation_has_its_letter_for_other_kinds_and_under_the_ordinance():
+    terms(RequestKind.CORRECTION, after_disclosure_days=90, after_disclosure_article="法第90条第3項")
+    old = {"regime": Regime.ORDINANCE, "valid_to": date(2023, 4, 1), "days": 20, "article": "条例", "basis": "条例"}
+    reference(TermPolicy, kind=RequestKind.STOP_USE, **old)
+    for kind, day in ((RequestKind.CORRECTION, RECEIVED_ON), (RequestKind.STOP_USE, letters.ORDINANCE)):
+        outcome = letters.decided(OutcomeKind.DECLINED, letters.asked(kind, day))
+        notify_outcome(outcome, notified_on=outcome.decided_on, **BY)
+        words = words_of(sent(revised(outcome, Revision.REVOCATION).outcomes.last()))
+        assert words["title"] == f"{kind.label}に対する決定の取消通知書"
+
+
+def test_the_loss_of_authority_ends_a_request_whose_decision_was_revoked():
+    proofs = [Proof(proof_kind(proves), RECEIVED_ON) for proves in (Proves.IDENTITY, Proves.AUTHORITY)]
+    agent = {"requester_kind": requester_kind("任意代理人", is_representative=True)}
+    outcome = steps.notified(received(values=agent, person={"principal_name": "本人"}, proofs=proofs))
+    case = report_authority_loss(revised(outcome, Revision.REVOCATION), reported_on=LATE, **BY)
+    assert (case.status, refusals(case)) == (RequestStatus.DECIDED, [])
 
 
 def test_a_document_found_after_the_closing_gets_a_further_decision(first):

@@ -6,6 +6,7 @@ from django.db import transaction
 
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.services.deadlines import recount
+from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest
 from history.errors import DomainError
 from history.writing import Actor
@@ -75,6 +76,8 @@ def take_back_extension(case: DisclosureRequest, *, reason: str, actor: Actor) -
 
 
 def _saved(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> DisclosureRequest:
+    if is_decided_in_full(case):
+        raise DomainError("決定を通知した請求です。決定の見直しに期限はなく、期限は変更できません。")
     recount(case)
     case.full_clean()
     return case.save_as(actor, action=action, reason=reason)

@@ -16,7 +16,16 @@ from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, undecided, withholds
 from disclosures.kinds import RequestKind
 from disclosures.letters.reasons import worded
-from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, Phrase, Revision, SpecialBasis, Unheard
+from disclosures.models import (
+    DisclosureRequest,
+    LetterKind,
+    Outcome,
+    OutcomeKind,
+    Phrase,
+    Revision,
+    SpecialBasis,
+    Unheard,
+)
 from organization.models import Department, DepartmentKind
 from web.forms import CaseForm
 
@@ -191,7 +200,8 @@ class RemoveOutcomeForm(RemovalForm):
 
     def __init__(self, *args: Any, outcome: Outcome, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if outcome.notified_on is None:
+        issued = outcome.letters.filter(kind=LetterKind.DECISION, issued_on__isnull=False)  # cancelled ones too
+        if outcome.notified_on is None and not issued.with_dispatch().filter(dispatch_is_unsent=False).exists():
             del self.fields["is_false_entry"]
 
     def clean_is_asked(self) -> None:

@@ -137,7 +137,7 @@ class RemoveOutcomeView(RowFormView):
     rows = "outcomes"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        refusal = str(services.AlreadySent()) if services.is_sent(self.object) and not form.is_bound else ""
+        refusal = str(services.AlreadySent()) if services.is_sent(self.object) else ""
         return {"refusal": refusal, "may_be_revised": not revising.why_not_revisable(self.object)}
 
 

@@ -214,6 +214,10 @@ PAIRS = [
         notified,
         lambda w: revising.revise_outcome(w.outcome, revision="change", revision_reason=REASON, on=DAY, actor=w.office),
         lambda w: revising.abandon_revision(w.outcome, reason=REASON, on=DAY, actor=w.office),
+        stays_again={"Outcome.awaits_reason: *": ENCRYPTED_ANEW}
+        | dict.fromkeys(
+            ["Withholding lost *", "Withholding gained *"], "each revision keeps the parts in rows of its own"
+        ),
     ),
     Pair(
         "draft_letter",

@@ -80,7 +80,7 @@ def earlier(links: Iterable[Link]) -> list[Link]:
     found = []
     for table, keys in _by_table(links).items():
         if table in tables():
-            before = {row.earlier for row in _with_earlier(tables()[table], keys)}
+            before = {row.earlier_key for row in _with_earlier(tables()[table], keys)}
             found += Link.objects.filter(table=table, row__in=before - {None})
     return found
 
@@ -120,8 +120,8 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         history = known[table]
         model = history.instance_type
         rows = list(_with_earlier(history, keys))
-        before = history.objects.in_bulk({row.earlier for row in rows if row.earlier})
-        told_of = compare((before.get(row.earlier), row) for row in rows)
+        before = history.objects.in_bulk({row.earlier_key for row in rows if row.earlier_key})
+        told_of = compare((before.get(row.earlier_key), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
         for key, record in deleted.in_bulk(model, {row.id for row in rows}).items():
             is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
@@ -139,7 +139,7 @@ def _by_table(links: Iterable[Link]) -> dict[str, list[int]]:
 
 
 def _with_earlier(history: Any, keys: Collection[int]) -> QuerySet:
-    """These history rows, each with the key of the one before it of the same record as `earlier`."""
+    """These history rows, each with the key of the one before it of the same record as `earlier_key`."""
     same = history.objects.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id"))
     newest = same.order_by("-history_id").values("history_id")[:1]
-    return history.objects.filter(pk__in=keys).annotate(earlier=Subquery(newest))
+    return history.objects.filter(pk__in=keys).annotate(earlier_key=Subquery(newest))

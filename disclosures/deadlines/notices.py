@@ -9,6 +9,7 @@ from datetime import date
 from django.db.models import Case, DateField, Exists, F, Model, OuterRef, Q, When
 
 from disclosures.cases import related_rows
+from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, Letter, LetterKind, Outcome, OutcomeKind, RequestStatus
 from dispatches.models import Dispatch, Status
 
@@ -46,18 +47,23 @@ def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> l
 
 
 def deadline_runs() -> Q:
-    """The requests that are open, or have a decision that never left. One that came back had left in time."""
+    """The requests that are open, or have a decision that never left.
+
+    One that came back had left in time, and a further decision has no deadline.
+    """
     posted = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row=OuterRef("pk")).exclude(status=Status.CANCELLED)
     letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
     letters = letters.filter(Exists(posted.exclude(sent_on=None, returns=[])))
-    unsent = Outcome.objects.standing().filter(~Exists(letters), case=OuterRef("pk"), notified_on=None)
+    unsent = Outcome.objects.standing().filter(~Exists(letters), case=OuterRef("pk"), notified_on=None, earlier=None)
     is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None)
-    return Q(status__in=(RequestStatus.OPEN, RequestStatus.DECIDED)) & (Q(status=RequestStatus.OPEN) | is_unsent)
+    revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
+    is_open = Q(~Exists(revised), status=RequestStatus.OPEN)
+    return Q(status__in=(RequestStatus.OPEN, RequestStatus.DECIDED)) & (is_open | is_unsent)
 
 
 def is_running(case: DisclosureRequest) -> bool:
     """`deadline_runs` of one request; a query only while a decision is not notified."""
     if case.status != RequestStatus.DECIDED:
-        return case.status == RequestStatus.OPEN
+        return case.status == RequestStatus.OPEN and not is_decided_in_full(case)
     is_untold = any(row.notified_on is None for row in related_rows.standing(case, "outcomes"))
     return is_untold and DisclosureRequest.objects.filter(deadline_runs(), pk=case.pk).exists()

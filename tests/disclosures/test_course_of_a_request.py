@@ -19,6 +19,7 @@ from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
 from tests.disclosures.notice_steps import NOTICE_ROUTES, NoticeSteps
+from tests.disclosures.revision_steps import RevisionSteps
 from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
 from tests.organization.factories import DepartmentFactory, person
@@ -63,13 +64,17 @@ def _ward():
 _rows, ward = shared(_ward)
 
 
-class RequestCourse(NoticeSteps, RequestSteps):
+class RequestCourse(NoticeSteps, RevisionSteps, RequestSteps):
     ROUTES = (
         *NOTICE_ROUTES,
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
         *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
+        f"{SHOWN} revise_outcome abandon_revision",
+        f"{SHOWN} revise_outcome:revision=revocation notify_outcome decide_request:kind=refused remove_outcome",
+        f"{SHOWN} execute_disclosure revise_outcome:revision=supplement refer_request:row=1",
+        f"{HEARD} revise_outcome decide_request:kind=partial notify_outcome rule_appeal",
         f"{DRAFTED} drop_letter",
         f"{ISSUED} cancel_dispatch",
         f"{DRAFTED} {APPROVED} edit_requester redraft_letter {APPROVED} issue_letter",
@@ -118,6 +123,7 @@ class RequestCourse(NoticeSteps, RequestSteps):
         assert self.who != "auditor"
         self.the_state_follows_from_the_results(case)
         self.nothing_hangs_on_what_was_taken_back(case)
+        self.whatever_left_is_on_record(case)
         self.days_are_in_order(case)
         self.only_what_has_left_moves_the_deadline(case)
         self.what_is_withheld_fits_the_result(case)
@@ -149,7 +155,7 @@ class RequestCourse(NoticeSteps, RequestSteps):
 
     def decided_documents_stay(self, case):
         now = {outcome.pk: [] for outcome in case.outcomes.standing()}
-        for one in case.documents.standing().exclude(outcome=None):
+        for one in case.documents.exclude(outcome=None):  # of a replaced decision, those that it keeps
             now[one.outcome_id].append((one.opened("title"), one.withholdings.standing().count()))
         assert now == {pk: self.memory.decided.get(pk, documents) for pk, documents in now.items()}
         self.memory.decided = now
@@ -168,7 +174,7 @@ class RequestCourse(NoticeSteps, RequestSteps):
 
     def nothing_hangs_on_what_was_taken_back(self, case):
         assert not case.documents.standing().filter(outcome__is_removed=True).exists()
-        assert not case.withholdings.standing().filter(document__is_removed=True).exists()
+        assert not case.withholdings.standing().filter(document__is_removed=True, document__current=None).exists()
         assert not case.executions.standing().filter(outcome__is_removed=True).exists()
         assert not case.appeals.standing().filter(outcome__is_removed=True).exists()
 

@@ -15,6 +15,7 @@ from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -147,3 +148,6 @@ class ReferralsToAnswer(OnOfficeDays):
 
     def task(self, row: Referral) -> Task:
         return self.line(row, state=("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち"))
+
+
+register(RemediesToRecord)

@@ -24,6 +24,10 @@ urlpatterns = [
         path("<int:pk>/", case.view_disclosurerequest, name="view_disclosurerequest"),
         path("<int:pk>/again/", receiving.RepeatRequestView.as_view(), name="repeat_request"),
         path("<int:pk>/edit/", receiving.EditRequestView.as_view(), name="edit_request"),
+        path("<int:pk>/day/", receiving.CorrectRequestDayView.as_view(), name="correct_request_day"),
+        path("<int:pk>/strike-out/", receiving.StrikeOutRequestView.as_view(), name="strike_out_request"),
+        path("<int:pk>/death/", people.RecordDeathView.as_view(), name="record_death"),
+        path("<int:pk>/death/revoke/", people.RevokeDeathView.as_view(), name="revoke_death"),
         path("<int:pk>/requester/", people.LookAtRequesterView.as_view(), name="look_at_requester"),
         path("<int:pk>/requester/unlock/", people.UnlockRequesterView.as_view(), name="unlock_requester"),
         path("<int:pk>/requester/edit/", people.EditRequesterView.as_view(), name="edit_requester"),
@@ -78,6 +82,7 @@ urlpatterns += in_menu(
     path("referrals/<int:pk>/", referring.view_referral, name="view_referral"),
     path("referrals/<int:pk>/answer/", referring.AnswerReferralView.as_view(), name="answer_referral"),
     path("referrals/<int:pk>/person/", referring.IdentifyPersonView.as_view(), name="identify_person"),
+    path("referrals/<int:pk>/remedy/", afterwards.RecordRemedyView.as_view(), name="record_remedy"),
     path("referrals/<int:pk>/return/", referring.ReturnReferralView.as_view(), name="return_referral"),
     path("referrals/<int:pk>/remove/", referring.RemoveReferralView.as_view(), name="remove_referral"),
 )
@@ -104,6 +109,9 @@ urlpatterns += in_menu(
     path(
         "<int:pk>/third-parties/<int:row>/answer/", afterwards.AnswerThirdPartyView.as_view(), name="answer_third_party"
     ),
+    path(
+        "<int:pk>/third-parties/<int:row>/address/", afterwards.AddressView.as_view(), name="edit_third_party_address"
+    ),
     path("<int:pk>/third-parties/<int:row>/tell/", afterwards.TellThirdPartyView.as_view(), name="tell_third_party"),
     path(
         "<int:pk>/third-parties/<int:row>/remove/", afterwards.RemoveThirdPartyView.as_view(), name="remove_third_party"
@@ -114,6 +122,7 @@ urlpatterns += in_menu(
     path("<int:pk>/outcomes/<int:row>/appeal/", appeals.FileAppealView.as_view(), name="file_appeal"),
     path("<int:pk>/appeals/inaction/", appeals.FileInactionAppealView.as_view(), name="file_inaction_appeal"),
     path("<int:pk>/appeals/<int:row>/join/", appeals.JoinAppealView.as_view(), name="join_appeal"),
+    path("<int:pk>/parties/<int:row>/address/", afterwards.PartyAddressView.as_view(), name="edit_party_address"),
     path("<int:pk>/parties/<int:row>/notify/", appeals.NotifyPartyView.as_view(), name="notify_party"),
     path("<int:pk>/parties/<int:row>/remove/", appeals.RemoveParticipantView.as_view(), name="remove_participant"),
     path("<int:pk>/appeals/<int:row>/consult/", appeals.ConsultAppealView.as_view(), name="consult_appeal"),
@@ -127,6 +136,7 @@ urlpatterns += in_menu(
     ),
     path("<int:pk>/appeals/<int:row>/decide/", appeals.RedecideView.as_view(), name="redecide_appeal"),
     path("<int:pk>/appeals/<int:row>/remove/", appeals.RemoveAppealView.as_view(), name="remove_appeal"),
+    path("<int:pk>/remedy/", afterwards.RecordRequestRemedyView.as_view(), name="record_request_remedy"),
     path("<int:pk>/recipients/new/", afterwards.ListRecipientsView.as_view(), name="list_recipients"),
     path("<int:pk>/recipients/<int:row>/tell/", afterwards.TellRecipientView.as_view(), name="tell_recipient"),
     path("<int:pk>/recipients/<int:row>/remove/", afterwards.RemoveRecipientView.as_view(), name="remove_recipient"),

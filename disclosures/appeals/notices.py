@@ -66,7 +66,8 @@ def owed(party: AppealParty) -> dict[str, date]:
             found[CHANGE_TOLD] = appeal.ruled_on
         if wait := wait_of(party):
             found[DISCLOSURE_TOLD] = wait.since
-    return found
+    is_deceased = party.is_requester and appeal.case.death_known_on is not None
+    return {name: day for name, day in found.items() if not is_deceased or getattr(party, name)}
 
 
 def _was_told_of_the_decision(party: AppealParty) -> bool:

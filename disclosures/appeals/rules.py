@@ -40,6 +40,7 @@ UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
 FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on"))
+DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name="")
 
 
 def objectors(appeal: Appeal) -> list[ThirdParty]:
@@ -98,11 +99,16 @@ def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
 
 
 def corrects() -> Q:
+    """The appeals whose ruling grants a 訂正."""
+    return grants() & Q(case__kind=RequestKind.CORRECTION)
+
+
+def grants() -> Q:
     """`Decision.corrects` as a condition on appeals, for the lists of requests."""
     told = Letter.objects.issued().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
-    return _WON & Q(case__kind=RequestKind.CORRECTION) & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
+    return _WON & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
 
 
 def not_carried_out() -> Q:
@@ -127,7 +133,7 @@ def unserved() -> Q:
     changed = Q(appeal__ruling__in=UPHOLDING, appeal__outcome__kind__in=SHOWING) & is_open
     served = Q(role__in=IN_THE_PROCEEDINGS) | (Q(role=PartyRole.REQUESTER, appeal__ruling__in=UPHOLDING) & is_open)
     told = Q(role=PartyRole.OBJECTOR, third_party__told_on__isnull=False, change_told_on=None)
-    return ruled & ((served & Q(ruling_told_on=None)) | (changed & told))
+    return ruled & ~DECEASED_PARTY & ((served & Q(ruling_told_on=None)) | (changed & told))
 
 
 def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organs: Collection[Organ]) -> None:

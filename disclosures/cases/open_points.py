@@ -8,11 +8,13 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
-from disclosures.appeals.rules import NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
+from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.execution.recipients import untold
+from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
+    ENDINGS,
     Appeal,
     AppealParty,
     DisclosureRequest,
@@ -29,10 +31,9 @@ from disclosures.models import (
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
 # 却下 and 取下げ wait for no 補正 and no answer, and none can be registered after them.
-_CUT_SHORT = Outcome.objects.standing().filter(
-    case=OuterRef("pk"), kind__in=(OutcomeKind.DISMISSED, OutcomeKind.WITHDRAWN)
-)
+_CUT_SHORT = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=(OutcomeKind.DISMISSED, *ENDINGS))
 _ENDED_EARLY = _WITHDRAWN | (~Q(status=RequestStatus.OPEN) & Q(Exists(_CUT_SHORT)))
+_LAPSED = Q(authority_lost_on__isnull=False) | Q(death_known_on__isnull=False)
 _NEVER = Q(pk__in=[])
 _REVOKING = Appeal.objects.standing().filter(outcome=OuterRef("pk"), is_by_third_party=True, ruling__in=UPHOLDING)
 _LISTED = RecipientNotice.objects.standing().filter(case=OuterRef("case"))
@@ -67,13 +68,13 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint(
         "notice", "決定の通知", "通知していない決定があります",
         Outcome, Q(notified_on=None) & ~Q(kind=OutcomeKind.WITHDRAWN) & ~Q(Exists(_REVOKING)),
-        Q(authority_lost_on__isnull=False),
+        _LAPSED,
     ),
     OpenPoint("fee", "費用", "未受領の費用があります", Execution, Q(fee__gt=0, paid_on=None)),
     OpenPoint(
         "consultation_notice", "諮問の通知", "諮問をした旨を通知していない関係人がいます", AppealParty,
         Q(appeal__is_removed=False, appeal__consulted_on__isnull=False, consultation_told_on=None)
-        & ~Q(appeal__ruling=Ruling.WITHDRAWN),
+        & ~Q(appeal__ruling=Ruling.WITHDRAWN) & ~DECEASED_PARTY,
         Q(received_on__lt=ACT_BEGINS),
     ),
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
@@ -81,8 +82,10 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint(
         "granted", "裁決に基づく決定",
         "認容の裁決に基づく決定を通知していません",
-        Appeal, not_carried_out(), Q(authority_lost_on__isnull=False),
+        Appeal, not_carried_out(), _LAPSED,
     ),
+    OpenPoint("remedy", "所管課の実施", "所管課が訂正または利用停止を実施していません", Referral, OWED_BY_DEPARTMENT),
+    OpenPoint("own_remedy", "実施の登録", "訂正または利用停止の実施を登録していません", Outcome, OWED_BY_OFFICE),
     OpenPoint(
         "recipients", "提供先の確認", "訂正した情報の提供先を確認していません",
         Outcome, Q(kind__in=ACCEPTING, case__kind=RequestKind.CORRECTION) & ~Q(Exists(_LISTED)),

@@ -115,10 +115,12 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Obstacle]:
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:
     """A sentence where no letter of this kind can go out, whatever it says and whichever day it bears; else empty."""
-    if case.authority_lost_on is None or kind in (*_OUTLASTING, *_OF_THE_HEARING):
+    if case.lapsed_on is None or kind in (*_OUTLASTING, *_OF_THE_HEARING):
         return ""
+    if case.death_known_on is not None:
+        return f"{format_date(case.death_known_on)}に本人の死亡を確認したため、この通知書は発出できません。"
     return (
-        f"{format_date(case.authority_lost_on)}に代理人の資格喪失の届出があり、"
+        f"{format_date(case.lapsed_on)}に代理人の資格喪失の届出があり、"
         "請求は取り下げられたものとみなされるため、この通知書は発出できません（令第22条第5項）。"
     )
 

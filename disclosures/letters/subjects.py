@@ -14,9 +14,11 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, Organ
 from disclosures.decisions.outcomes import outcomes_of, words_of
 from disclosures.execution.recipients import corrected_on
+from disclosures.execution.remedies import remedied_on
 from disclosures.execution.services.third_parties import concerns
 from disclosures.letters.drafting import FAMILY, OWN, RECIPIENT, decision_code
 from disclosures.models import (
+    ENDINGS,
     Appeal,
     AppealParty,
     DisclosureRequest,
@@ -126,7 +128,7 @@ def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
 
 def _decided(case: DisclosureRequest) -> Iterator[Subject]:
     heard = related_rows.standing(case, "third_parties")
-    decisions = [row for row in related_rows.standing(case, "outcomes") if row.kind != OutcomeKind.WITHDRAWN]
+    decisions = [row for row in related_rows.standing(case, "outcomes") if row.kind not in ENDINGS]
     for outcome in decisions:
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
@@ -162,7 +164,7 @@ def _layout_for(kind: LetterKind, party: AppealParty) -> str:
 
 
 def _corrected(case: DisclosureRequest) -> Iterator[Subject]:
-    if case.regime == Regime.ACT and corrected_on(case):
+    if case.regime == Regime.ACT and corrected_on(case) and remedied_on(case):
         yield Subject(LetterKind.OWN, "提供先への訂正の通知", layout_code=RECIPIENT)
 
 

@@ -3,6 +3,7 @@
 from disclosures.models.afterwards import Appeal, AppealParty, Execution, RecipientNotice, ThirdParty
 from disclosures.models.appeals import AppealEvent, EventKind, NewWithholding
 from disclosures.models.choices import (
+    ENDINGS,
     Finding,
     Intake,
     Method,
@@ -46,6 +47,7 @@ from disclosures.models.reference import (
 from disclosures.models.requests import DisclosureRequest, Requester
 
 __all__ = [
+    "ENDINGS",
     "Appeal",
     "AppealEvent",
     "AppealParty",

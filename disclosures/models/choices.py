@@ -10,6 +10,7 @@ class RequestStatus(models.TextChoices):
     DECIDED = "decided", "決定済"
     CLOSED = "closed", "終了"
     WITHDRAWN = "withdrawn", "取下げ"
+    DECEASED = "deceased", "本人の死亡"
 
 
 class Intake(models.TextChoices):
@@ -33,6 +34,7 @@ class OutcomeKind(models.TextChoices):
     DECLINED = "declined", "応じられない"
     DISMISSED = "dismissed", "却下"
     TRANSFERRED = "transferred", "移送"
+    DECEASED = "deceased", "本人の死亡"
     WITHDRAWN = "withdrawn", "取下げ"
 
 
@@ -43,6 +45,10 @@ class Method(models.TextChoices):
     COPY = "copy", "写しの交付（窓口）"
     SENDING = "sending", "写しの送付"
     ONLINE = "online", "電子データの提供"
+
+
+# What ends a request, or a part of it, without a decision.
+ENDINGS = (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED)
 
 
 class Ruling(models.TextChoices):

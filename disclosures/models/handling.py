@@ -64,6 +64,7 @@ class Referral(CountedSaves, AboutRequest, TrackedModel):
     opinion = SealedField("所管課の意見", blank=True, longest=MAX_REASON)
     # Why the last answer went back to the department; empty once it has answered again.
     return_reason = SealedField("差戻しの理由", blank=True, longest=MAX_REASON)
+    remedied_on = models.DateField("訂正または利用停止を実施した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 

@@ -14,7 +14,7 @@ from common.municipality import localize_lazy
 from common.regime import Regime
 from common.validators import MAX_REASON, MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
-from disclosures.models.choices import Intake, Method, RequestStatus
+from disclosures.models.choices import ENDINGS, Intake, Method, RequestStatus
 from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import RequesterKind
 from disposal.models import DisposalItem
@@ -60,8 +60,9 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
             models.When(closed_on__lte=day, then=models.Value(RequestStatus.CLOSED)),
             models.When(status=RequestStatus.OPEN, then=models.Value(RequestStatus.OPEN)),
             models.When(models.Exists(of_this.filter(decided_on__gt=day)), then=models.Value(RequestStatus.OPEN)),
-            models.When(~models.Exists(of_this.exclude(kind="withdrawn")), then=models.Value(RequestStatus.WITHDRAWN)),
-            default=models.Value(RequestStatus.DECIDED),
+            models.When(models.Exists(of_this.exclude(kind__in=ENDINGS)), then=models.Value(RequestStatus.DECIDED)),
+            models.When(models.Exists(of_this.filter(kind="deceased")), then=models.Value(RequestStatus.DECEASED)),
+            default=models.Value(RequestStatus.WITHDRAWN),
             output_field=models.CharField(choices=RequestStatus.choices),
         )
         return self.annotate(state=state)
@@ -93,6 +94,7 @@ _LOOKS = {
     RequestStatus.DECIDED: "decided",
     RequestStatus.CLOSED: "ended",
     RequestStatus.WITHDRAWN: "withdrawn",
+    RequestStatus.DECEASED: "withdrawn",
 }
 
 
@@ -127,6 +129,9 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     transferred_from = models.CharField("移送元", max_length=100, blank=True)
     transferred_on = models.DateField("移送を受けた日", null=True, blank=True)
     authority_lost_on = models.DateField("代理人の資格喪失の届出があった日", null=True, blank=True)
+    death_known_on = models.DateField("本人の死亡を確認した日", null=True, blank=True)
+    # Only where no department holds the data (disclosures.execution.remedies).
+    remedied_on = models.DateField("訂正または利用停止を実施した日", null=True, blank=True)
     # 法第89条第2項: the fee of the request itself, before its 減免. Null: nobody has recorded one.
     request_fee = models.PositiveIntegerField("手数料（円）", null=True, blank=True)
     fee_waived = models.PositiveIntegerField("手数料の減免額（円）", null=True, blank=True)
@@ -206,6 +211,11 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
             return ShownState("ended", "消去済")
         status = RequestStatus(getattr(self, "state", self.status))
         return ShownState(_LOOKS[status], status.label)
+
+    @property
+    def lapsed_on(self) -> date | None:
+        """Since when there is nobody to notify or to disclose to."""
+        return self.death_known_on or self.authority_lost_on
 
     @property
     def fee_owed(self) -> int:

@@ -229,6 +229,6 @@ class Draft:
         if (outcome := self.document.outcome) is None:
             return "写しは、この文書を開示する決定の後にダウンロードできます。"
         outcome.case = self.case
-        if self.case.authority_lost_on or not in_force(outcome).discloses:
+        if self.case.lapsed_on or not in_force(outcome).discloses:
             return "現在の決定では開示を実施できないため、写しは交付できません。"
         return f"{self.obstacles[0].words}が残っています。" if self.obstacles else ""

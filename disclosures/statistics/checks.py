@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from disclosures.models import CountedBy, OutcomeKind
+from disclosures.models import ENDINGS, CountedBy
 from disclosures.statistics.tables import PENDING, Figures
 
 
@@ -38,5 +38,5 @@ def checks(figures: Figures) -> list[Check]:
 def _is_decided_or_withdrawn(figures: Figures) -> bool:
     """表2 without what is pending against the decisions of 表3 and the 取下げ of 表2."""
     pending = sum(group.count(PENDING) for group in figures.groups)
-    withdrawn = sum(group.count(OutcomeKind.WITHDRAWN) for group in figures.groups)
+    withdrawn = sum(group.count(kind) for group in figures.groups for kind in ENDINGS)
     return figures.handled - pending == sum(row.count for row in figures.days if row.is_decision) + withdrawn

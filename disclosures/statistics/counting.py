@@ -5,7 +5,7 @@ from datetime import date
 from typing import NamedTuple
 
 from disclosures.deadlines.terms import Correction
-from disclosures.models import CountedBy, OutcomeKind
+from disclosures.models import ENDINGS, CountedBy, OutcomeKind
 
 
 class Decided(NamedTuple):
@@ -82,7 +82,7 @@ def handled(case: Case, counted_by: str) -> list[Handled]:
         return pending
     outcome = as_one({one.outcome for one in case.decided})
     # What took the ward its time is its last decision, not a withdrawal of the rest after it.
-    decisions = [one.on for one in case.decided if one.outcome != OutcomeKind.WITHDRAWN]
+    decisions = [one.on for one in case.decided if one.outcome not in ENDINGS]
     return [_one(case, outcome, max(decisions or [one.on for one in case.decided]))]
 
 
@@ -94,7 +94,7 @@ def _one(case: Case, outcome: str, on: date) -> Handled:
 _ORDER = (
     OutcomeKind.FULL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.ABSENT,
     OutcomeKind.PARTLY_ACCEPTED, OutcomeKind.ACCEPTED, OutcomeKind.DECLINED, OutcomeKind.DISMISSED,
-    OutcomeKind.TRANSFERRED, OutcomeKind.WITHDRAWN,
+    OutcomeKind.TRANSFERRED, OutcomeKind.DECEASED, OutcomeKind.WITHDRAWN,
 )  # fmt: skip
 _SHOWN = {OutcomeKind.FULL, OutcomeKind.PARTIAL}
 _WITHHELD = {OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED}

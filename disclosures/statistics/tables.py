@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from common import fiscal_year, regime
 from common.regime import Regime
 from disclosures.kinds import KINDS, RequestKind
-from disclosures.models import BandKind, CountedBy, DayBand, OutcomeKind
+from disclosures.models import ENDINGS, BandKind, CountedBy, DayBand, OutcomeKind
 from disclosures.statistics.counting import Case, Handled, Split, handled, requesters, requests
 from disclosures.statistics.words import PENDING_WORDS, kind_words, outcome_words
 
-PENDING, LONGER = "pending", "longer"
+PENDING, LONGER, DECEASED = "pending", "longer", OutcomeKind.DECEASED.value
 _OF_A_DISCLOSURE = (
     OutcomeKind.FULL, OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED,
     OutcomeKind.WITHDRAWN,
@@ -139,7 +139,7 @@ def _outcome_rows(kind: RequestKind, counts: Counter, held: Regime) -> list[Row]
         always = (OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED, OutcomeKind.DECLINED)
     further = [outcome for outcome in OutcomeKind if outcome not in always and counts[kind, outcome]]
     rows = [
-        Row(one.value, outcome_words(one, kind, held), counts[kind, one], one != OutcomeKind.WITHDRAWN)
+        Row(one.value, outcome_words(one, kind, held), counts[kind, one], one not in ENDINGS)
         for one in (*always, *further)
     ]
     pending = counts[kind, PENDING]
@@ -156,6 +156,7 @@ def _days(found: Iterable[Handled], bands: Sequence[DayBand]) -> list[Row]:
     if BandKind.WITHDRAWN not in {band.kind for band in bands}:
         withdrawn = BandKind.WITHDRAWN
         further.append(Row(withdrawn.value, str(withdrawn.label), counts[withdrawn.value], is_decision=False))
+    further.append(Row(DECEASED, "本人の死亡により終了したもの", counts[DECEASED], is_decision=False))
     return rows + [row for row in further if row.count]
 
 
@@ -165,8 +166,8 @@ def band_reader(bands: Sequence[DayBand]) -> Callable[[Handled], str]:
     apart = {band.kind: band.code for band in bands if band.up_to is None}
 
     def read(one: Handled) -> str:
-        if one.outcome is None:
-            return PENDING
+        if one.outcome in (None, DECEASED):
+            return one.outcome or PENDING
         if one.outcome == OutcomeKind.WITHDRAWN:
             return apart.get(BandKind.WITHDRAWN, BandKind.WITHDRAWN.value)
         if one.is_extended and BandKind.EXTENDED in apart:

@@ -8,6 +8,7 @@ OPEN = "open"
 DECIDED = "decided"
 CLOSED = "closed"
 WITHDRAWN = "withdrawn"
+DECEASED = "deceased"
 
 # 監査 sees number, days and decision; name and address by a reasoned, recorded unlock.
 _SEE = {
@@ -32,8 +33,15 @@ DISCLOSURES: dict[str, Rule] = {
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
     "view_disclosurerequest": Rule("開示等請求の閲覧", _SEE),
     "view_referral": Rule("開示等請求の照会の閲覧", _SEE),
-    "receive_request": Rule("開示等請求の受付", _office(), final=finals.KEPT),
+    "receive_request": Rule("開示等請求の受付", _office(), reverse="strike_out_request"),
+    "strike_out_request": Rule(
+        "開示等請求の受付の取消し",
+        _office(OPEN, DECIDED, WITHDRAWN, DECEASED),
+        needs_reason=True,
+        final=finals.DESTROYED,
+    ),
     "edit_request": Rule("開示等請求の編集", _office(OPEN), only=EDITS),
+    "correct_request_day": Rule("請求のあった日の訂正", _office(), needs_reason=True, only=EDITS),
     "look_at_requester": Rule("請求者の閲覧", _office(), only=READS),
     "unlock_requester": Rule("請求者の閲覧（監査）", {Role.AUDITOR: ward()}, needs_reason=True, only=READS),
     # Letters bear name and address: they are read by whoever works on the request alone.
@@ -59,6 +67,7 @@ DISCLOSURES: dict[str, Rule] = {
 # 照会から決定、実施、審査請求まで. After the end of a request complaints and notices still come.
 _RUNNING = _office(OPEN, DECIDED)
 _AFTERWARDS = _office(OPEN, DECIDED, CLOSED)
+_HOLDER = {role: own(OPEN, DECIDED, CLOSED) for role in (Role.CLERK, Role.HEAD)}
 DISCLOSURES |= {
     # Departments see what they were asked; the course of a request is the office's, and an auditor's without its texts.
     "view_request_outcome": Rule(
@@ -67,8 +76,10 @@ DISCLOSURES |= {
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
     "refer_request": Rule("所管課への照会", _office(OPEN), reverse="remove_referral"),
     "answer_referral": Rule("開示等請求の照会への回答", _ANSWER, reverse="return_referral"),
-    # Until the department has answered (disclosures.decisions.services.referring.may_identify).
-    "identify_person": Rule("照会の対象者の閲覧", {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN)}, only=READS),
+    # While the department has something to do (disclosures.decisions.services.referring.may_identify).
+    "identify_person": Rule("照会の対象者の閲覧", _HOLDER, only=READS),
+    "record_remedy": Rule("所管課による訂正・利用停止の実施", _HOLDER | {Role.SYSTEM: ward()}, only=EDITS),
+    "record_request_remedy": Rule("照会のない訂正・利用停止の実施", _AFTERWARDS, only=EDITS),
     "return_referral": Rule("照会への回答の差戻し", _office(OPEN), reverse="answer_referral"),
     "remove_referral": Rule(
         "所管課への照会の取消し", _office(OPEN), needs_reason=True, reverse="refer_request", caution=finals.REMOVED
@@ -78,7 +89,7 @@ DISCLOSURES |= {
     "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
     "notify_outcome": Rule("決定の通知", _RUNNING, only=EDITS),
     "remove_outcome": Rule(
-        "決定の取消し", _office(OPEN, DECIDED, WITHDRAWN), needs_reason=True, reverse="decide_request"
+        "決定の取消し", _office(OPEN, DECIDED, WITHDRAWN, DECEASED), needs_reason=True, reverse="decide_request"
     ),
     "report_authority_loss": Rule("代理人の資格喪失の届出の登録", _RUNNING, reverse="revoke_authority_loss"),
     "revoke_authority_loss": Rule(
@@ -87,8 +98,13 @@ DISCLOSURES |= {
         needs_reason=True,
         reverse="report_authority_loss",
     ),
+    "record_death": Rule("本人の死亡の登録", _RUNNING, reverse="revoke_death"),
+    "revoke_death": Rule(
+        "本人の死亡の登録の取消し", _office(DECIDED, DECEASED), needs_reason=True, reverse="record_death"
+    ),
     "ask_third_party": Rule("第三者への意見照会", _office(OPEN), reverse="remove_third_party"),
     "answer_third_party": Rule("第三者の意見の登録", _RUNNING, only=EDITS),
+    "edit_third_party_address": Rule("第三者の住所の訂正", _office(), only=EDITS),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
     "remove_third_party": Rule(
         "第三者への意見照会の取消し", _RUNNING, needs_reason=True, reverse="ask_third_party", caution=finals.REMOVED
@@ -100,6 +116,7 @@ DISCLOSURES |= {
     "file_inaction_appeal": Rule("不作為についての審査請求の受付", _AFTERWARDS, reverse="remove_appeal"),
     "join_appeal": Rule("審査請求の参加人の登録", _AFTERWARDS, reverse="remove_participant"),
     "remove_participant": Rule("審査請求の参加人の取消し", _AFTERWARDS, needs_reason=True, reverse="join_appeal"),
+    "edit_party_address": Rule("審査請求の関係人の住所の訂正", _AFTERWARDS, only=EDITS),
     "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),
@@ -118,17 +135,17 @@ DISCLOSURES |= {
 }
 
 # 受付から終了まで: what the office does about every request, whatever is decided.
-_NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN)
+_NOT_CLOSED = _office(OPEN, DECIDED, WITHDRAWN, DECEASED)
 DISCLOSURES |= {
     "request_list": Rule("開示等請求の一覧", _SEE),
     "find_requests": Rule("氏名による検索", {Role.OFFICE: ward()}, only=READS),
     "look_list": page("閲覧履歴", Role.AUDITOR),
-    "repeat_request": Rule("同一請求者の別の請求の受付", _office(), final=finals.KEPT),
+    "repeat_request": Rule("同一請求者の別の請求の受付", _office(), reverse="strike_out_request"),
     "read_request_subject": Rule(
         "請求の内容の閲覧", {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=READS
     ),
     # Letters still go out after the closing.
-    "edit_requester": Rule("請求者の氏名・住所の編集", _office(OPEN, DECIDED, WITHDRAWN, CLOSED), only=EDITS),
+    "edit_requester": Rule("請求者の氏名・住所の編集", _office(OPEN, DECIDED, WITHDRAWN, DECEASED, CLOSED), only=EDITS),
     "record_request_fee": Rule("開示請求の手数料の登録", _NOT_CLOSED, only=EDITS),
     "ask_request_correction": Rule("補正の求め", _office(OPEN), reverse="take_back_request_correction"),
     "settle_request_correction": Rule("補正の完了", _office(OPEN), only=EDITS),

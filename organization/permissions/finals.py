@@ -29,7 +29,6 @@ SENT = Cause.SENT.because("相手に通知が届き、内容は記録に残り�
 PUBLISHED = Cause.PUBLISHED.because("公表した事実は残ります。内容や日付の誤りは、理由を入力して訂正します。")
 DESTROYED = Cause.DESTROYED.because("暗号の鍵やファイルそのものを削除するため、内容を復元できません。")
 REPLACED = Cause.DESTROYED.because("以前のパスワードや二段階認証は、使用できなくなります。")
-KEPT = "登録した後は削除できません。誤りは、編集で訂正します。"
 
 # Values of `Rule.caution`, for a removal whose reverse is to enter the thing again.
 DROPPED = "再び必要になった場合は、改めて作成します。入力済みの内容は引き継がれません。"

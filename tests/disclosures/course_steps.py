@@ -60,7 +60,7 @@ def is_running(appeal):
 
 
 def is_decision(outcome):
-    return outcome.kind != OutcomeKind.WITHDRAWN
+    return outcome.kind not in (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED)
 
 
 def may_show(outcome):

@@ -31,6 +31,7 @@ from organization.models import Department, Role, Ward
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, ground, terms, ticket
+from tests.disclosures.steps import remedied
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
 
@@ -135,7 +136,9 @@ def on_the_way(kind, day=RECEIVED_ON, case=None):
 
 def corrected(*recipients):
     """A request that led to a correction, of which these are yet to be told."""
-    case = decided(OutcomeKind.ACCEPTED, asked(RequestKind.CORRECTION)).case
+    outcome = decided(OutcomeKind.ACCEPTED, asked(RequestKind.CORRECTION))
+    outcome.notified_on = outcome.decided_on
+    case = remedied(outcome.save_as(SYSTEM, action="load_demo").case, outcome.decided_on)
     for name in recipients:
         RecipientNotice(case=case, name=name).save_as(SYSTEM, action="load_demo")
     return case

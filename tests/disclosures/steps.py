@@ -5,7 +5,9 @@ from datetime import date, timedelta
 from disclosures.decisions.services.deciding import Scope, decide_request, notify_outcome
 from disclosures.decisions.services.documents import Found, Held, edit_documents
 from disclosures.decisions.services.referring import answer_referral, refer_request
+from disclosures.execution.remedies import remedies_of
 from disclosures.execution.services.executing import execute_disclosure
+from disclosures.execution.services.recipients import record_remedy
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
@@ -76,3 +78,10 @@ def executed(outcome, copy=None, on=ON, actor=SYSTEM, is_late_excused=False, **v
     usual = {"method": "copy", "applied_on": None, "executed_on": on, "sheets": 3, "fee": 30, "paid_on": None}
     given = {"values": usual | values, "copy": copy, "is_late_excused": is_late_excused}
     return execute_disclosure(outcome, on=on, actor=actor, **given)
+
+
+def remedied(case, on=ON):
+    """Every holder has done what was granted."""
+    for remedy in remedies_of(case):
+        record_remedy(remedy.holder, day=on, on=on, actor=SYSTEM)
+    return case

@@ -20,7 +20,7 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from records.sheets.kinds import PROVISION
 from tests.disclosures.factories import received
-from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified
+from tests.disclosures.steps import ON, answered, asked, correction, decided, executed, heard, notified, remedied
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided as linkage
 from tests.records.factories import proposal_in, the_record
@@ -150,7 +150,7 @@ def test_only_a_correction_has_recipients_and_each_is_told_or_not_with_a_reason(
     with pytest.raises(NothingCorrected):
         list_recipients(outcome.case, recipients=[Recipient("東京都")], actor=SYSTEM)
     case = to_correct
-    notified(case, kind=OutcomeKind.ACCEPTED)
+    remedied(notified(case, kind=OutcomeKind.ACCEPTED).case)
     for _click in range(2):
         list_recipients(case, recipients=[Recipient("東京都"), Recipient("年金事務所")], actor=SYSTEM)
     first, second = case.recipient_notices.all()

@@ -17,6 +17,7 @@ from organization.models import Role
 from printing.prose.filling import TO_FILL
 from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
+from tests.disclosures.entry_steps import ENTRY_ROUTES, EntrySteps
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
 from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
@@ -62,7 +63,7 @@ def _ward():
 _rows, ward = shared(_ward)
 
 
-class RequestCourse(RequestSteps):
+class RequestCourse(EntrySteps, RequestSteps):
     ROUTES = (
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
@@ -74,6 +75,7 @@ class RequestCourse(RequestSteps):
         f"{ISSUED} record_sending correct_dispatch edit_letter submit_dispatch approve_dispatch issue_letter",
         *(f"disclosure decide_request:kind={kind}" for kind in ("absent", "dismissed", "transferred")),
         *(f"correction decide_request:kind={kind}" for kind in ("accepted", "partly_accepted", "declined")),
+        *ENTRY_ROUTES,
         "disclosure withdraw_request close_request file_inaction_appeal",
         "disclosure file_inaction_appeal withdraw_request",
         f"{FOUND} return_referral withdraw_request:documents=first,part=録音",
@@ -117,6 +119,7 @@ class RequestCourse(RequestSteps):
         self.the_state_follows_from_the_results(case)
         self.nothing_hangs_on_what_was_taken_back(case)
         self.days_are_in_order(case)
+        self.check_entries(case)
         self.what_is_withheld_fits_the_result(case)
         self.nothing_refused_or_revoked_is_shown(case)
         if not case.erased_on:

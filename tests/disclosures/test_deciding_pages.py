@@ -36,6 +36,7 @@ from tests.disclosures.steps import (
     executed,
     name_withheld,
     notified,
+    remedied,
 )
 from tests.files.test_redaction import BLACK, changed, written
 from tests.incidents.pages import signed_in
@@ -273,7 +274,7 @@ def test_the_page_asks_no_more_for_more_documents_and_results(office):
 
 def test_recipients_are_told_from_the_page_of_a_correction(office):
     case = correction()
-    notified(case, kind=OutcomeKind.ACCEPTED)
+    remedied(notified(case, kind=OutcomeKind.ACCEPTED).case)
     typed = {"names": "東京都（見本）\r\n\r\n東京都（見本）"}
     assert office.post(url("list_recipients", case.pk), typed).status_code == 303
     notice = case.recipient_notices.get()
@@ -325,7 +326,7 @@ def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile(office, c
 
 def test_a_correction_is_not_closed_before_its_recipients_are_looked_for(office):
     case = correction()
-    notified(case, kind=OutcomeKind.ACCEPTED)
+    remedied(notified(case, kind=OutcomeKind.ACCEPTED).case)
     closing = {"retention_years": "5"}
     refused = office.post(url("close_request", case.pk), closing)
     assert "提供先を確認していません" in refused.content.decode()

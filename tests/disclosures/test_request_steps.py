@@ -35,6 +35,7 @@ from tests.disclosures.steps import (
     heard,
     name_withheld,
     notified,
+    remedied,
 )
 from tests.disclosures.test_law_requests import won
 from tests.home.dashboards import groups
@@ -171,7 +172,8 @@ def test_a_correction_won_on_appeal_is_told_to_the_recipients():
     assert next_step(case) == "終了"
     won(outcome)
     send(case, ON + DAY)
-    assert next_step(case) == "提供先への通知"
+    assert next_step(case) == "訂正の実施"
+    assert next_step(remedied(case, ON + DAY)) == "提供先への通知"
     with pytest.raises(NotFinished, match="提供先を確認していません"):
         close_request(case, retention_years=1, **BY)
     list_recipients(case, recipients=[Recipient("見本県")], actor=SYSTEM)
@@ -181,11 +183,11 @@ def test_a_correction_won_on_appeal_is_told_to_the_recipients():
 
 def test_a_recipient_is_told_again_of_what_a_ruling_adds():
     outcome = notified(correction(), kind=OutcomeKind.PARTLY_ACCEPTED, reason="理由")
-    case = list_recipients(outcome.case, recipients=[Recipient("見本県")], actor=SYSTEM)
+    case = list_recipients(remedied(outcome.case), recipients=[Recipient("見本県")], actor=SYSTEM)
     notice = tell_recipient(case.recipient_notices.get(), notified_on=ON, needless_reason="", **BY)
     won(outcome)
     send(case, ON + DAY)
-    assert next_step(case) == "提供先への通知（見本県）"
+    assert next_step(remedied(case, ON + DAY)) == "提供先への通知（見本県）"
     tell_recipient(notice, notified_on=ON + DAY, needless_reason="", **BY)
     assert next_step(case) == "終了"
 

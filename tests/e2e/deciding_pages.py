@@ -16,7 +16,6 @@ from tests.disclosures.steps import (
     answered,
     asked,
     correction,
-    decided,
     executed,
     heard,
     name_withheld,
@@ -69,9 +68,9 @@ def _carried_out():
     rows = {
         event: ("remove_appeal_event",),
         won: ("redecide_appeal", "undo_appeal_ruling"),
-        joined: ("notify_party", "remove_participant"),
+        joined: ("notify_party", "remove_participant", "edit_party_address"),
         outcome: ("notify_outcome", "remove_outcome", "execute_disclosure", "file_appeal"),
-        third: ("tell_third_party", "remove_third_party"),
+        third: ("tell_third_party", "remove_third_party", "edit_third_party_address"),
         execution: ("pay_fee", "remove_execution"),
         appeal: (
             "consult_appeal",
@@ -91,13 +90,14 @@ def _carried_out():
 
 def _corrected():
     case = correction()
-    (referral,) = asked(case, _department("収納課"))
-    answered(referral, Found("納税の記録（見本）", 1))
-    decided(case, OutcomeKind.ACCEPTED)
+    (referral,) = asked(case, _department("健康推進課"))
+    answered(referral, Found("健康相談の記録（見本）", 1))
+    notified(case, kind=OutcomeKind.ACCEPTED)
     list_recipients(case, recipients=[Recipient("東京都（見本）")], actor=SYSTEM)
     notice = case.recipient_notices.get()
     return [
         Page("view_disclosurerequest", "kokai-tanto", [case.pk]),
-        Page("list_recipients", "kokai-tanto", [case.pk]),
+        *[Page(name, "kokai-tanto", [case.pk]) for name in ("list_recipients", "record_request_remedy")],
+        *[Page(name, "suishin-tanto", [referral.pk]) for name in ("view_referral", "record_remedy")],
         *[Page(f"{name}_recipient", "kokai-tanto", [case.pk, notice.pk]) for name in ("tell", "remove")],
     ]

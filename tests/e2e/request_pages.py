@@ -6,6 +6,7 @@ from django.utils import timezone
 
 from disclosures.cases.services.erasing import erase_request
 from disclosures.deadlines.services.extending import extend_request
+from disclosures.requesters.services.deaths import record_death
 from history.writing import SYSTEM
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided
@@ -22,10 +23,12 @@ def requests():
         extended, extended_on=today, extension_reason="対象文書が多いため", lock=extended.lock, on=today, actor=SYSTEM
     )
     kept, erased = closed(), erase_request(closed(), on=date(2030, 4, 1), actor=SYSTEM)
+    deceased = record_death(received(today), death_known_on=today, on=today, actor=SYSTEM)
     office, auditor = "kokai-tanto", "kansa"
     of_a_running_one = [
         "view_disclosurerequest", "edit_request", "look_at_requester", "ask_request_correction", "extend_request",
-        "notify_mass", "close_request", "record_request_fee",
+        "notify_mass", "close_request", "record_request_fee", "strike_out_request", "correct_request_day",
+        "record_death",
     ]  # fmt: skip
     of_the_correction = ["settle_request_correction", "take_back_request_correction"]
     return [
@@ -41,6 +44,7 @@ def requests():
         Page("view_disclosurerequest", auditor, [extended.pk]),
         Page("unlock_requester", auditor, [extended.pk]),
         Page("take_back_extension", office, [extended.pk]),
+        *[Page(name, office, [deceased.pk]) for name in ("view_disclosurerequest", "revoke_death")],
         Page("close_request", office, [done.pk]),
         *[Page(name, office, [kept.pk]) for name in ("view_disclosurerequest", "reopen_request", "erase_request")],
         Page("view_disclosurerequest", auditor, [erased.pk]),

@@ -37,8 +37,6 @@ REASON_IN_SERVICE = {"remove_agenda_item", "return_referral", "return_copy", "ed
 ON_OTHER_PAGES = {"request_access_change": "the pages of people and of their roles ask for it"}
 # Final, though nothing was issued, published, destroyed or sent. Add none.
 FINAL_WITHOUT_CAUSE = {
-    "receive_request": "a request cannot be struck out yet: its row must stay, with its number void",
-    "repeat_request": "as receive_request",
     "redraft_letter": "a dropped draft cannot be revived; the new one has all that was typed",
     "cancel_dispatch": "a cancellation cannot be withdrawn; a paper issued again is another paper",
     "own_attachment": "nothing joins a paper's copy to the shared attachment again",

@@ -15,7 +15,15 @@ from disclosures.appeals.services.parties import Person, add_party, list_parties
 from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, locked_row, require_day
-from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
+from disclosures.models import (
+    ENDINGS,
+    Appeal,
+    DisclosureRequest,
+    Outcome,
+    PartyRole,
+    RequestStatus,
+    Ruling,
+)
 from disclosures.requesters.services.people import move_requester
 from history.errors import DomainError
 from history.writing import Actor
@@ -43,8 +51,8 @@ def file_appeal(
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
-    if outcome.kind == OutcomeKind.WITHDRAWN:
-        raise OutOfTurn("取下げには、審査請求はできません。")
+    if outcome.kind in ENDINGS:
+        raise OutOfTurn(f"{outcome.get_kind_display()}には、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})

@@ -105,6 +105,18 @@ def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> Appe
 
 
 @transaction.atomic
+def edit_address(row: ThirdParty | AppealParty, *, address: str, actor: Actor) -> None:
+    """住所の訂正; a party who was heard has the address of that hearing. Raises DomainError, ValidationError."""
+    action = "edit_party_address" if isinstance(row, AppealParty) else "edit_third_party_address"
+    row = locked_row(row, actor, action)
+    if isinstance(row, AppealParty):
+        if row.is_requester:
+            raise DomainError("請求者の住所は、請求のページの「請求者を表示」から編集してください。")
+        row = row.third_party or row
+    write(row, actor, action, {}, {"address": address})
+
+
+@transaction.atomic
 def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, actor: Actor) -> AppealParty:
     """関係人への通知: when each notice went out, by its field (NOTICES). Raises WrongDay, ValidationError."""
     party = locked_row(party, actor, "notify_party")

@@ -16,12 +16,13 @@ from common.validators import long_text, reason_text
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import AskingSelect, ConditionalForm
 from disclosures.cases.forms.fields import EarlierRequestField
+from disclosures.cases.forms.parts import day_box
 from disclosures.cases.services.receiving import EDITABLE, Received
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
-from web.forms import ECHO, area
+from web.forms import ReasonForm, area
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"
@@ -31,11 +32,6 @@ _ASKED_BY_KIND = {
     RequestKind.SUSPENSION.value: "disclosed",
 }
 _SAME_PERSON = [("yes", "同一人の請求"), ("no", "別人の請求")]
-
-
-def day_box(label: str, *, required: bool = True, **options: Any) -> WholeDateField:
-    """A whole day, with an echo of what was understood."""
-    return WholeDateField(label=label, required=required, widget=forms.TextInput(attrs=ECHO), **options)
 
 
 class RequestForm(ConditionalForm):
@@ -202,12 +198,14 @@ class EditRequestForm(RequestForm):
 
     opens_all = True
 
+    kind = forms.ChoiceField(label="請求の種類", required=False, choices=lambda: _kinds(timezone.localdate()))
     lock = forms.IntegerField(widget=forms.HiddenInput)
+    field_order = ("received_on", "intake", "kind")
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {name: getattr(case, name) for name in (*EDITABLE, "lock")}
+        shown = {name: getattr(case, name) for name in (*EDITABLE, "kind", "lock")}
         proofs = [
             {
                 "kind": str(row.kind_id),
@@ -228,8 +226,15 @@ class EditRequestForm(RequestForm):
         """The service's arguments."""
         given = self.cleaned_data
         return {"values": self.values()} | {
-            name: given[name] for name in ("subject", "information", "proofs", "lock", "is_late_checked")
+            name: given[name] for name in ("kind", "subject", "information", "proofs", "lock", "is_late_checked")
         }
+
+
+class RequestDayForm(ReasonForm):
+    """請求のあった日の訂正."""
+
+    received_on = day_box("請求のあった日", help_text="年度が変わるときは、その年度の受付番号を付け直します。")
+    field_order = ("received_on",)
 
 
 def _kinds(today: Any) -> list[Any]:

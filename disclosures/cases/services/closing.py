@@ -80,7 +80,7 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
 
 def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
     """The disclosures that were notified and not carried out, those after a ruling last."""
-    if case.authority_lost_on is not None:
+    if case.lapsed_on is not None:
         return []
     told, executed = [], list(case.executions.standing().values_list("outcome", "executed_on"))
     for outcome in related_rows.standing(case, "outcomes"):

@@ -9,8 +9,10 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.db.models import Max
+from django.urls import reverse
+from django.utils import timezone
 
-from common import fiscal_year
+from common import fiscal_year, regime
 from common.wareki import format_date
 from disclosures.cases.services.rows import first_step, locked
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE
@@ -18,19 +20,21 @@ from disclosures.deadlines.services.deadlines import policy_of, recount
 from disclosures.deadlines.terms import require_soon_after_disclosure
 from disclosures.decisions.outcomes import OUTCOMES
 from disclosures.kinds import RequestKind, kinds_on
-from disclosures.models import (
-    DisclosureRequest,
-    Intake,
-    OutcomeKind,
-    Requester,
-    RequesterKind,
-)
+from disclosures.models import DisclosureRequest, Intake, OutcomeKind, Requester, RequesterKind
+from disclosures.redaction import storage
 from disclosures.requesters.services.names import clear_columns, refuse_names
 from disclosures.requesters.services.people import NotProven, Proof, unproven, write_person, write_proofs
-from history.casekeys import CaseKey
+from disclosures.strike_outs import REQUEST
+from files import issued
+from history.casekeys import CaseKey, CaseKeyErased
 from history.errors import DomainError
 from history.writing import Actor
+from notices.services import tell
 from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role
+from organization.strike_outs import strike_out
+from records.surveys.services.campaigns import tell_department
 
 TRIES = 5  # for a number that somebody else takes at the same moment
 
@@ -110,13 +114,22 @@ def edit_request(
     actor: Actor,
     is_late_checked: bool = False,
     information: str | None = None,
+    kind: str = "",
 ) -> DisclosureRequest:
     """受付票の編集; `person` and `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
     case = locked(case, actor, "edit_request")
     case.check_lock(lock)
+    _move(case, values.get("received_on", case.received_on))
     for name in EDITABLE:
         if name in values:
             setattr(case, name, values[name])
+    if kind not in ("", case.kind):
+        _require_untouched(case, "kind", "請求の種類を変更できません")
+        case.kind = kind
+        if kind == RequestKind.DISCLOSURE:
+            case.disclosed_on, case.disclosure, information = None, None, ""
+        for referral in case.referrals.standing():
+            tell_department(referral, f"開示等請求（{case.number}）は、{case.get_kind_display()}に訂正されました。", on)
     _check_facts(case, on, is_late_checked=is_late_checked)
     case.seal(subject=subject)
     if information is not None:
@@ -133,6 +146,62 @@ def edit_request(
     return case
 
 
+@transaction.atomic
+def correct_request_day(
+    case: DisclosureRequest, *, received_on: date, reason: str, on: date, actor: Actor
+) -> DisclosureRequest:
+    """請求のあった日の訂正, also after the decision. Raises ReasonRequired, CaseKeyErased, as `edit_request`."""
+    case = locked(case, actor, "correct_request_day")
+    if case.erased_on is not None:
+        raise CaseKeyErased
+    _move(case, received_on)
+    _check_facts(case, on, is_late_checked=True)
+    recount(case)
+    case.lock += 1
+    case.full_clean()
+    return case.save_as(actor, action="correct_request_day", reason=reason)
+
+
+@transaction.atomic
+def strike_out_request(case: DisclosureRequest, *, reason: str, on: date, actor: Actor) -> None:
+    """受付の取消し. The trail keeps its rows, so the key is destroyed. Raises ValidationError, as `strike_out`."""
+    case = locked(case, actor, REQUEST.action)
+    refuse_names(case, reason=reason)
+    for referral in case.referrals.standing():
+        for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
+            tell(user, f"開示等請求（{case.number}）の受付は取り消されました。対応は不要です。", reverse("home"))
+    storage.discard(issued.files_under(case.key), action="discard_file", actor=actor)
+    strike_out(case, kind=REQUEST, reason=reason, actor=actor)
+    case.key.erase(timezone.now())
+
+
+def _move(case: DisclosureRequest, day: date) -> None:
+    """Unsaved. In another fiscal year it gets the next number of that year. Raises ValidationError."""
+    if regime.on(day).regime != case.regime:
+        _require_untouched(case, "received_on", "制度の異なる日には変更できません")
+    case.received_on = day
+    if case.fiscal_year != fiscal_year.of(day):
+        _give_number(case)
+
+
+def _require_untouched(case: DisclosureRequest, field: str, refusal: str) -> None:
+    """Raise ValidationError once something was entered that depends on the kind of request or on its regime."""
+    names = ("outcomes", "documents", "third_parties", "corrections", "appeals")
+    rows = [case.letters.issued(), *(getattr(case, name).standing() for name in names)]
+    found = [str(one.model._meta.verbose_name) for one in rows if one.exists()]
+    found += ["期限の延長"] * bool(case.extended_on or case.mass_notified_on) + ["手数料"] * bool(case.request_fee)
+    if found:
+        way_out = "先にその登録を取り消すか、受付を取り消して改めて受け付けてください。"
+        raise ValidationError({field: f"{'、'.join(found)}の登録があるため、{refusal}。{way_out}"})
+
+
+def _give_number(case: DisclosureRequest) -> None:
+    """Counted from the trail, so that the number of a request that was struck out or moved is never given again."""
+    case.fiscal_year = fiscal_year.of(case.received_on)
+    given = DisclosureRequest.history.filter(fiscal_year=case.fiscal_year)
+    case.serial = (given.aggregate(last=Max("serial"))["last"] or 0) + 1
+
+
 def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) -> None:
     """Raise ValidationError, at its field, for what cannot be on the day of the request; TooLongAfterDisclosure."""
     wrong = {}
@@ -142,8 +211,6 @@ def _check_facts(case: DisclosureRequest, on: date, *, is_late_checked: bool) ->
         wrong["kind"] = f"{format_date(case.received_on)}には、「{case.get_kind_display()}」の制度がありません。"
     if not RequesterKind.objects.as_of(case.received_on).filter(pk=case.requester_kind_id).exists():
         wrong["requester_kind"] = "請求のあった日には、この区分で請求できません。"
-    if case.fiscal_year is not None and case.fiscal_year != fiscal_year.of(case.received_on):
-        wrong["received_on"] = f"受付番号が{fiscal_year.label(case.fiscal_year)}のため、その年度の日にしてください。"
     if case.disclosed_on is not None and case.disclosed_on > case.received_on:
         wrong["disclosed_on"] = "開示を受けた日が、請求のあった日より後です。"
     if case.pk and (done := first_step(case)) is not None and done < case.received_on:
@@ -199,10 +266,8 @@ def _check_disclosure(case: DisclosureRequest) -> None:
 
 def _numbered(case: DisclosureRequest, actor: Actor) -> bool:
     """Save the request under the next number of its year; False where another click of the same page was first."""
-    case.fiscal_year = fiscal_year.of(case.received_on)
-    rows = DisclosureRequest.objects.in_fiscal_year(case.fiscal_year)
     for attempt in range(TRIES):
-        case.serial = (rows.aggregate(last=Max("serial"))["last"] or 0) + 1
+        _give_number(case)
         case.full_clean(validate_constraints=attempt == 0)
         try:
             with transaction.atomic():

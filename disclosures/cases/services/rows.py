@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import Min
 
 from common.wareki import format_date
-from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from disclosures.models import ENDINGS, DisclosureRequest, OutcomeKind, RequestStatus
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -33,8 +33,11 @@ class WrongDay(DomainError):
 
 
 def locked(case: DisclosureRequest, actor: Actor, action: str) -> DisclosureRequest:
-    """The request as it stands, kept from others until the transaction ends. Raises NotPermitted."""
-    case = DisclosureRequest.objects.select_for_update(of=("self",)).select_related("key").get(pk=case.pk)
+    """The request as it stands, kept from others until the transaction ends. Raises NotPermitted, RowTakenBack."""
+    try:
+        case = DisclosureRequest.objects.select_for_update(of=("self",)).select_related("key").get(pk=case.pk)
+    except DisclosureRequest.DoesNotExist:
+        raise RowTakenBack from None
     require(actor, action, case, case)
     return case
 
@@ -60,10 +63,11 @@ def locked_row(row: Any, actor: Actor, action: str) -> Any:
 
 
 def settled_status(case: DisclosureRequest) -> RequestStatus:
-    """Decided; withdrawn where nothing else became of the request, and no appeal against 不作為 needs its steps."""
-    decisions = case.outcomes.standing().exclude(kind=OutcomeKind.WITHDRAWN)
-    is_withdrawn = not decisions.exists() and not case.appeals.standing().exists()
-    return RequestStatus.WITHDRAWN if is_withdrawn else RequestStatus.DECIDED
+    """Decided, unless it ended without any decision and no appeal against 不作為 needs its steps."""
+    kinds = set(case.outcomes.standing().values_list("kind", flat=True))
+    if kinds.difference(ENDINGS) or case.appeals.standing().exists():
+        return RequestStatus.DECIDED
+    return RequestStatus.DECEASED if OutcomeKind.DECEASED in kinds else RequestStatus.WITHDRAWN
 
 
 def first_step(case: DisclosureRequest) -> date | None:
@@ -72,6 +76,7 @@ def first_step(case: DisclosureRequest) -> date | None:
         case.outcomes.standing().aggregate(day=Min("decided_on")),
         case.referrals.standing().aggregate(day=Min("asked_on")),
         case.third_parties.standing().aggregate(day=Min("asked_on")),
+        case.appeals.standing().aggregate(day=Min("filed_on")),
     ]
     return min((one["day"] for one in found if one["day"]), default=None)
 

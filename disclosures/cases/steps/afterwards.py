@@ -9,22 +9,23 @@ from disclosures.cases.services.erasing import erasable_from
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.decisions.outcomes import SHOWING, words_of
 from disclosures.execution.recipients import corrected_on, untold
+from disclosures.execution.remedies import Remedy, remedies_of
 from disclosures.execution.services.executing import why_not_executable
 from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import ENDINGS, DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind, Referral
 from dispatches.models import Status
 from web.steps import Link, Step
 
 
 def notices(progress: Progress) -> Iterator[Step]:
     """The letters of each decision: to the body that takes the case over, to the requester, to who objected."""
-    decisions = [row for row in progress.outcomes if row.kind != OutcomeKind.WITHDRAWN]
+    decisions = [row for row in progress.outcomes if row.kind not in ENDINGS]
     if not decisions and progress.is_open:
         yield Step("決定の通知", note="決定の内容から通知書を作成します。")
     for outcome in decisions:
-        is_owed = not progress.is_closed and progress.case.authority_lost_on is None
+        is_owed = not progress.is_closed and progress.case.lapsed_on is None
         for step in _notices_of(progress, outcome, is_one_of_several=len(decisions) > 1):
             if step.done or is_owed:
                 yield step
@@ -61,7 +62,7 @@ def execution(progress: Progress) -> Iterator[Step]:
     case, title = progress.case, "開示の実施"
     if case.kind != RequestKind.DISCLOSURE:
         return
-    shown = [row for row in progress.outcomes if row.kind in SHOWING and case.authority_lost_on is None]
+    shown = [row for row in progress.outcomes if row.kind in SHOWING and case.lapsed_on is None]
     awaited = [one for one in progress.awaited if not one.follows_ruling]
     shown = [row for row in shown if in_force(row).discloses]
     if awaited and not progress.is_closed:
@@ -114,8 +115,12 @@ def fees(progress: Progress) -> Iterator[Step]:
 
 
 def recipients(progress: Progress) -> Iterator[Step]:
-    """提供先への通知 of what a decision or a ruling corrects."""
+    """The 実施 of what a decision or a ruling grants, and then 提供先への通知 of what was corrected."""
     case, title = progress.case, "提供先への通知"
+    remedies = remedies_of(case) if progress.has_outcome_or_appeal else []
+    yield from (_remedy(progress, one) for one in remedies if one.is_owed or one.holder.remedied_on)
+    if any(one.is_owed for one in remedies):
+        return
     if not progress.has_outcome_or_appeal or corrected_on(case) is None:
         if case.kind == RequestKind.CORRECTION and progress.is_open:
             yield Step(title, note="訂正を決定したときに、提供先を確認して通知します。")
@@ -138,6 +143,18 @@ def recipients(progress: Progress) -> Iterator[Step]:
             note="" if is_done else "訂正した情報の提供先を確認します。",
             button=progress.button("提供先を追加" if is_done else "提供先を確認", "list_recipients"),
         )
+
+
+def _remedy(progress: Progress, remedy: Remedy) -> Step:
+    holder, title = remedy.holder, f"{progress.case.get_kind_display().removesuffix('請求')}の実施"
+    note = "" if remedy.is_owed or not holder.remedied_on else day_text(holder.remedied_on)
+    if isinstance(holder, Referral):
+        links = [Link(holder.department.name, holder.get_absolute_url())]
+        return Step(title, done=bool(note), note=note or "所管課による実施の登録を待っています。", links=links)
+    if note:
+        return Step(title, done=True, note=note, links=progress.links("実施した日を訂正", "record_request_remedy"))
+    button = progress.button("実施を登録", "record_request_remedy")
+    return Step(title, note="情報を保有する課に実施を依頼し、その日を登録します。", button=button)
 
 
 def closing(progress: Progress) -> Iterator[Step]:

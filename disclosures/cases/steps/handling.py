@@ -10,7 +10,7 @@ from disclosures.decisions.outcomes import words_of
 from disclosures.decisions.services.deciding import waits
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
 from disclosures.kinds import RequestKind
-from disclosures.models import LetterKind, OutcomeKind, Referral, RequestStatus
+from disclosures.models import ENDINGS, LetterKind, OutcomeKind, Referral, RequestStatus
 from disclosures.requesters.services.people import unproven
 from web.steps import Button, Link, Step
 
@@ -114,7 +114,7 @@ def third_parties(progress: Progress) -> Iterator[Step]:
 def longer_term(progress: Progress) -> Iterator[Step]:
     """The written notice of an extension or of 期限の特例. Once a decision is told, it no longer leads the work."""
     case = progress.case
-    is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.authority_lost_on is None
+    is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.lapsed_on is None
     is_overtaken = any(row.notified_on for row in progress.outcomes)
     for title, kind, day in (
         ("期限の延長の通知", LetterKind.EXTENSION, case.extended_on),
@@ -128,7 +128,7 @@ def decision(progress: Progress) -> Iterator[Step]:
     """What was decided or withdrawn, and the decision on the rest."""
     case = progress.case
     for row in progress.outcomes:
-        title = "取下げ" if row.kind == OutcomeKind.WITHDRAWN else f"決定（{words_of(row)}）"
+        title = words_of(row) if row.kind in ENDINGS else f"決定（{words_of(row)}）"
         now = in_force(row)
         yield Step(
             title, done=True, note=day_text(row.decided_on) + (f"　現在の決定：{now.words}" if now.appeal else "")

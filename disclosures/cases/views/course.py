@@ -19,7 +19,7 @@ from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import words_of
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
-from disclosures.models import DisclosureRequest, Outcome, OutcomeKind, ThirdParty
+from disclosures.models import ENDINGS, DisclosureRequest, Outcome, ThirdParty
 from disclosures.requesters.views.reading import documents_shown, opened
 from organization import rules
 
@@ -31,7 +31,8 @@ COURSE_ACTIONS = [
     "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
     "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
     "undo_appeal_ruling",
-    "appeal_report_pdf",
+    "appeal_report_pdf", "strike_out_request", "correct_request_day", "record_death", "revoke_death",
+    "record_request_remedy", "edit_third_party_address", "edit_party_address",
 ]  # fmt: skip
 
 
@@ -51,12 +52,12 @@ class ShownOutcome:
     @property
     def is_told(self) -> bool:
         """取下げ is told by who asked."""
-        return self.row.notified_on is not None or self.row.kind == OutcomeKind.WITHDRAWN
+        return self.row.notified_on is not None or self.row.kind in ENDINGS
 
     @property
     def is_shown(self) -> bool:
         """Whether an execution follows."""
-        return self.in_force.discloses and self.row.notified_on is not None and self.row.case.authority_lost_on is None
+        return self.in_force.discloses and self.row.notified_on is not None and self.row.case.lapsed_on is None
 
     @property
     def may_be_appealed(self) -> bool:

@@ -111,6 +111,17 @@ class RequestListView(ListView):
         number = read(typed)
         return rows.none() if number is None else narrowing.of_number(rows, number)
 
+    def get_empty(self) -> dict[str, str]:
+        """A number that was given and is on no request any more says what became of it."""
+        number = read(self.values.get("q", ""))
+        if number and all(number) and rules.may(self.user, "view_request_outcome"):
+            given = narrowing.of_number(DisclosureRequest.history.all(), number).values("id")
+            last = DisclosureRequest.history.filter(id__in=given).order_by("history_id").last()
+            if last and (last.history_type == "-" or (last.fiscal_year, last.serial) != number):
+                why = "受付を取り消しました" if last.history_type == "-" else f"{last.instance.number}に付け直しました"
+                return {"title": "この番号は欠番です。", "why": f"{why}。"}
+        return super().get_empty()
+
     def filter_status(self, rows: Any, state: str) -> Any:
         return rows.kept_long_enough(self.day) if state == narrowing.KEPT_ENOUGH else rows.filter(state=state)
 

@@ -1,19 +1,25 @@
 """請求の受付のページ: the paper beside the screen; what is refused stays in the boxes and nowhere else."""
 
+from datetime import date
 from typing import Any
 
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm
+from disclosures.cases.forms.parts import RemovalForm
+from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm, RequestDayForm
 from disclosures.cases.services import receiving as services
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure
 from disclosures.requesters.services.people import NotProven, look_at_requester
 from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
+from disclosures.strike_outs import REQUEST
+from web.strike_outs import StrikeOutView
 
 # A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
 _ERROR_FIELDS = {TooLongAfterDisclosure: "is_late_checked", PerhapsSame: "is_same", NotProven: "proofs"}
+_SAVED = "保存しました（{view.title}、{today}）。受付番号は{result.number}です。"
 
 
 class ReceiveRequestView(RequestFormView):
@@ -58,8 +64,29 @@ class EditRequestView(RequestFormView):
     form_class = EditRequestForm
     service = services.edit_request
     heading = "受付票の編集"
+    success_message = _SAVED
     error_fields = _ERROR_FIELDS
 
     def perform(self, form: Any) -> Any:
         """Who asks is put right where it was looked at."""
         return self.call_service(person=None, **form.arguments())
+
+
+class CorrectRequestDayView(RequestFormView):
+    form_class = RequestDayForm
+    service = services.correct_request_day
+    heading = "請求のあった日の訂正"
+    success_message = _SAVED
+
+    def get_initial(self) -> dict[str, date]:
+        return {"received_on": self.object.received_on}
+
+
+class StrikeOutRequestView(StrikeOutView):
+    kind = REQUEST
+    form_class = RemovalForm
+    list_page = RequestFormView.list_page
+    explanation = "受付番号は欠番となります。照会、対象文書および下書きも取り消し、氏名と請求の内容は消去します。"
+
+    def perform(self, form: BaseForm) -> None:
+        services.strike_out_request(self.object, reason=form.cleaned_data["reason"], on=self.today, actor=self.user)

@@ -162,6 +162,8 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
     outcome = locked_row(outcome, actor, "notify_outcome")
     if outcome.kind == OutcomeKind.WITHDRAWN:
         raise NothingToNotify
+    if notified_on >= (outcome.case.death_known_on or date.max):
+        raise DomainError("本人の死亡を確認した後は、通知しません。死亡の登録が誤りのときは、先に取り消してください。")
     _refuse_used(outcome, executions="実施の記録")
     require_day(outcome.case, "通知した日", notified_on, on)
     require_conferred(outcome)
@@ -179,6 +181,8 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     outcome = locked_row(outcome, actor, "remove_outcome")
     _refuse_used(outcome, executions="実施の記録", appeals="審査請求")
     case = outcome.case
+    if case.death_known_on is not None:
+        raise OutcomeInUse("本人の死亡の登録")
     if case.authority_lost_on is not None:
         raise OutcomeInUse("代理人の資格喪失の届出")
     if outcome.kind in ACCEPTING and case.recipient_notices.standing().exists():
@@ -224,6 +228,13 @@ def _settle(case: DisclosureRequest, actor: Actor, action: str) -> None:
     case.status = settled_status(case)
     case.full_clean()
     case.save_as(actor, action=action)
+
+
+def end_by_death(case: DisclosureRequest, day: date, on: date, actor: Actor) -> None:
+    """End all that is undecided of an open request, which the caller has locked."""
+    values = {"kind": OutcomeKind.DECEASED, "decided_on": day}
+    _record(case, values, Scope(), list(undecided(case)), "", actor, "record_death")
+    spare_departments(case, on)
 
 
 def _spare_if_over(case: DisclosureRequest, on: date) -> None:

@@ -12,7 +12,8 @@ from common.wareki import format_date
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import RowTakenBack, locked, require
 from disclosures.decisions.services.documents import Found, write_documents
-from disclosures.models import DisclosureRequest, Referral, Withholding
+from disclosures.execution.remedies import remedy_of
+from disclosures.models import DisclosureRequest, Referral, RequestStatus, Withholding
 from disclosures.requesters.services.people import read_data_subject
 from history.errors import DomainError
 from history.writing import Actor
@@ -72,8 +73,10 @@ def refer_request(
 
 
 def may_identify(referral: Referral) -> bool:
-    """Whether the department is still looking for the records."""
-    return referral.answered_on is None
+    """Whether the department is still looking for the records, or has to correct them or to stop their use."""
+    if referral.answered_on is None:
+        return referral.case.status == RequestStatus.OPEN
+    return (remedy := remedy_of(referral)) is not None and remedy.is_owed
 
 
 @transaction.atomic

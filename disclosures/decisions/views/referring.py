@@ -7,12 +7,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
+from disclosures.appeals.decisions import in_force
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.cases.views.number_columns import number_options
 from disclosures.decisions.forms.documents import AnswerReferralForm
 from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
 from disclosures.decisions.services import referring as services
+from disclosures.execution.remedies import remedy_of
 from disclosures.models import Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
@@ -47,7 +49,13 @@ def view_referral(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: Any) -> HttpResponse:
-    may = rules.allowed(request.user, ["answer_referral", "return_referral", "remove_referral"], referral)
+    actions = ["answer_referral", "return_referral", "remove_referral"]
+    if remedy := remedy_of(referral):
+        actions += ["record_remedy"] * (remedy.is_owed or not referral.case.closed_on)
+        reads = rules.may(request.user, "read_request_subject")
+        texts = {name: opened(remedy.outcome, name, reads=reads) for name in ("part", "reason")}
+        shown |= {"remedy": remedy, "decision": texts | {"words": in_force(remedy.outcome).words}}
+    may = rules.allowed(request.user, actions, referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
     context = _context(request, referral) | {"may": may} | shown
     return render(request, "disclosures/referral.html", context, status=status)

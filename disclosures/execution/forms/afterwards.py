@@ -63,6 +63,18 @@ class AskThirdPartyForm(CaseForm):
         return self.cleaned_data | {"document": self.documents.get(self.cleaned_data["document"])}
 
 
+class AddressForm(CaseForm):
+    """住所の訂正 of a third party or of a party to an appeal."""
+
+    address = forms.CharField(label="住所または所在地", max_length=400)
+
+
+class RemedyForm(CaseForm):
+    """訂正・利用停止の実施."""
+
+    day = day_box("実施した日", required=False, help_text="誤って登録したときは、空欄にして保存します。")
+
+
 class AnswerThirdPartyForm(CaseForm):
     """第三者の意見."""
 

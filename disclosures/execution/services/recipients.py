@@ -1,4 +1,4 @@
-"""提供先への通知: who had been given what was corrected is listed, and told or not with a reason."""
+"""After a grant: its 実施 is recorded, and who had been given what was corrected is told, or not with a reason."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -6,12 +6,17 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.wareki import format_date
 from disclosures.cases.services.entries import enter, write
-from disclosures.cases.services.rows import locked, locked_row, require_day
+from disclosures.cases.services.rows import WrongDay, locked, locked_row, require, require_day
 from disclosures.execution.recipients import Recipient, corrected_on
-from disclosures.models import DisclosureRequest, RecipientNotice
+from disclosures.execution.remedies import remedied_on, remedies_of
+from disclosures.models import DisclosureRequest, RecipientNotice, Referral
 from history.errors import DomainError
 from history.writing import Actor
+from notices.services import tell
+from organization.charge_holders import holders
+from organization.models import Role
 
 NOBODY = "提供先なし"
 
@@ -21,6 +26,23 @@ class NothingCorrected(DomainError):
 
     def __init__(self) -> None:
         super().__init__("訂正する決定がないため、提供先への通知はありません。")
+
+
+@transaction.atomic
+def record_remedy(holder: Referral | DisclosureRequest, *, day: date | None, on: date, actor: Actor) -> None:
+    """訂正・利用停止の実施: the day on which `holder` did it; None takes a false entry back. Raises DomainError."""
+    is_department = isinstance(holder, Referral)
+    action = "record_remedy" if is_department else "record_request_remedy"
+    case = locked(holder.case if isinstance(holder, Referral) else holder, actor, action)
+    remedy = next((one for one in remedies_of(case) if one.holder == holder), None)
+    if remedy is None or (case.closed_on and not remedy.is_owed):
+        raise DomainError("ここで実施を登録する決定はありません。請求の対応の手順を確認してください。")
+    require(actor, action, remedy.holder, case)
+    if day is not None and not remedy.granted_on <= day <= on:
+        raise WrongDay(f"実施した日は、決定または裁決の日（{format_date(remedy.granted_on)}）から本日までの日です。")
+    for user in holders([Role.OFFICE], on) if is_department and day and remedy.is_owed else ():
+        tell(user, f"{case}の実施を、所管課が登録しました。", case.get_absolute_url())
+    write(remedy.holder, actor, action, {"remedied_on": day}, {})
 
 
 @transaction.atomic
@@ -54,4 +76,7 @@ def tell_recipient(
         require_day(row.case, "通知した日", notified_on, on)
         if notified_on < (corrected_on(row.case) or date.min):
             raise ValidationError({"notified_on": "通知した日が、訂正を決定した日より前です。"})
+        if notified_on < (remedied_on(row.case) or date.max):
+            message = "提供先には、訂正を実施した日以後に通知します。決定の通知と、訂正の実施の登録を確認してください。"
+            raise ValidationError({"notified_on": message})
     return write(row, actor, "tell_recipient", {"notified_on": notified_on, "needless_reason": needless_reason}, {})

@@ -2,11 +2,14 @@
 
 from typing import Any
 
+from disclosures.appeals.services import parties
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
+from disclosures.decisions.views.referring import ReferralFormView
 from disclosures.execution.forms import afterwards as forms
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services import executing, recipients, third_parties
+from disclosures.requesters.views.reading import opened
 
 
 class AskThirdPartyView(AsksByDayView):
@@ -28,6 +31,21 @@ class TellThirdPartyView(DayFormView):
     heading = "第三者への開示決定の通知"
     rows = "third_parties"
     day_field = ("told_on", "通知した日")
+
+
+class AddressView(RowFormView):
+    form_class = forms.AddressForm
+    service = parties.edit_address
+    heading = "住所の訂正"
+    explanation = "作成済みの下書きは、最新の内容にするまで発出できません。"
+    rows = "third_parties"
+
+    def get_initial(self) -> dict[str, str]:
+        return {"address": opened(getattr(self.object, "third_party", None) or self.object, "address", reads=True)}
+
+
+class PartyAddressView(AddressView):
+    rows = "appeal_parties"
 
 
 class RemoveThirdPartyView(RemovalView):
@@ -60,6 +78,20 @@ class PayFeeView(DayFormView):
 class RemoveExecutionView(RemovalView):
     heading = "開示の実施の取消し"
     rows = "executions"
+
+
+class RecordRequestRemedyView(RequestFormView):
+    form_class = forms.RemedyForm
+    service = recipients.record_remedy
+    heading = "訂正・利用停止の実施"
+
+    def get_initial(self) -> dict[str, object]:
+        return {"day": self.object.remedied_on or self.today}
+
+
+class RecordRemedyView(RecordRequestRemedyView, ReferralFormView):
+    def get_back_url(self) -> str:
+        return str(self.object.get_absolute_url())
 
 
 class ListRecipientsView(RequestFormView):

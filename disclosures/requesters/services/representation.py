@@ -24,7 +24,7 @@ class NoAuthorityToLose(DomainError):
 def may_lose_authority(case: DisclosureRequest) -> bool:
     """Whether the rule can apply: 令第29条 leaves it out for 訂正 and 利用停止."""
     is_disclosure = case.kind == RequestKind.DISCLOSURE and case.regime == Regime.ACT
-    return is_disclosure and case.requester_kind.is_representative and case.authority_lost_on is None
+    return is_disclosure and case.requester_kind.is_representative and case.lapsed_on is None
 
 
 @transaction.atomic

@@ -5,9 +5,11 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from disclosures.cases.forms.parts import DayForm, RemovalForm
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from disclosures.requesters.forms import EditRequesterForm, LookForm
+from disclosures.requesters.services import deaths
 from disclosures.requesters.services import people as services
 from organization import rules
 from web.forms import ReasonForm
@@ -48,6 +50,26 @@ class EditRequesterView(RequestFormView):
     def get_initial(self) -> dict[str, Any]:
         """Nothing: the form's `of` is a look, taken only to show an edit conflict."""
         return {}
+
+
+class RecordDeathView(RequestFormView):
+    form_class = DayForm
+    service = deaths.record_death
+    heading = "本人の死亡の登録"
+    explanation = (
+        "未決定の部分は、決定をせずに終了します。以後は、通知も開示の実施も行いません。遺族や代理人にも開示しません。"
+        "代理人が死亡したときは、この登録はしません。"
+    )
+
+    def form_options(self) -> dict[str, object]:
+        return {"name": "death_known_on", "label": "死亡を確認した日", "on": self.today}
+
+
+class RevokeDeathView(RequestFormView):
+    form_class = RemovalForm
+    service = deaths.revoke_death
+    heading = "本人の死亡の登録の取消し"
+    submit_label = "取消しを確定"
 
 
 def _shown(request: HttpRequest, case: DisclosureRequest, person: dict[str, str]) -> HttpResponse:

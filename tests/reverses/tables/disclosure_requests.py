@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from disclosures.appeals.services import course, hearing, parties, reversals
 from disclosures.appeals.services.parties import Person
-from disclosures.cases.services import closing
+from disclosures.cases.services import closing, receiving
 from disclosures.cases.services.entries import remove_row
 from disclosures.deadlines.services import corrections, extending
 from disclosures.decisions.services import deciding, referring
@@ -14,7 +14,7 @@ from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
-from disclosures.requesters.services import representation
+from disclosures.requesters.services import deaths, representation
 from disclosures.requesters.services.people import Proof
 from dispatches.services.afterwards import record_sending, revoke_sending
 from dispatches.services.issues import Particulars
@@ -133,7 +133,19 @@ def take_back_extension(w):
     extending.take_back_extension(w.case, reason=REASON, actor=w.office)
 
 
+def strike(w):
+    receiving.strike_out_request(vars(w).pop("result"), reason=REASON, on=DAY, actor=w.office)
+
+
 PAIRS = [
+    Pair("receive_request", opened, lambda w: received(RECEIVED_ON, actor=w.office), strike),
+    Pair(
+        "repeat_request",
+        opened,
+        lambda w: received(RECEIVED_ON, actor=w.office, same_as=w.case),
+        strike,
+        logged_as={"repeat_request": "receive_request"},
+    ),
     Pair(
         "refer_request",
         opened,
@@ -207,6 +219,13 @@ PAIRS = [
         lambda w: representation.report_authority_loss(w.case, reported_on=DAY, on=DAY, actor=w.office),
         lambda w: representation.revoke_authority_loss(w.case, reason=REASON, actor=w.office),
         stays_again=NEW_OUTCOME | {"Outcome * kind=withdrawn decided_on=2026-03-02 reason=*": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "record_death",
+        answered,
+        lambda w: deaths.record_death(w.case, death_known_on=DAY, on=DAY, actor=w.office),
+        lambda w: deaths.revoke_death(w.case, reason=REASON, actor=w.office),
+        stays_again=NEW_OUTCOME,
     ),
     Pair("decide_request", answered, decide, remove_outcome, stays_again=NEW_OUTCOME),
     Pair(

@@ -1,0 +1,72 @@
+"""訂正・利用停止の実施 (法第92条, 第100条): what was granted is owed until the holder records the day it was done.
+
+The holders are the departments whose documents it is about. Where no department holds anything, the office records the
+day on the request itself. A request that was closed after the grant stays as it is.
+"""
+
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import Case, Exists, Expression, OuterRef, Q, Subquery, When
+from django.db.models.functions import Coalesce, Greatest
+from django.db.models.lookups import GreaterThan
+
+from disclosures.appeals.rules import grants
+from disclosures.decisions.outcomes import ACCEPTING
+from disclosures.kinds import RequestKind
+from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, Referral
+
+_HOLDING = Referral.objects.standing().filter(is_held=True)
+_RULINGS = Appeal.objects.standing().filter(grants(), outcome=OuterRef("pk")).order_by("-ruled_on")
+_TOLD = Case(When(kind__in=ACCEPTING, notified_on__isnull=False, then="decided_on"))
+_GRANTED_ON = Coalesce(Subquery(_RULINGS.values("ruled_on")[:1]), _TOLD)  # of an outcome; null where it grants nothing
+_GRANTS = Outcome.objects.standing().annotate(day=_GRANTED_ON).exclude(day=None).order_by("-day", "-pk")
+_FOUND = Document.objects.standing().filter(outcome=OuterRef("pk"), referral__in=_HOLDING)
+_CONCERNS = Exists(_FOUND.filter(referral=OuterRef(OuterRef("pk")))) | ~Exists(_FOUND)
+_OF_REFERRAL = _GRANTS.filter(_CONCERNS, case=OuterRef("case"))[:1]
+
+
+def _is_after(day: Expression, done: str) -> Q:
+    since = Greatest(Coalesce(done, date.min), Coalesce("case__closed_on", date.min))
+    return ~Q(case__kind=RequestKind.DISCLOSURE) & Q(GreaterThan(day, since))
+
+
+# Conditions on referrals and on outcomes, for lists and tasks; `Remedy.is_owed` says the same of one holder.
+OWED_BY_DEPARTMENT = Q(is_held=True) & _is_after(Subquery(_OF_REFERRAL.values("day")), "remedied_on")
+OWED_BY_OFFICE = _is_after(_GRANTED_ON, "case__remedied_on") & ~Exists(_HOLDING.filter(case=OuterRef("case")))
+
+
+class Remedy(NamedTuple):
+    """`holder` has the day on which it was done; `outcome` is the last that asks something of it."""
+
+    holder: Referral | DisclosureRequest
+    outcome: Outcome
+    granted_on: date
+
+    @property
+    def is_owed(self) -> bool:
+        """Whether neither the work nor the closing has followed the grant."""
+        return self.granted_on > max(self.holder.remedied_on or date.min, self.outcome.case.closed_on or date.min)
+
+
+def remedies_of(case: DisclosureRequest) -> list[Remedy]:
+    """One for each holder; none until a grant was notified or ruled."""
+    if case.kind == RequestKind.DISCLOSURE or not (granted := list(_GRANTS.filter(case=case).select_related("case"))):
+        return []
+    holding = _HOLDING.filter(case=case).annotate(grant=Subquery(_OF_REFERRAL.values("pk")))
+    found = [Remedy(row, one, one.day) for row in holding for one in granted if one.pk == row.grant]
+    return found or [Remedy(case, granted[0], granted[0].day)]
+
+
+def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:
+    """None where nothing is asked of it."""
+    case = holder.case if isinstance(holder, Referral) else holder
+    return next((one for one in remedies_of(case) if one.holder == holder), None)
+
+
+def remedied_on(case: DisclosureRequest) -> date | None:
+    """Since when all that was granted is done; None while it is not."""
+    remedies = remedies_of(case)
+    if any(one.is_owed for one in remedies):
+        return None
+    return max((one.holder.remedied_on or one.granted_on for one in remedies), default=None)

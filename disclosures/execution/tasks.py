@@ -1,0 +1,16 @@
+"""What a department has to do after a decision."""
+
+from disclosures.execution.remedies import OWED_BY_DEPARTMENT
+from disclosures.models import Referral
+from web.tasks import Task, TaskSource
+
+
+class RemediesToRecord(TaskSource):
+    code, title, order = "remedies", "実施待ちの訂正・利用停止", 41
+    actions, counted_in, button = ("record_remedy",), "referral_list", "実施"
+    name, detail = "{row.case}", "{row.department.name}　決定のとおり実施し、その日を登録してください。"
+    related, assumed_days = ["case", "department"], 7
+    queryset = Referral.objects.standing().filter(OWED_BY_DEPARTMENT)
+
+    def task(self, row: Referral) -> Task:
+        return self.line(row, state=("submitted", "実施待ち"))

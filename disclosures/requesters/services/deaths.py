@@ -1,0 +1,39 @@
+"""The person dies: the Act protects only the living (法第2条第1項), so nothing more is decided, told or disclosed."""
+
+from datetime import date
+
+from django.db import transaction
+
+from disclosures.cases.services.rows import locked, require_day
+from disclosures.decisions.services.deciding import end_by_death, remove_outcome
+from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from history.errors import DomainError
+from history.writing import Actor
+
+
+@transaction.atomic
+def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, actor: Actor) -> DisclosureRequest:
+    """本人の死亡の登録: what is undecided ends, and decisions that were made stay. Raises DomainError, WrongDay."""
+    case = locked(case, actor, "record_death")
+    if case.lapsed_on is not None:
+        raise DomainError("本人の死亡または代理人の資格喪失を登録済みです。誤りのときは、先に取り消してください。")
+    require_day(case, "死亡を確認した日", death_known_on, on)
+    case.death_known_on = death_known_on
+    case.lock += 1
+    case.save_as(actor, action="record_death")
+    if case.status == RequestStatus.OPEN:
+        end_by_death(case, death_known_on, on, actor)
+    return case
+
+
+@transaction.atomic
+def revoke_death(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
+    """本人の死亡の登録の取消し: the request goes on, with its deadline. Raises DomainError, ReasonRequired."""
+    case = locked(case, actor, "revoke_death")
+    if case.death_known_on is None:
+        raise DomainError("本人の死亡は、登録されていません。")
+    case.death_known_on = None
+    case.lock += 1
+    case.save_as(actor, action="revoke_death", reason=reason)
+    ending = case.outcomes.standing().filter(kind=OutcomeKind.DECEASED).first()
+    return remove_outcome(ending, reason=reason, actor=actor).case if ending else case

@@ -1,0 +1,44 @@
+"""A request that was entered by mistake can be struck out, until something has left for it."""
+
+from django.db.models import Model, Q
+
+from disclosures import models
+from dispatches.models import Dispatch, Status
+from files.models import KeptPaper
+from history.dependants import Relation
+from organization.strike_outs import StrikeOut
+
+_DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)
+_NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None).values("row")
+_ACTS = (models.RequestCorrection, models.ThirdParty, models.Execution, models.Appeal, models.RecipientNotice)
+# Of these tables, only the rows that meet the condition go with the request; any other is an act towards somebody.
+_NOT_LEFT: dict[type[Model], Q] = {
+    **dict.fromkeys(_ACTS, Q(is_removed=True)),
+    models.Outcome: Q(is_removed=True) | Q(notified_on=None),
+    models.Letter: ~Q(status=models.LetterStatus.ISSUED) | Q(pk__in=_NEVER_SENT),
+}
+_WAY_OUT = "相手方に行った手続がある請求は残します。その登録も誤りのときは、先にその登録や発出を取り消してください。"
+
+
+def _refusal(pk: int) -> str:
+    if models.DisclosureRequest.objects.filter(pk=pk, extended_on=None, mass_notified_on=None, fee_paid_on=None):
+        return ""
+    return f"期限の延長、期限の特例または手数料の受領が登録されているため、取り消せません。{_WAY_OUT}"
+
+
+REQUEST = StrikeOut(
+    "strike_out_request",
+    models.DisclosureRequest,
+    _WAY_OUT,
+    parts=[
+        Relation(one.field.model, "case", _NOT_LEFT.get(one.field.model))
+        for one in models.DisclosureRequest._meta.related_objects
+        if one.field.name == "case"
+    ],
+    owners=[Relation(models.DisclosureRequest, "requester")],
+    loose=lambda pk: [
+        *_DISPATCHES.filter(case=pk),
+        *KeptPaper.objects.filter(key__in=models.DisclosureRequest.objects.filter(pk=pk).values("key")),
+    ],
+    refusal=_refusal,
+)

@@ -7,7 +7,7 @@ day on the request itself. A request that was closed after the grant stays as it
 from datetime import date
 from typing import NamedTuple
 
-from django.db.models import Case, Exists, Expression, OuterRef, Q, Subquery, When
+from django.db.models import Case, Exists, OuterRef, Q, Subquery, When
 from django.db.models.functions import Coalesce, Greatest
 from django.db.models.lookups import GreaterThan
 
@@ -26,7 +26,7 @@ _CONCERNS = Exists(_FOUND.filter(referral=OuterRef(OuterRef("pk")))) | ~Exists(_
 _OF_REFERRAL = _GRANTS.filter(_CONCERNS, case=OuterRef("case"))[:1]
 
 
-def _is_after(day: Expression, done: str) -> Q:
+def _is_after(day: Subquery | Coalesce, done: str) -> Q:
     since = Greatest(Coalesce(done, date.min), Coalesce("case__closed_on", date.min))
     return ~Q(case__kind=RequestKind.DISCLOSURE) & Q(GreaterThan(day, since))
 

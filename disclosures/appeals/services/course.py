@@ -15,15 +15,7 @@ from disclosures.appeals.services.parties import Person, add_party, list_parties
 from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, locked_row, require_day
-from disclosures.models import (
-    ENDINGS,
-    Appeal,
-    DisclosureRequest,
-    Outcome,
-    PartyRole,
-    RequestStatus,
-    Ruling,
-)
+from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
 from disclosures.requesters.services.people import move_requester
 from history.errors import DomainError
 from history.writing import Actor
@@ -51,7 +43,7 @@ def file_appeal(
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
-    if outcome.kind in ENDINGS:
+    if outcome.kind in (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED):
         raise OutOfTurn(f"{outcome.get_kind_display()}には、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:

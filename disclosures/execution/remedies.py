@@ -55,7 +55,7 @@ def remedies_of(case: DisclosureRequest) -> list[Remedy]:
         return []
     holding = _HOLDING.filter(case=case).annotate(grant=Subquery(_OF_REFERRAL.values("pk")))
     found = [Remedy(row, one, one.day) for row in holding for one in granted if one.pk == row.grant]
-    return found or [Remedy(case, granted[0], granted[0].day)]
+    return found or [Remedy(granted[0].case, granted[0], granted[0].day)]
 
 
 def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:

@@ -27,8 +27,7 @@ def requests():
     office, auditor = "kokai-tanto", "kansa"
     of_a_running_one = [
         "view_disclosurerequest", "edit_request", "look_at_requester", "ask_request_correction", "extend_request",
-        "notify_mass", "close_request", "record_request_fee", "strike_out_request", "correct_request_day",
-        "record_death",
+        "notify_mass", "close_request", "record_request_fee", "correct_request_day", "record_death",
     ]  # fmt: skip
     of_the_correction = ["settle_request_correction", "take_back_request_correction"]
     return [
@@ -44,7 +43,10 @@ def requests():
         Page("view_disclosurerequest", auditor, [extended.pk]),
         Page("unlock_requester", auditor, [extended.pk]),
         Page("take_back_extension", office, [extended.pk]),
-        *[Page(name, office, [deceased.pk]) for name in ("view_disclosurerequest", "revoke_death")],
+        *[
+            Page(name, office, [deceased.pk])
+            for name in ("view_disclosurerequest", "revoke_death", "strike_out_request")
+        ],
         Page("close_request", office, [done.pk]),
         *[Page(name, office, [kept.pk]) for name in ("view_disclosurerequest", "reopen_request", "erase_request")],
         Page("view_disclosurerequest", auditor, [erased.pk]),

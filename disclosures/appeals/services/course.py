@@ -43,8 +43,8 @@ def file_appeal(
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
-    if outcome.kind == OutcomeKind.WITHDRAWN:
-        raise OutOfTurn("取下げには、審査請求はできません。")
+    if outcome.kind in (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED):
+        raise OutOfTurn(f"{outcome.get_kind_display()}には、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})

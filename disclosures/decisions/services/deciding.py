@@ -200,6 +200,8 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
     outcome = locked_row(outcome, actor, "notify_outcome")
     if outcome.kind == OutcomeKind.WITHDRAWN:
         raise NothingToNotify
+    if notified_on >= (outcome.case.death_known_on or date.max):
+        raise DomainError("本人の死亡を確認した後は、通知しません。死亡の登録が誤りのときは、先に取り消してください。")
     _refuse_used(outcome, executions="実施の記録")
     if outcome.further.standing().filter(decided_on__lt=notified_on).exists() and outcome.notified_on:
         raise ValidationError({"notified_on": "通知した日が、この決定を見直した決定の日より後です。"})
@@ -227,6 +229,8 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
         raise OutcomeInUse("取消し後の決定")
     if earlier and earlier.further.standing().filter(pk__gt=outcome.pk).exists():
         raise OutcomeInUse("後の決定")
+    if case.death_known_on is not None:
+        raise OutcomeInUse("本人の死亡の登録")
     if case.authority_lost_on is not None:
         raise OutcomeInUse("代理人の資格喪失の届出")
     told = case.recipient_notices.standing()
@@ -306,6 +310,13 @@ def _settle(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> 
     case.status = settled_status(case)
     case.full_clean()
     case.save_as(actor, action=action, reason=reason)
+
+
+def end_by_death(case: DisclosureRequest, day: date, on: date, actor: Actor) -> None:
+    """End all that is undecided of an open request, which the caller has locked."""
+    values = {"kind": OutcomeKind.DECEASED, "decided_on": day}
+    _record(case, values, Scope(), list(undecided(case)), "", actor, "record_death")
+    spare_departments(case, on)
 
 
 def _spare_if_over(case: DisclosureRequest, on: date) -> None:

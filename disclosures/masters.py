@@ -8,6 +8,7 @@ from disclosures.models import (
     CopyPolicy,
     CountingPolicy,
     DayBand,
+    ExecutionPolicy,
     FeeSchedule,
     Ground,
     Phrase,
@@ -41,6 +42,14 @@ register(
         Group.DISCLOSURES,
         "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
         ["payment", "request_fee", "sheet_cost"],
+    ),
+    Master(
+        "execution-policy",
+        ExecutionPolicy,
+        Group.DISCLOSURES,
+        "決定通知書に記載する日時、場所および送付の条件です。空欄の項目は、通知書の作成時に入力すると保存されます。",
+        ["opens", "closes", "place", "postage"],
+        is_single=True,
     ),
     Master(
         "copy-policies",

@@ -5,16 +5,18 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from disclosures.appeals.rules import not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
+from disclosures.cases.open_points import DONE, WAITS, with_waits
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -22,10 +24,14 @@ from disclosures.models import (
     CopyState,
     DisclosureRequest,
     Document,
+    Execution,
+    Letter,
+    Outcome,
     Referral,
     RequestStatus,
 )
 from disclosures.redaction.drafts import Draft
+from dispatches.models import Dispatch, Status
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import awaited, current
@@ -81,6 +87,31 @@ class RequestsToDecide(OnOfficeDays):
         asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
         return self.entry(row, title=title, departments=asked)
+
+
+@register
+class RequestsToFinish(TaskSource):
+    """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
+
+    code, title, order = "requests_to_finish", "決定後の開示等請求", 22
+    actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
+    ordering = ["fiscal_year", "serial"]
+
+    def rows(self) -> QuerySet:
+        papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
+        under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
+        ended = DisclosureRequest.objects.filter(status__in=(RequestStatus.DECIDED, RequestStatus.WITHDRAWN))
+        appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
+        return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, case__authority_lost_on=None)
+        owed = shown.exclude(pk__in=Execution.objects.standing().values("outcome"))
+        return super().read(with_waits(rows).annotate(awaits_execution=Exists(owed)))
+
+    def task(self, row: Any) -> Task:
+        step = "開示の実施" if row.waits_for == DONE and row.awaits_execution else WAITS[row.waits_for]
+        return self.line(row, detail=f"つぎの処理：{step}")
 
 
 @register
@@ -146,4 +177,5 @@ class ReferralsToAnswer(OnOfficeDays):
     queryset = Referral.objects.standing().filter(answered_on=None)
 
     def task(self, row: Referral) -> Task:
-        return self.line(row, state=("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち"))
+        state = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
+        return self.line(row, state=state, step_url=reverse("answer_referral", args=[row.pk]))

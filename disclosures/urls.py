@@ -3,9 +3,10 @@
 from django.urls import path
 
 from disclosures.appeals import views as appeals
-from disclosures.cases.views import case, closing, log, receiving, request_forms
+from disclosures.cases.views import closing, log, receiving, request_forms
 from disclosures.deadlines import views as terms
 from disclosures.decisions.views import deciding, referring
+from disclosures.desk import views as desk
 from disclosures.execution.views import afterwards, fees
 from disclosures.letters import views as letters
 from disclosures.redaction import urls as redaction_urls
@@ -21,7 +22,8 @@ urlpatterns = [
         path("", log.RequestListView.as_view(), name="request_list"),
         path("find/", FindRequestsView.as_view(), name="find_requests"),
         path("receive/", receiving.ReceiveRequestView.as_view(), name="receive_request"),
-        path("<int:pk>/", case.view_disclosurerequest, name="view_disclosurerequest"),
+        path("<int:pk>/", desk.view_disclosurerequest, name="view_disclosurerequest"),
+        path("<int:pk>/desk/", desk.advance_request, name="advance_request"),
         path("<int:pk>/again/", receiving.RepeatRequestView.as_view(), name="repeat_request"),
         path("<int:pk>/edit/", receiving.EditRequestView.as_view(), name="edit_request"),
         path("<int:pk>/requester/", people.LookAtRequesterView.as_view(), name="look_at_requester"),

@@ -76,6 +76,10 @@ class PaperKind:
         """Where it is issued."""
         return self.url(dispatch, self.action)
 
+    def desk_url(self, dispatch: "Dispatch") -> str:
+        """Where its case has one page on which it is approved and issued; else empty."""
+        return ""
+
     def describe(self, row: Any, options: Options) -> Description:
         """For the register."""
         raise NotImplementedError

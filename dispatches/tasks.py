@@ -33,7 +33,7 @@ class PapersToApprove(Dispatches):
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
         parts = [mark, f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
-        url = reverse("approve_dispatch", args=[row.pk])
+        url = row.paper_kind.desk_url(row) or reverse("approve_dispatch", args=[row.pk])
         return Task(row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"))
 
 
@@ -52,10 +52,11 @@ class PapersToSend(Dispatches):
         return super().own_rows().filter(Q(department__in=self.user.department_ids_today) | Q(department=None))
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
+        desk = row.paper_kind.desk_url(row)
         if row.approval == Approval.RETURNED:
-            state, button, url = ("returned", "差戻し"), "確認", row.get_absolute_url()
+            state, button, url = ("returned", "差戻し"), "確認", desk or row.get_absolute_url()
         elif row.status == Status.DRAFT:
-            state, button, url = ("decided", "決裁済"), "発出", row.paper_kind.issue_url(row)
+            state, button, url = ("decided", "決裁済"), "発出", desk or row.paper_kind.issue_url(row)
         elif row.status == Status.ISSUED:
             state, button, url = ("waiting", "未送付"), "送付を登録", reverse("record_sending", args=[row.pk])
         else:

@@ -37,6 +37,7 @@ class Step:
     optional  it may be taken, but never holds up the steps after it
     is_event  it takes place on the day `due`, also if that is a closed day
     count     counts the days left, where the national closed days do not hold
+    body      safe HTML under its title, in place of its button
     """
 
     title: str
@@ -48,6 +49,7 @@ class Step:
     button: Button | None = None
     due: date | None = None
     is_event: bool = False
+    body: str = ""
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
 
     @property

@@ -76,6 +76,7 @@ class LetterForm(ConditionalForm):
                 validators=[long_text],
                 help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
+        self.filled_blanks: list[tuple[blanks.Blank, str]] = []
         self.blanks = self._add_blanks(words) if _EXECUTION in to_fill else []
         if to_fill:
             shown = {*to_fill, *self.blanks, "number", "paper_day", "lock"} - ({_EXECUTION} if self.blanks else set())
@@ -105,6 +106,7 @@ class LetterForm(ConditionalForm):
         values, errors = blanks.read(given[_EXECUTION], values, given["paper_day"])
         for place, error in sorted(errors.items()):
             self.add_error(self.blanks[place], error)
+        self.filled_blanks = list(zip(blanks.blanks_of(given[_EXECUTION]), values, strict=True))
         given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
         return given
 

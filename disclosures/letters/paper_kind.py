@@ -37,6 +37,9 @@ class Letters(PaperKind):
         DisclosureRequest.objects.select_for_update().get(pk__in=Letter.objects.filter(pk=key).values("case"))
         return self.get(key)
 
+    def desk_url(self, dispatch: Dispatch) -> str:
+        return reverse("view_disclosurerequest", args=[dispatch.case], query={"letter": dispatch.row})
+
     def describe(self, row: Any, options: Options) -> Description:
         return Description(str(row), organ_name(row.organ), row.paper_day, row.number, row.case_id, row.case.key)
 

@@ -105,7 +105,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "disclosures/letter.html", context)
 
 
-def _gaps(letter: Letter, words: Words) -> list[Obstacle]:
+def gaps_to_mend(letter: Letter, words: Words) -> list[Obstacle]:
     """A letter may be approved ahead of the day that it bears."""
     today = timezone.localdate()
     is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
@@ -127,7 +127,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
     if words["issuer"] == organ_name(letter.organ):
         notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
     return {
-        "gaps": _gaps(letter, words),
+        "gaps": gaps_to_mend(letter, words),
         "outdated": why_outdated(letter, words),
         "has_old_layout": has_old_layout(letter, words),
         "telling": telling,
@@ -233,7 +233,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""
         words = services.open_letter(self.object, purpose="編集", actor=self.user)
-        needed = [gap.field for gap in _gaps(self.object, words)] if self.then == TO_ISSUE else []
+        needed = [gap.field for gap in gaps_to_mend(self.object, words)] if self.then == TO_ISSUE else []
         return super().get_form_kwargs() | {"words": words, "to_fill": needed}
 
 

@@ -17,7 +17,7 @@ from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
 from disclosures.models.letters import Letter, LetterKind, LetterStatus
 from disclosures.models.name_searches import NameSearch
-from disclosures.models.ordinances import ClosedDay, FeeSchedule
+from disclosures.models.ordinances import ClosedDay, ExecutionPolicy, FeeSchedule
 from disclosures.models.people import Look, RequesterIdentity, SeenProof
 from disclosures.models.policies import TermPolicy
 from disclosures.models.redaction import (
@@ -64,6 +64,7 @@ __all__ = [
     "Erasure",
     "EventKind",
     "Execution",
+    "ExecutionPolicy",
     "FeeSchedule",
     "Finding",
     "Ground",

@@ -1,11 +1,13 @@
-"""What a municipality's own ordinances add to the handling of requests: its closed days and its fees."""
+"""What a municipality's own ordinances add to the handling of requests: its closed days, its fees and its hours."""
 
 from datetime import date
 
 from django.core.exceptions import ValidationError
+from django.core.validators import MaxValueValidator
 from django.db import models
 
 from disclosures.models.dated import Dated, in_force
+from history.models import TrackedModel
 
 _LEAP_YEAR = 2024
 
@@ -63,3 +65,25 @@ class FeeSchedule(Dated):
 
     def __str__(self) -> str:
         return f"手数料{self.request_fee:,}円、写し1枚{self.sheet_cost:,}円"
+
+
+class ExecutionPolicy(TrackedModel):
+    """開示の実施の設定: what every letter offers (令第24条第1項). One row; what is empty is asked for at the desk."""
+
+    MOST_DAYS = 365
+    _DAYS = {"null": True, "blank": True, "validators": [MaxValueValidator(MOST_DAYS)]}
+
+    first_day = models.PositiveSmallIntegerField("実施できる最初の日（書類の日付からの日数）", **_DAYS)
+    last_day = models.PositiveSmallIntegerField("実施できる最後の日（書類の日付からの日数）", **_DAYS)
+    opens = models.CharField("開始の時刻", max_length=10, blank=True, help_text="例：8時30分")
+    closes = models.CharField("終了の時刻", max_length=10, blank=True, help_text="例：17時")
+    place = models.CharField("場所", max_length=200, blank=True, help_text="空欄の場合は、庁舎と担当課の名称です。")
+    preparation_days = models.PositiveSmallIntegerField("写しの送付の準備に要する日数", null=True, blank=True)
+    postage = models.PositiveIntegerField("写しの送付に要する費用（円）", null=True, blank=True)
+
+    class Meta:
+        verbose_name = "開示の実施の設定"
+        verbose_name_plural = "開示の実施の設定"
+
+    def __str__(self) -> str:
+        return "開示の実施の設定"

@@ -32,6 +32,8 @@ DISCLOSURES: dict[str, Rule] = {
     "request_figures": page("開示等請求の状況", Role.OFFICE, Role.AUDITOR),
     "view_disclosurerequest": Rule("開示等請求の閲覧", _SEE),
     "view_referral": Rule("開示等請求の照会の閲覧", _SEE),
+    # Each step that is taken there asks its own rule as well.
+    "advance_request": Rule("開示等請求の処理", _office(), only=EDITS),
     "receive_request": Rule("開示等請求の受付", _office(), final=finals.KEPT),
     "edit_request": Rule("開示等請求の編集", _office(OPEN), only=EDITS),
     "look_at_requester": Rule("請求者の閲覧", _office(), only=READS),

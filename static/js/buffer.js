@@ -137,8 +137,7 @@ class FormBuffer {
 }
 
 const pause = afterPause(1500, (buffer) => buffer.save());
-const seen = [];
-for (const form of document.querySelectorAll("form[data-guard]:not([data-autosave-url]):has(textarea)")) {
+const watch = (form, seen) => {
   const { pathname, search } = new URL(form.getAttribute("action") ?? "", location.href);
   const target = pathname + search;
   const buffer = new FormBuffer(form, `${target}#${seen.filter((one) => one === target).length}`);
@@ -156,4 +155,9 @@ for (const form of document.querySelectorAll("form[data-guard]:not([data-autosav
   if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
   else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);
-}
+};
+const watchAll = (seen = []) =>
+  document.querySelectorAll("form[data-guard]:not([data-autosave-url]):has(textarea)").forEach((form) => watch(form, seen));
+watchAll();
+// A page that was updated in place has a new form.
+document.querySelector("main")?.addEventListener("htmx:afterSettle", ({ target }) => target.id === "main" && watchAll());

@@ -1,17 +1,23 @@
 """The page of a request."""
 
-from disclosures.cases.views.case import TABS
+from lxml import html
 
 
 def whole_page(client, case):
-    """The text of all its tabs."""
-    responses = [client.get(case.get_absolute_url(), {"tab": tab}) for tab in TABS]
-    assert {response.status_code for response in responses} == {200}
-    return "".join(response.text for response in responses)
+    """Its text, with the folded parts."""
+    response = client.get(case.get_absolute_url())
+    assert response.status_code == 200
+    return response.text
 
 
 def tab(client, case, name):
-    """The text of one of them."""
+    """The text of the folded part that `?tab=` opens."""
     response = client.get(case.get_absolute_url(), {"tab": name})
-    assert (response.status_code, response.context["tab"]) == (200, name)
-    return response.text
+    (part,) = html.fromstring(response.text).xpath("//*[@class='beside']/*/details[@open]")
+    return html.tostring(part, encoding="unicode")
+
+
+def desk_form(response):
+    """Where the desk's form posts to, and what a browser would send of it."""
+    (form,) = html.fromstring(response.text).xpath("//form[@id='page-form']")
+    return form.action, dict(form.form_values())

@@ -22,7 +22,7 @@ from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward
-from tests.disclosures.pages import tab, whole_page
+from tests.disclosures.pages import tab
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, text_of
@@ -210,7 +210,7 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):
     assert office.post(url, boxes(office, url)).headers["Location"] == letter_url
     letter.refresh_from_db()
     assert (letter.status, letter.number) == (LetterStatus.ISSUED, "6練総情第999号")
-    page = whole_page(office, case)
+    page = tab(office, case, "letters")
     assert "発出済" in page
     assert PERSON["name"] not in page
 

@@ -54,6 +54,14 @@ def text_of(answer):
     return answer.content.decode()
 
 
+def test_the_department_is_asked_with_the_receipt(office):
+    department = DepartmentFactory()
+    assert office.post(reverse(URL), typed(office, department="0")).status_code == 422
+    assert office.post(reverse(URL), typed(office, department=department.pk)).status_code == 303
+    referral = DisclosureRequest.objects.get().referrals.get()
+    assert (referral.department, referral.asked_on <= referral.due_on < referral.case.due_on) == (department, True)
+
+
 def test_a_request_at_the_counter_is_received_and_opened(office):
     answer = office.post(reverse(URL), typed(office))
     case = DisclosureRequest.objects.get()

@@ -220,6 +220,7 @@ EXCUSED = {
     "save_list": "answers a POST and leads to the list",
     "remove_saved_list": "answers a POST and leads to the list",
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
+    "advance_request": "answers a POST; its form stands on the desk: tests/disclosures/test_desk.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",
     "edit_complainant": "as edit_requester: tests/complaints/test_complaints.py",
     "identify_person": "answers a POST with the page of the referral: tests/disclosures/test_identify_person.py",

@@ -109,11 +109,11 @@ def test_by_keyboard_alone_from_the_upload_to_the_handed_out_copy(ward, monkeypa
     outcome = decided(fresh(document).case, "partial", decided_on=today, on=today)
     notify_outcome(outcome, notified_on=today, on=today, actor=SYSTEM)
     office.goto(case.get_absolute_url())
-    office.get_by_role("link", name="実施を登録").click()
     with office.expect_download() as download:
         office.get_by_role("link", name="写しをダウンロード").click()
     office.get_by_label("電子データの提供", exact=True).check()
-    press(office, "保存")
+    office.get_by_label("あわせて請求を終了する").uncheck()
+    press(office, "実施を登録")
     ward.settle()
     content, execution = download.value.path().read_bytes(), Execution.objects.get(case=case)
     assert (execution.copy_digest, execution.sheets, text_of(content).strip()) == (digest_of(content), 2, "")

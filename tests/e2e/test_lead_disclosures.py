@@ -1,4 +1,4 @@
-"""A request at the counter, by primary buttons from the office's home; afterwards nothing kept says who asked."""
+"""A request at the counter in six visits, each from the home; afterwards nothing kept says who asked."""
 
 import logging
 
@@ -6,51 +6,113 @@ import pytest
 from django.core import mail
 from playwright.sync_api import expect
 
-from disclosures.models import DisclosureRequest
+from disclosures.decisions.services.documents import Found
+from disclosures.models import DisclosureRequest, FeeSchedule
+from organization.models import Department
 from tests.disclosures.dump import whole_database
-from tests.disclosures.factories import SUBJECT
+from tests.disclosures.factories import SUBJECT, received, reference
+from tests.disclosures.steps import answered, asked, name_withheld
+from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import downloaded, field, heading
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.e2e.test_request_case import PERSON, TITLE, WITHHELD
 from tests.printing.papers import fold, text_of
+from tests.registry.factories import registered_activity
 
 SECRETS = [*PERSON.values(), SUBJECT, TITLE, WITHHELD]
+PURPOSE = "健康相談に応じるため（見本）"
+
+
+def first_letter(ward, department):
+    """A 部分開示 without JavaScript, whose letter asks for the office's settings."""
+    case = received(TODAY, person={"name": "見本　あきら"})
+    (referral,) = asked(case, department, on=TODAY, due_on=TODAY)
+    answered(referral, Found(TITLE, 2, [name_withheld(WITHHELD)]), on=TODAY)
+    page = ward.window("kokai-tanto", java_script_enabled=False)
+    page.goto(case.get_absolute_url())
+    ward.picture(page, "TMP-first")
+    request.fill_first_letter(page)
+    request.press(page, "決定して決裁依頼")
+    expect(page.locator("#paper")).to_contain_text(WITHHELD)
+    ward.picture(page, "TMP-waiting")
+    page.close()
 
 
 @pytest.mark.main_flow
-def test_a_request_reaches_its_issued_letter_in_ten_pages_and_is_closed(ward, caplog):
+def test_an_ordinary_disclosure_takes_sixteen_pages_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
-    office = ward.window("kokai-tanto")
-    walk = Walk(office)
-    walk.start("請求を受付")
-    expect(field(office, "開示を受けた日")).to_be_hidden()
+    choose()
+    reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
+    department = Department.objects.get(name="健康推進課")
+    registered_activity(department, name="健康相談（見本）", purpose=PURPOSE)
+    first_letter(ward, department)
+
+    def visit(walk, button):
+        """From the home, by the button of the request's task."""
+        walk.page.goto("/")
+        follow(walk.page.get_by_role("row").filter(has_text=number).get_by_role("link", name=button).last)
+
+    walks = clerk, holder, head = [
+        Walk(ward.window(name), start)
+        for name, start in (("kokai-tanto", "/"), ("suishin-tanto", ""), ("kokai-kacho", ""))
+    ]
+    office = clerk.page
+    clerk.start("請求を受付")
+    expect(field(office, "本人の氏名")).to_be_hidden()
     field(office, "請求者の区分").select_option("任意代理人")
     expect(field(office, "本人の氏名")).to_be_visible()
     field(office, "請求者の区分").select_option("本人")
-    expect(field(office, "本人の氏名")).to_be_hidden()
     request.fill_receipt(office)
-    walk.next("受付")
+    field(office, "照会する課").select_option("健康推進課")
+    field(office, "求める開示の実施の方法").select_option("写しの交付（窓口）")
+    clerk.next("受付")
+    ward.picture(office, "TMP-received")
     address, title = office.url, heading(office).inner_text()
-    request.refer(office)
-    request.answer(ward.window("suishin-tanto"), title, is_held=True)
-    request.answer(ward.window("shuno-tanto"), title, is_held=False)
-    office.reload()
-    ward.picture(office, "office-request")
-    request.decide_and_notify(office)
-    assert walk.loads <= 10, walk.visited
-    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
-    assert all(fold(words) in notice for words in (PERSON["name"], PERSON["address"], TITLE, WITHHELD, "審査請求"))
+    number = title.split()[0]
 
-    walk.next("対応の手順に戻る")
+    visit(holder, "回答")
+    assert not [words for words in PERSON.values() if words in holder.page.content()]
+    holder.page.get_by_label("保有している", exact=True).check()
+    holder.page.get_by_role("button", name="対象者を表示").click()
+    expect(holder.page.get_by_text(PERSON["name"])).to_be_visible()
+    holder.page.get_by_role("textbox", name="文書の件名").first.fill(TITLE)
+    holder.page.get_by_role("textbox", name="枚数").first.fill("3")
+    holder.next("回答")
+
+    office.goto("/")
+    clerk.start(title)
+    field(office, "健康推進課の業務またはファイル").select_option("業務登録「健康相談（見本）」")
+    field(office, "文書番号").fill("8総第2号")
+    expect(office.locator("#paper")).to_contain_text(PURPOSE)
+    ward.picture(office, "office-request")
+    office.get_by_text("事情が変わったとき").click()
+    expect(office.get_by_role("link", name="期限までに決定できない")).to_be_visible()
+    ward.picture(office, "TMP-bends")
+    clerk.next("決定して決裁依頼")
+
+    visit(head, "決裁")
+    expect(head.page.locator("#paper")).to_contain_text("8総第2号")
+    ward.picture(head.page, "TMP-head")
+    head.next("決裁")
+
+    visit(clerk, "発出")
+    ward.picture(office, "TMP-issue")
+    clerk.next("発出")
+    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
+    said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "9時から17時まで", "110円", "全3枚で30円", "審査請求")
+    assert [words for words in said if fold(words) not in notice] == []
+
+    visit(clerk, "対応")
+    ward.picture(office, "TMP-execute")
     request.hand_out(office)
-    request.close(office)
+    ward.picture(office, "TMP-closed")
+    print([walk.visited for walk in walks])
+    assert sum(walk.loads for walk in walks) <= 16, [walk.visited for walk in walks]
     assert ward.window("hoiku-tanto").goto(address).status == 404
 
     ward.settle()
     case = DisclosureRequest.objects.latest("pk")
-    assert (case.status, case.letters.get().status) == ("closed", "issued")
-    assert case.withholdings.get().ground.code == "78-1-2"
-    assert [row.is_held for row in case.referrals.order_by("pk")] == [True, False]
+    assert (case.status, case.outcomes.get().kind, case.executions.get().fee) == ("closed", "full", 30)
     told = {"database": whole_database(), "logs": caplog.text, "mails": str([one.message() for one in mail.outbox])}
     assert [(place, words) for place, text in told.items() for words in SECRETS if words in text] == []

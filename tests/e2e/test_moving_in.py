@@ -276,9 +276,8 @@ def carry_a_proposal(city, clerk, head, office):
 
 def carry_a_request(city, clerk, office):
     address, title = request_case.receive(office, residence="市民", address="見本町9丁目9番地")
-    press(office, "link", "所管課に照会")
     field(office, "照会する課1").select_option("市民税課")
-    press(office, "button", "照会")
+    request_case.press(office, "照会")
     ground = "法第78条第1項第2号（開示請求者以外の個人に関する情報）"
     request_case.answer(clerk, title, is_held=True, ground=ground, reason="ほかの個人を識別できるため")
     office.reload()
@@ -286,7 +285,6 @@ def carry_a_request(city, clerk, office):
     assert "札幌市長見本太郎" in city.paper(office, "PDF")
     office.goto(address)
     request_case.hand_out(office)
-    request_case.close(office)
 
 
 def carry_an_incident(city, clerk, office):

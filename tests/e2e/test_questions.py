@@ -14,7 +14,7 @@ from records.contracts.inspections import next_inspections
 from records.models import OutsourcingVersion
 from records.sheets.kinds import OUTSOURCING
 from tests.e2e import access
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import reported
 from tests.records.factories import migrated
@@ -26,9 +26,9 @@ def ask(ward, entry, conditions, *, tab="", tally="", **window):
     """`conditions`: by column, the box to tick, or the field and what is typed into it."""
     walk = Walk(ward.window("kokai-tanto", **window))
     page = walk.page
-    walk._press(page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=entry, exact=True))
+    follow(page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=entry, exact=True))
     if tab:
-        walk._press(page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=tab, exact=True))
+        follow(page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=tab, exact=True))
     page.get_by_role("link", name="条件を追加").click()
     for column, value in conditions.items():
         page.locator("#picker").get_by_text(column, exact=True).first.click()
@@ -39,7 +39,7 @@ def ask(ward, entry, conditions, *, tab="", tally="", **window):
             fields.get_by_label(value[0]).fill(value[1])
     if tally:
         page.get_by_label("集計する項目").last.select_option(label=tally)
-    walk._press(page.get_by_role("button", name="条件を適用"))
+    follow(page.get_by_role("button", name="条件を適用"))
     assert walk.loads <= 4
     return page
 

@@ -1,11 +1,15 @@
 """What the office and the departments do with a request in the browser; test_lead_disclosures.py has the main flow."""
 
+from datetime import timedelta
+
 import pytest
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from tests.disclosures.factories import PERSON as SAMPLE
 from tests.disclosures.factories import SUBJECT
 from tests.e2e.filing import field, heading
+from tests.e2e.leading import follow
 
 PERSON = SAMPLE | {"name": "見本　はるか"}  # nobody of the demo ward, whom the office would be asked about
 TITLE = "健康相談票（見本）"
@@ -16,8 +20,7 @@ def press(page, label):
     """The page's only primary button, which must read `label`."""
     button = page.locator("main .btn-p:visible")
     expect(button).to_have_text([label])
-    with page.expect_event("domcontentloaded"):
-        button.click()
+    follow(button)
 
 
 def fill_receipt(page, residence="区民", address=PERSON["address"]):
@@ -42,7 +45,6 @@ def receive(page, **person):
 
 def refer(page):
     """The office asks both departments at once."""
-    press(page, "所管課に照会")
     field(page, "照会する課1").select_option("健康推進課")
     field(page, "照会する課2").select_option("収納課")
     press(page, "照会")
@@ -71,41 +73,34 @@ def answer(page, title, is_held, ground="　文例：他の個人の氏名など
     expect(page.get_by_text("回答済").first).to_be_visible()
 
 
+def fill_first_letter(page, number="8総第1号"):
+    """The office's first letter asks for its days, hours and postage, and for a purpose that no register names."""
+    field(page, "文書番号").fill(number)
+    for box in page.locator("#rows textarea:visible").all():
+        box.fill("見本")
+    today = timezone.localdate()
+    typed = (today, today + timedelta(days=30), "9", "17時", "３", "110円")
+    for box, value in zip(page.locator("main [name^=blank_]").all(), typed, strict=True):
+        box.fill(str(value))
+
+
 def decide_and_notify(page):
     """部分開示 of what the departments found; its letter is filled in, read on the screen and issued."""
-    press(page, "決定を入力")
-    page.get_by_label("部分開示", exact=True).check()
-    press(page, "決定して通知書を作成")
-    field(page, "文書番号").fill("8総第1号")
-    for box in page.locator("main textarea:visible").all():
-        box.fill("見本")
-    day = field(page, "書類の日付").input_value()
-    for box, value in zip(
-        page.locator("main [name^=blank_]").all(), (day, day, "9", "17時", "３", "110円"), strict=True
-    ):
-        box.fill(value)
-    press(page, "保存して確認")
+    expect(page.get_by_label("部分開示", exact=True)).to_be_checked()
+    fill_first_letter(page)
+    press(page, "決定して保存")
     press(page, "発出")
-    expect(page.locator(".head .chip")).to_have_text(["発出済", "送付済"])
 
 
-def hand_out(page):
-    """The copy is fetched at the counter and paid for."""
+def hand_out(page, years="5"):
+    """The copy is fetched at the counter and paid for; with `years` the request is closed."""
+    expect(field(page, "写しの枚数")).not_to_have_value("")
+    if years:
+        field(page, "保存年限（年）").fill(years)
+    else:
+        page.get_by_label("あわせて請求を終了する").uncheck()
     press(page, "実施を登録")
-    page.get_by_label("写しの交付（窓口）").check()
-    field(page, "写しの枚数").fill("3")
-    field(page, "費用（円）").fill("30")
-    press(page, "保存")
-    press(page, "受領を登録")
-    press(page, "保存")
-
-
-def close(page):
-    """Nothing is left to do, and the years begin after which it is erased."""
-    press(page, "請求を終了")
-    field(page, "保存年限（年）").fill("5")
-    press(page, "終了")
-    expect(page.locator(".head .chip")).to_have_text("終了")
+    expect(page.locator(".head .chip")).to_have_text("終了" if years else "決定済")
 
 
 @pytest.mark.sweep
@@ -114,13 +109,14 @@ def test_a_request_is_extended_and_then_withdrawn(ward):
     receive(office)
     deadline = office.get_by_role("region", name="決定の期限").locator("strong").first
     before = deadline.inner_text()
-    office.get_by_role("link", name="期限を延長").click()
+    office.get_by_text("事情が変わったとき").click()
+    office.get_by_role("link", name="期限までに決定できない").click()
     field(office, "延長する日数").fill("20")
     field(office, "延長の理由").fill("対象となる文書が多く、確認に時間がかかるため。")
     press(office, "延長")
     expect(deadline).not_to_have_text(before)
-    office.get_by_text("その他の操作").click()
+    office.get_by_text("事情が変わったとき").click()
     office.get_by_role("link", name="取下げ").click()
     press(office, "取下げを登録")
     expect(office.locator(".head .chip")).to_have_text("取下げ")
-    expect(office.locator("main .btn-p")).to_have_text(["請求を終了"])
+    expect(office.locator("main .btn-p")).to_have_text(["終了"])

@@ -17,6 +17,7 @@ from common.wareki import format_date
 from disclosures.cases.forms.conditional import AskingSelect, ConditionalForm
 from disclosures.cases.forms.fields import EarlierRequestField
 from disclosures.cases.services.receiving import EDITABLE, Received
+from disclosures.decisions.forms.referring import ReferRequestForm
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
@@ -163,7 +164,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     token = forms.UUIDField(widget=forms.HiddenInput)
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
-        "birth_date", "is_resident", "subject", "proofs",
+        "birth_date", "is_resident", "subject", "department", "proofs",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:
@@ -178,6 +179,8 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         kinds = list(who.queryset)
         who.widget.asks = {str(one.pk): "principal" for one in kinds if one.is_representative}
         who.initial = next((one.pk for one in kinds if not one.is_representative), None)
+        self.fields["department"] = asked = ReferRequestForm(on=today).fields["first"]
+        asked.label, asked.required, asked.help_text = "照会する課", False, "選択すると、受付と同時に照会します。"
         self.order_fields(self.field_order)
 
     def arguments(self) -> dict[str, Any]:

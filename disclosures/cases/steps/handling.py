@@ -57,7 +57,6 @@ def search(progress: Progress) -> Iterator[Step]:
     else:
         links = [Link(f"{row.department.name}（{_state(row)}）", row.get_absolute_url()) for row in referrals]
         due = min((row.due_on for row in awaited), default=None)
-        links += progress.links("照会先を追加", "refer_request")
         yield Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
     if count or progress.is_open:
         note = f"{count}件　" if count else "所管課の回答から登録されます。"
@@ -92,11 +91,7 @@ def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
 
 def third_parties(progress: Progress) -> Iterator[Step]:
     """第三者への意見照会: the letter to each, and their 意見書."""
-    rows = progress.rows("third_parties")
-    if not rows and progress.is_open and progress.case.kind == RequestKind.DISCLOSURE:
-        button = progress.button("意見照会を登録", "ask_third_party")
-        yield Step("第三者への意見照会", optional=True, note="第三者に関する情報を含むときに行います。", button=button)
-    for number, row in enumerate(rows, 1):
+    for number, row in enumerate(progress.rows("third_parties"), 1):
         is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
         title = f"第三者{number}への意見照会"
         yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_awaited, third_party=row)
@@ -136,16 +131,12 @@ def decision(progress: Progress) -> Iterator[Step]:
     if not progress.is_open:
         return
     title = "残りの部分の決定" if progress.outcomes else "決定"
-    may_extend = not (case.extended_on or case.mass_notified_on) and progress.today <= (case.due_on or date.min)
-    links = progress.links("期限を延長", "extend_request") if may_extend else []
     if missing := waits(case, progress.today):
-        links += progress.links("却下する場合", "decide_request")
-        yield Step(title, note="".join(missing), links=links, due=case.due_on)
+        yield Step(title, note="".join(missing), due=case.due_on)
         return
     step = Step(
         title,
         note=f"{day_text(case.due_on)}まで" if case.due_on else "",
-        links=links,
         button=progress.button("決定を入力", "decide_request", then=TO_LETTER),
         due=case.due_on,
     )

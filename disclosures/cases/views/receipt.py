@@ -12,7 +12,6 @@ from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import last_after_disclosure
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest, RequestStatus
-from disclosures.requesters.services.representation import may_lose_authority
 from organization import rules
 
 
@@ -26,7 +25,6 @@ def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
         "special_notes": special_rules.notes(case, Holders(case).bodies()) if decides else [],
         "has_fee": case.request_fee is not None or (case.closed_on is None and scheduled_fee(case) > 0),
         "waiver_reason": case.opened("waiver_reason") if reads else "",
-        "may_lose_authority": may_lose_authority(case),
         "proofs": case.proofs.standing().select_related("kind"),
         "late_after": _late_after(case),
         "erasable_from": erasable_from(case),

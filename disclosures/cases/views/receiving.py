@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
@@ -9,6 +10,8 @@ from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestFor
 from disclosures.cases.services import receiving as services
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure
+from disclosures.decisions.forms.referring import ReferRequestForm
+from disclosures.decisions.services.referring import refer_request
 from disclosures.requesters.services.people import NotProven, look_at_requester
 from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
 
@@ -28,8 +31,17 @@ class ReceiveRequestView(RequestFormView):
     def get_object(self) -> Any:
         return None
 
+    @transaction.atomic
     def perform(self, form: Any) -> Any:
-        return receive_asking(on=self.today, actor=self.user, **form.arguments())
+        case = receive_asking(on=self.today, actor=self.user, **form.arguments())
+        if department := form.cleaned_data["department"]:
+            dates = {"on": self.today, "decide_by": case.due_on}
+            asking = ReferRequestForm(
+                {"first": department, "due_on": ReferRequestForm(**dates)["due_on"].value()}, **dates
+            )
+            asking.full_clean()
+            refer_request(case, on=self.today, actor=self.user, **asking.arguments())
+        return case
 
 
 class RepeatRequestView(ReceiveRequestView):

@@ -1,0 +1,81 @@
+"""「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
+
+from collections.abc import Callable, Iterable
+from typing import NamedTuple
+
+from django.urls import reverse
+
+from disclosures.cases.steps.progress import Progress
+from disclosures.decisions.outcomes import words_of
+from disclosures.kinds import RequestKind
+from disclosures.models import Outcome, OutcomeKind, Referral
+from disclosures.requesters.services.representation import may_lose_authority
+
+
+class Bend(NamedTuple):
+    """`when` says whether it is possible now. For a route that takes a row, it gives the rows: each gets a link."""
+
+    action: str
+    sentence: str
+    term: str
+    when: Callable[[Progress], bool | Iterable[Outcome | Referral]] = lambda now: True
+
+
+def _is_extended(now: Progress) -> bool:
+    return bool(now.case.extended_on or now.case.mass_notified_on)
+
+
+def _may_extend(now: Progress) -> bool:
+    return not _is_extended(now) and now.today <= (now.case.due_on or now.today)
+
+
+def _answers(now: Progress) -> list[Referral]:
+    decided = {one.referral_id for one in now.rows("documents") if one.outcome_id}
+    return [one for one in now.rows("referrals") if one.answered_on and one.pk not in decided]
+
+
+def _unused(now: Progress) -> list[Outcome]:
+    used = {*now.case.executions.standing().values_list("outcome", flat=True), *(one.outcome_id for one in now.appeals)}
+    return [one for one in now.outcomes if one.pk not in used and now.case.authority_lost_on is None]
+
+
+def _untold(now: Progress) -> list[Outcome]:
+    return [one for one in now.outcomes if not one.notified_on and one.kind != OutcomeKind.WITHDRAWN]
+
+
+BENDS = (
+    Bend("extend_request", "期限までに決定できない", "期限の延長", _may_extend),
+    Bend("notify_mass", "文書が著しく大量である", "期限の特例", _may_extend),
+    Bend("extend_request", "延長の内容を修正する", "延長の編集", lambda now: bool(now.case.extended_on)),
+    Bend("notify_mass", "特例の内容を修正する", "期限の特例の編集", lambda now: bool(now.case.mass_notified_on)),
+    Bend("take_back_extension", "延長や特例を誤って登録した", "延長・期限の特例の取消し", _is_extended),
+    Bend("ask_request_correction", "請求書や本人確認の書類に不備がある", "補正の求め",
+         lambda now: all(one.corrected_on for one in now.rows("corrections"))),
+    Bend("ask_third_party", "第三者の情報が含まれている", "第三者への意見照会",
+         lambda now: now.case.kind == RequestKind.DISCLOSURE),
+    Bend("refer_request", "他の課にも文書がある", "照会先の追加", lambda now: bool(now.rows("referrals"))),
+    Bend("return_referral", "所管課の回答が不十分である", "回答の差戻し", _answers),
+    Bend("decide_request", "移送や却下をする、通知書を別に作成する", "決定のみの登録"),
+    Bend("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _untold),
+    Bend("withdraw_request", "請求者が請求を取り下げた", "取下げ"),
+    Bend("report_authority_loss", "代理人が資格を失った", "資格喪失の届出", lambda now: may_lose_authority(now.case)),
+    Bend("edit_request", "受付の内容を誤って入力した", "受付票の編集"),
+    Bend("remove_outcome", "決定や取下げを誤って登録した", "登録の取消し", _unused),
+    Bend("file_appeal", "決定に審査請求があった", "審査請求の受付",
+         lambda now: [one for one in now.outcomes if one.notified_on]),
+    Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", lambda now: now.is_open),
+    Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
+)  # fmt: skip
+
+
+def offered(now: Progress) -> list[tuple[str, str, str]]:
+    """Sentence, term and URL of each that the user can take now."""
+    found = []
+    for action, sentence, term, when in BENDS:
+        rows = action in now.may and when(now)
+        if rows is True:
+            found.append((sentence, term, reverse(action, args=[now.case.pk])))
+        for row in () if isinstance(rows, bool) else rows:
+            name, keys = (row.department.name, []) if isinstance(row, Referral) else (words_of(row), [now.case.pk])
+            found.append((sentence, f"{term}（{name}）", reverse(action, args=[*keys, row.pk])))
+    return found

@@ -1,0 +1,155 @@
+"""The forms of the decision and of its letter, arranged for the desk and opened with what is known."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+from zlib import crc32
+
+from django import forms
+from django.forms.boundfield import BoundField
+
+from disclosures.cases.forms.conditional import ConditionalForm
+from disclosures.decisions.forms.deciding import DecideRequestForm
+from disclosures.decisions.services.deciding import is_held_by_nobody
+from disclosures.kinds import RequestKind
+from disclosures.letters import blanks, defaults
+from disclosures.letters.forms import LetterForm
+from disclosures.letters.services import words_of
+from disclosures.models import DisclosureRequest, Letter, OutcomeKind
+from printing.prose.filling import TO_FILL
+from web.obstacles import Obstacle
+
+ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_")
+_EXECUTION, _PURPOSE = "text_execution", "text_purpose"
+_LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
+
+
+class NumberForm(ConditionalForm):
+    """文書番号, which is asked before there is a letter."""
+
+    number = forms.CharField(label="文書番号", required=False)
+    needed = frozenset({"number"})
+
+    @property
+    def first_fields(self) -> list[BoundField]:
+        """The number stands with the letter."""
+        return [field for field in super().first_fields if field.name != "number"]
+
+
+class DecisionForm(NumberForm, DecideRequestForm):
+    """The decision that the departments' answers suggest; all that is unusual is folded away."""
+
+    GROUPS = (("reason", "理由", ("phrase", "reason")), *DecideRequestForm.GROUPS)
+    SECTIONS = (
+        (
+            "決定した日、一部のみの決定など",
+            ("decided_on", *(name for _, names in DecideRequestForm.SECTIONS for name in names)),
+        ),
+    )
+
+    def __init__(self, data: object, *, initial: object, case: DisclosureRequest, on: date) -> None:
+        super().__init__(data, initial=initial, case=case, on=on)
+        if case.kind == RequestKind.DISCLOSURE and self.documents:
+            self.fields["kind"].initial = OutcomeKind.FULL if self.partial_needs else OutcomeKind.PARTIAL
+        elif case.kind == RequestKind.DISCLOSURE and is_held_by_nobody(case):
+            self.fields["kind"].initial = OutcomeKind.ABSENT
+        if "is_as_wished" in self.fields and not case.wished_on:  # a day is for the clerk to grant
+            self.fields["is_as_wished"].initial = "yes"
+
+
+class Row(NamedTuple):
+    """One entry of the letter: what it says, where that came from, and the fields that change it."""
+
+    label: str
+    value: str
+    source: str
+    fields: list[BoundField]
+    is_open: bool
+
+
+class RowsForm(LetterForm):
+    """The letter's editor with a field for each line of 開示の実施. What was not sent keeps its default."""
+
+    def __init__(self, sent: Mapping[str, object], letter: Letter, *, is_new: bool) -> None:
+        words, self.is_new = words_of(letter), is_new
+        self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
+        self.lines = self.drafted.get(_EXECUTION, "").splitlines()
+        super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=self.drafted)
+        known, names = defaults.Defaults(letter), iter(self.blanks)
+        self.fixed_cost = "copy_cost" in words.get("fixed", {})
+        self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
+        self.asks_settings = known.policy.pk is None and bool(self.blanks)
+        self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
+        for department, found in self.purposes.items():
+            self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
+                label=f"{department.name}の業務またはファイル",
+                required=False,
+                choices=[("", "選択しない"), *((name, name) for name in found)],
+                initial=next(iter(found)) if len(set(found.values())) == 1 else "",
+            )
+            self.optional_notes = {_PURPOSE: "台帳と異なるとき", f"purpose_{department.pk}": "", **self.optional_notes}
+            self.needed -= {_PURPOSE}
+        self.defaults = {self.add_prefix(name): self[name].initial for name in self.fields}
+        self.data, self.is_bound = {name: sent.get(name, one) for name, one in self.defaults.items()}, True
+
+    def add_prefix(self, field_name: str) -> str:
+        """A field is named after the text that it replaces: another decision drafts another text, which then holds."""
+        is_text = field_name.startswith(("text_", "line_"))
+        return f"{field_name}_{crc32(self.drafted[field_name].encode()):x}" if is_text else field_name
+
+    def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
+        line, name = self.lines[place], f"line_{place}"
+        label, said = _split(line)
+        for blank in blanks.blanks_of(line):
+            self.fields[name := next(names)].initial = known.of(blank)
+            yield name
+        if TO_FILL not in line and not (self.fixed_cost and "写しの作成に要する費用" in label):  # it follows the sheets
+            self.drafted[name] = line
+            initial = known.policy.place if self.is_new and label == "・場所　" and known.policy.place else said
+            self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
+            self.needed |= {name}
+            yield name
+
+    def clean(self) -> dict[str, object]:
+        """Put the lines and the chosen purposes into their sections."""
+        given = self.cleaned_data
+        if self.lines:
+            typed = ((line, given.get(f"line_{place}")) for place, line in enumerate(self.lines))
+            given[_EXECUTION] = "\n".join(_split(line)[0] + text if text else line for line, text in typed)
+        if self.purposes and not given.get(_PURPOSE):
+            given[_PURPOSE] = "\n".join(dict.fromkeys(self._chosen().values()))
+        return super().clean()
+
+    def _chosen(self) -> dict[str, str]:
+        names = ((self.cleaned_data.get(f"purpose_{one.pk}"), found) for one, found in self.purposes.items())
+        return {name: found[name] for name, found in names if name}
+
+    def rows(self, gaps: Sequence[Obstacle]) -> list[Row]:
+        """利用目的, the lines of 開示の実施, and every other field with a gap."""
+        given, found = self.cleaned_data, []
+        if _PURPOSE in self.fields:
+            names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
+            found.append(self._row("利用目的", given.get(_PURPOSE, ""), "、".join(self._chosen()), names))
+        for line, names in zip(given.get(_EXECUTION, "").splitlines(), self.line_fields, strict=False):
+            found.append(self._row(_heading(line), _split(line)[1], defaults.source_of(_heading(line)), names))
+        others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields)
+        shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
+        return found + [self._row(str(self[name].label), "", "", [name]) for name in others if name not in shown]
+
+    def _row(self, label: str, value: str, source: str, names: Sequence[str]) -> Row:
+        fields = [self[name] for name in names]
+        is_typed = any(one.errors or one.data != self.defaults[one.html_name] for one in fields)
+        source = "下書きから" if not self.is_new else source and f"{source}から"
+        if not value or TO_FILL in value:
+            return Row(label, "", "", fields, True)
+        return Row(label, value, "" if is_typed else source, fields, is_typed)
+
+
+def _split(line: str) -> tuple[str, str]:
+    label, said = _LINE.findall(line)[0]
+    return label, said
+
+
+def _heading(line: str) -> str:
+    return _split(line)[0].strip("・　") or ("請求者の希望" if "ご希望" in line else "開示の実施")

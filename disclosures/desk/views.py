@@ -1,0 +1,122 @@
+"""The desk's page. The next step's own view runs inside it, so the desk validates and writes nothing itself."""
+
+from dataclasses import replace
+from urllib.parse import urlencode
+
+from django.contrib import messages
+from django.db import connection
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_GET, require_POST
+
+from disclosures.cases import related_rows
+from disclosures.cases.steps import steps_of
+from disclosures.cases.steps.handling import answering
+from disclosures.cases.steps.progress import Progress
+from disclosures.cases.views import case as panels
+from disclosures.cases.views.answering import find_request
+from disclosures.desk import bends
+from disclosures.desk.embedding import Embedded, embed
+from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.services import SHEET, open_letter
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.requesters.views.guarding import confidential
+from dispatches.models import Dispatch, Status
+from dispatches.steps import UNDER_WAY
+from organization import rules
+from organization.http import SignedInRequest
+from web.sheets import sheet_html
+from web.steps import Button, Step, awaited, current
+
+_MOVED_ON = "画面を開いた後に、この請求の手順が変わりました。保存していません。現在の手順を確認してください。"
+_IN_SUMMARY = ("受付", "所管課への照会", "対象文書の特定")
+_DONE_IN_VIEW = 3
+
+
+@confidential
+@require_GET
+def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
+    """開示等請求. `?letter=` opens the approval or issue of that letter, and `?tab=` one of the folded parts."""
+    return _respond(request, find_request(request, "view_disclosurerequest", pk))
+
+
+@confidential
+@require_POST
+def advance_request(request: SignedInRequest, pk: int) -> HttpResponse:
+    """The desk's form. `?step=` names the step that the page showed."""
+    return _respond(request, find_request(request, "advance_request", pk))
+
+
+def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
+    may = rules.allowed(request.user, {*panels.ACTIONS, *(one.action for one in bends.BENDS)}, case)
+    context = {"case": case, "may": may}
+    if case.erased_on is not None:
+        return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
+    related_rows.prefetch([case])
+    if not rules.may(request.user, "view_request_outcome"):  # a department sees nothing of the decision
+        own = panels.read(request, case, panels.SUMMARY)
+        steps = answering(own["referrals"], case.status == RequestStatus.OPEN)
+        return render(request, "disclosures/request.html", context | own | {"steps": steps})
+    progress = Progress(case, may, timezone.localdate())
+    steps = _with_paper(request, progress, steps_of(case, may, progress.today))
+    now, embedded = current(steps), Embedded()
+    key = f"{now.title}{now.button.url}" if now and now.button else ""
+    is_stale = request.method == "POST" and (not key or request.GET.get("step") != key)
+    if now and now.button and not (is_stale or connection.is_read_only):
+        query = urlencode({"step": key, "letter": request.GET.get("letter", "")}, safe="/")
+        embedded = embed(request, progress, now.button, f"{reverse('advance_request', args=[case.pk])}?{query}")
+    if request.method == "POST" and (embedded.is_saved or not embedded.html):
+        if not embedded.is_saved:
+            messages.error(request, _MOVED_ON)
+        return HttpResponse(status=303, headers={"Location": case.get_absolute_url()})  # htmx follows it in place
+    context |= panels.read(request, case, (*panels.SUMMARY, *panels.COURSE))
+    summary = Step("請求と所管課の回答", done=True, body=render_to_string("disclosures/desk/_summary.html", context))
+    done = [one for one in steps if one.done and one.title not in _IN_SUMMARY]
+    listed = [one for one in steps if one.is_open or one in done[-_DONE_IN_VIEW:]]
+    context |= _beside(request, progress, embedded, awaited(steps)) | {
+        "steps": [summary, *(replace(one, body=embedded.html) if one is now else one for one in listed)],
+        "earlier": done[:-_DONE_IN_VIEW],
+        "bends": bends.offered(progress),
+        "tab": request.GET.get("tab", ""),
+        "sees_course": True,
+    }
+    status = 422 if request.headers.get("HX-Request") and embedded.status == 409 else embedded.status
+    return render(request, "disclosures/request.html", context, status=status)  # htmx would not show a 409
+
+
+def _with_paper(request: SignedInRequest, progress: Progress, steps: list[Step]) -> list[Step]:
+    """With the approval that waits for the user, or the issue that a task has led to, as the next step."""
+    drafts = {str(one.pk): one for one in progress.letters if one.status == LetterStatus.DRAFT}
+    asked = drafts.get(request.GET.get("letter", ""))
+    waiting = Dispatch.objects.to_approve().filter(kind=Letter.PAPER_KIND, row__in=[asked.pk] if asked else [*drafts])
+    if one := rules.permitted(waiting.exclude(requested_by=request.user), request.user, "approve_dispatch").first():
+        letter, button = drafts[str(one.row)], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
+    elif asked and (issue := progress.button("発出", "issue_letter", asked.pk)):
+        letter, button = asked, issue
+    else:
+        return steps
+    others = [one for one in steps if not (one.button and one.button.url == button.url)]
+    first = Step(f"{letter.get_kind_display()}の{button.label}", button=button)
+    return [*(one for one in others if not one.is_open), first, *(one for one in others if one.is_open)]
+
+
+def _beside(request: SignedInRequest, progress: Progress, embedded: Embedded, step: Step | None) -> dict[str, object]:
+    """The letter of the step; else one that is under way, or the decision's until the closing. A logged look."""
+    if "view_letter" not in progress.may or connection.is_read_only:
+        return {}
+    is_decided = progress.case.status == RequestStatus.DECIDED
+    told = [one for one in progress.letters if is_decided and one.kind == LetterKind.DECISION]
+    told = [one for one in told if one.stage == Status.SENT and not one.outcome.is_removed]
+    letter = embedded.letter or next(reversed(told + [one for one in progress.letters if one.stage in UNDER_WAY]), None)
+    if embedded.is_letter_step:
+        return {"has_paper": True, "letter": embedded.letter, "paper": embedded.paper, "why": embedded.why}
+    if letter is None:
+        return {}
+    if embedded.letter is None:  # the pages of approval and issue log their own
+        title = step.title.partition("（")[0] if step else "処理の経過"
+        letter.opened_words = open_letter(letter, purpose=f"表示（{title}）", actor=request.user)
+    paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
+    return {"has_paper": True, "letter": letter, "paper": paper}

@@ -1,0 +1,79 @@
+"""What a letter that discloses need not be told again: the office's settings, and the purposes in the registers."""
+
+from collections.abc import Iterable
+from datetime import date, timedelta
+
+from common.formfields import WholeDateField
+from common.wareki import format_date
+from disclosures.cases.holders import Holders
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.letters import waiting
+from disclosures.letters.blanks import Blank
+from disclosures.models import ExecutionPolicy, Letter
+from file_register.models import PersonalFileVersion
+from organization.models import Department
+from registry.models import ActivityVersion
+
+# By the words before and after a blank, the field of ExecutionPolicy that fills it.
+_SETTINGS = {
+    ("実施できる日", "から"): "first_day", ("実施できる日", "まで"): "last_day",
+    ("時間", "時から"): "opens", ("時間", "時まで"): "closes",
+    ("準備に要する日数", "日"): "preparation_days", ("送付に要する費用", "円"): "postage",
+}  # fmt: skip
+_SOURCES = {
+    **dict.fromkeys(("実施できる日", "時間", "場所", "写しの送付"), "課の設定"),
+    "写しの作成": "枚数", "費用の": "手数料と費用", "希望": "請求書",
+}  # fmt: skip
+
+
+class Defaults:
+    """The settings for one letter. Its days count from its date, or from the end of a third party's wait."""
+
+    def __init__(self, letter: Letter) -> None:
+        self.policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
+        self.since = max(letter.paper_day, waiting.first_day(letter) or date.min)
+
+    def of(self, blank: Blank) -> str:
+        """Empty where nothing is set."""
+        value = getattr(self.policy, name := _setting(blank), None)
+        if value is not None and name.endswith("_day"):
+            return format_date(OfficeDays().open_day(self.since + timedelta(days=value)))
+        return "" if value is None else str(value)
+
+
+def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[str, object]:
+    """What was typed for the settings that are still empty."""
+    known = Defaults(letter)
+    values: dict[str, object] = {}
+    for blank, text in filled:
+        if not text or not (name := _setting(blank)) or known.of(blank):
+            continue
+        if name.endswith("_day"):
+            values[name] = min(max((WholeDateField().clean(text) - known.since).days, 0), ExecutionPolicy.MOST_DAYS)
+        else:
+            values[name] = text if name in ("opens", "closes") else int(text.replace(",", ""))
+    return values
+
+
+def _setting(blank: Blank) -> str:
+    fits = (
+        name for (ends, unit), name in _SETTINGS.items() if blank.name.endswith(ends) and blank.after.startswith(unit)
+    )
+    return next(fits, "")
+
+
+def source_of(label: str) -> str:
+    """Where a line of 開示の実施 comes from."""
+    return next((source for words, source in _SOURCES.items() if words in label), "様式")
+
+
+def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
+    """For each department that holds the letter's data, the purposes of its activities and files, by their names."""
+    holders = Holders(letter.case)
+    found: dict[Department, dict[str, str]] = {}
+    own = [one for one in holders.departments() if holders.organ_of(one) == letter.organ]
+    for model, register in ((ActivityVersion, "業務登録"), (PersonalFileVersion, "ファイル簿")):
+        rows = model.objects.as_of(letter.paper_day).filter(department__in=own).exclude(purpose="")
+        for row in rows.select_related("department").order_by("name"):
+            found.setdefault(row.department, {})[f"{register}「{row.name}」"] = row.purpose
+    return found

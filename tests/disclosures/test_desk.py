@@ -1,0 +1,168 @@
+"""The desk without JavaScript: one transaction a button, what is known filled in, and the name a logged look."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+
+from common.wareki import format_date
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.decisions.services.documents import Found
+from disclosures.desk.bends import BENDS
+from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, OutcomeKind
+from dispatches.models import Mode
+from organization.models import Department, Role
+from organization.permissions import RULES
+from tests.disclosures.factories import PERSON, received, reference
+from tests.disclosures.letters import edited, text, ward
+from tests.disclosures.pages import desk_form
+from tests.disclosures.standing import again
+from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified
+from tests.dispatches import desk as papers
+from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
+from tests.organization.factories import person
+from tests.registry.factories import registered_activity
+from tests.wards import shared
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = pytest.mark.django_db
+PURPOSE = "健康相談に応じるため（見本）"
+SUBMIT = {"number": "8総第1号", "submit_for_approval": "1"}
+FIRST, LAST = (TODAY + timedelta(days) for days in (3, 30))
+BLANKS = {f"blank_{n}": str(value) for n, value in enumerate((FIRST, LAST, "8:30", 17, 3, "110円"), 1)}
+
+
+def answered_request(*found, **given):
+    case = received(TODAY, **given)
+    (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
+    answered(referral, *found, on=TODAY)
+    return again(case)
+
+
+def office():
+    ward()
+    choose()
+    reference(FeeSchedule, sheet_cost=10, payment="窓口で納付")
+    registered_activity(Department.objects.get(name="健康推進課"), name="健康相談", purpose=PURPOSE)
+    people = papers.office()
+    case = answered_request(values={"wished_method": "copy"})
+    return SimpleNamespace(people=people, clerk=browser(people.clerk), head=browser(people.head), case=case)
+
+
+_office, desk = shared(office)
+
+
+def press(client, page, **typed):
+    """Send the form of `page`, a response or a request's desk."""
+    action, values = desk_form(client.get(page.get_absolute_url()) if isinstance(page, DisclosureRequest) else page)
+    return client.post(action, values | typed)
+
+
+def named(page, start):
+    return next(name for name in desk_form(page)[1] if name.startswith(start))
+
+
+def test_the_preview_saves_nothing_and_is_a_look_that_nobody_else_gets(desk):
+    url = desk.case.get_absolute_url()
+    page = desk.clerk.get(url)
+    assert all(words in page.text for words in (PERSON["name"], "全部を開示する", PURPOSE, "業務登録「健康相談」から"))
+    assert [look.purpose for look in desk.case.looks.at_names()] == ["決定通知書の作成"]
+    other = press(desk.clerk, page, kind="refused", reason="見本の理由", preview="1", **BLANKS)
+    assert (other.status_code, "不開示決定通知書" in other.text) == (200, True)
+    assert BLANKS.items() <= desk_form(other)[1].items()
+    assert (desk.case.outcomes.count(), Letter.objects.count(), ExecutionPolicy.objects.count()) == (0, 0, 0)
+    action, values = desk_form(page)
+    for user in (person(Role.AUDITOR), person(Role.CLERK, desk.case.referrals.get().department)):
+        assert PERSON["name"] not in browser(user).get(url).text
+        assert browser(user).post(action, values).status_code == 403
+    assert desk.head.post(action, values).status_code == 403
+
+
+def test_a_refused_button_saves_no_part_and_keeps_what_was_typed(desk):
+    page = desk.clerk.get(desk.case.get_absolute_url())
+    for wrong, words in (
+        ({"number": ""}, "文書番号"),
+        ({"number": PERSON["name"]}, "氏名"),
+        ({"blank_4": "8"}, "開始の時刻より後"),
+        ({"blank_6": ""}, "未記入または誤り"),
+        ({"decided_on": "きのうの夜"}, "決定した日"),
+    ):
+        refused = press(desk.clerk, page, **SUBMIT | BLANKS | wrong)
+        assert (refused.status_code, words in refused.text.split("summary-errors")[1][:900]) == (422, True), wrong
+        assert desk_form(refused)[1]["blank_3"] == "8:30"
+        assert (desk.case.outcomes.count(), Letter.objects.count(), ExecutionPolicy.objects.count()) == (0, 0, 0)
+
+
+def test_the_first_letter_asks_for_the_settings_and_a_later_one_may_depart_from_them(desk):
+    page = desk.clerk.get(desk.case.get_absolute_url())
+    assert press(desk.clerk, page, **SUBMIT | BLANKS).status_code == 303
+    action, values = desk_form(page)
+    with nothing_written():
+        desk.clerk.post(action, values | SUBMIT | BLANKS)
+    second = answered_request(Found(TITLE, 4, [name_withheld()]))
+    page = desk.clerk.get(second.get_absolute_url())
+    changes = {"blank_6": "140", named(page, "line_3"): "北庁舎", named(page, "text_purpose"): "別の目的"}
+    assert press(desk.clerk, page, **SUBMIT | changes).status_code == 303
+    letter = second.letters.get()
+    said = [format_date(OfficeDays().open_day(LAST)), "8時30分から17時まで", "場所　北庁舎", "140円", "全4枚で40円"]
+    assert [words for words in said if words not in text(letter, "execution")] == []
+    assert (letter.outcome.kind, letter.stage, text(letter, "purpose")) == ("partial", "requested", "別の目的")
+    assert ExecutionPolicy.objects.get().postage == 110
+
+
+def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(desk):
+    case, clerk = desk.case, desk.people.clerk
+    press(desk.clerk, case, **SUBMIT | BLANKS)
+    letter, (task,) = case.letters.get(), groups(desk.people.head)["papers_to_approve"].rows
+    page = desk.head.get(task.url)
+    assert [look.purpose for look in case.looks.at_names().filter(user=desk.people.head)] == ["決定通知書の決裁"]
+    with rolled_back():
+        papers.submitted(edited(letter, number="8総第2号"), desk.people)
+        assert (press(desk.head, page).status_code, letter.stage) == (409, "requested")
+    with rolled_back():
+        desk.head.post(reverse("return_dispatch", args=[dispatch_of(letter).pk]), {"reason": "場所を確認"})
+        returned = desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)
+        assert "場所を確認" in returned.text
+        press(desk.clerk, returned, **SUBMIT, **{named(returned, "line_3"): "北庁舎"})
+        assert (letter.stage, "北庁舎" in text(case.letters.get(), "execution")) == ("requested", True)
+    assert press(desk.head, page).status_code == 303
+    assert press(desk.clerk, desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)).status_code == 303
+    (task,) = groups(clerk)["requests_to_finish"].rows
+    assert task.detail == "つぎの処理：開示の実施"
+    page = desk.clerk.get(task.url)
+    assert case.looks.at_names().first().purpose == "決定通知書の表示（開示の実施）"
+    for wrong in ({"retention_years": ""}, {"retention_years": "5", "paid_on": ""}):
+        assert (press(desk.clerk, page, **wrong).status_code, case.executions.count()) == (422, 0)
+    assert press(desk.clerk, page, retention_years="5").status_code == 303
+    execution = case.executions.get()
+    assert (execution.sheets, execution.fee, execution.paid_on, again(case).status) == (3, 30, TODAY, "closed")
+    assert PERSON["name"] not in desk.clerk.get(case.get_absolute_url()).text
+
+
+def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
+    choose(Mode.RECORDED)
+    case = correction()
+    answered(*asked(case))
+    page = press(desk.clerk, case, kind="accepted", preview="1")
+    press(desk.clerk, page, reason="生年月日の誤記を改める。", number="8総第3号")
+    assert press(desk.clerk, case).status_code == 422
+    press(desk.clerk, case, approved_on=TODAY, approver="情報公開課長")
+    assert text(case.letters.get(), "reason") == "生年月日の誤記を改める。"
+    press(desk.clerk, case, none_reason="外部に提供していないため。")
+    press(desk.clerk, case, retention_years="5")
+    assert again(case).status == "closed"
+
+
+def test_only_what_is_possible_now_is_offered_as_unusual(desk):
+    def offered(case, client=desk.clerk):
+        found = client.get(case.get_absolute_url()).context["bends"]
+        assert {client.get(url).status_code for _, _, url in found} <= {200}
+        return {term for _, term, _ in found}
+
+    assert {one.action for one in BENDS} <= RULES.keys()
+    assert {"期限の延長", "回答の差戻し（健康推進課）", "取下げ"} <= offered(desk.case)
+    assert offered(desk.case, browser(person(Role.AUDITOR))) == set()
+    assert "期限の延長" not in offered(received())  # its deadline has passed
+    assert offered(decided(received()).case) == {"通知日の登録（全部開示）", "登録の取消し（全部開示）"}
+    assert "審査請求の受付（不存在）" in offered(notified(kind=OutcomeKind.ABSENT, reason="理由").case)

@@ -100,7 +100,7 @@ class RequestsToFinish(TaskSource):
     def rows(self) -> QuerySet:
         papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
         under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
-        ended = DisclosureRequest.objects.filter(status__in=(RequestStatus.DECIDED, RequestStatus.WITHDRAWN))
+        ended = DisclosureRequest.objects.exclude(status__in=(RequestStatus.OPEN, RequestStatus.CLOSED))
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
         return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
 

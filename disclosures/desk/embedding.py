@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 from django.http import QueryDict
 from django.urls import get_script_prefix, resolve, reverse
 from django.utils.safestring import SafeString
+from django.views import View
 
 from disclosures.cases.steps.progress import Progress
 from disclosures.desk.execution import ExecuteAndCloseView
@@ -47,15 +48,16 @@ def embed(request: SignedInRequest, progress: Progress, button: Button, action: 
     elif letter and letter.kind == LetterKind.DECISION and letter.status == LetterStatus.DRAFT:
         if is_being_written(letter):
             return _letter_step(LetterStep(inner, progress.case, action, letter))
-        if match.url_name != "issue_letter":
+        if match.url_name == "edit_letter":  # outdated, which the page of issue explains
             return embed(request, progress, Button("", reverse("issue_letter", kwargs=match.kwargs)), action)
     about = str(button.fields.get("about", ""))
     if match.url_name == "decide_request" or about.removeprefix(FAMILY).startswith(LetterKind.DECISION):
         return _letter_step(LetterStep(inner, progress.case, action, about=about))
-    view = ExecuteAndCloseView if match.url_name == "execute_disclosure" else getattr(match.func, "view_class", object)
+    view = ExecuteAndCloseView if match.url_name == "execute_disclosure" else getattr(match.func, "view_class", View)
     if button.post or match.url_name == "edit_letter" or not issubclass(view, ServiceFormView):
         return Embedded()
-    response = view.as_view(extra_context={"inline": action})(inner, **match.kwargs)
+    options = vars(match.func)["view_initkwargs"] | {"extra_context": {"inline": action}}
+    response = view.as_view(**options)(inner, **match.kwargs)
     return Embedded(SafeString(response.content.decode()), response.status_code, letter)
 
 

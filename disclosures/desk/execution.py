@@ -6,6 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request
@@ -14,6 +15,8 @@ from disclosures.execution.forms.afterwards import ExecuteDisclosureForm
 from disclosures.execution.services.fees import schedule_on
 from disclosures.execution.views.afterwards import ExecuteDisclosureView
 from disclosures.models import Execution, Method
+
+_UNUSUAL = ("applied_on", "is_late_excused", "waived", "file")
 
 
 class ExecuteAndCloseView(ExecuteDisclosureView):
@@ -30,12 +33,14 @@ class ExecuteAndCloseView(ExecuteDisclosureView):
             fields["sheets"].help_text = "対象文書から。閲覧のときは空欄にします。"
             fields["fee"].help_text = "枚数から計算。送付に要する費用は加算します。" if schedule else ""
         fields["paid_on"].initial = self.today if fields["fee"].initial else None
+        related_rows.prefetch([case], "outcomes", "appeals")
+        usual_years = CloseRequestView(object=case).get_initial()["retention_years"]
         if not (refusals(case) or case.fee_owed) and len(awaited_executions(case)) == 1:
             fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
             fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])
-            years.required, years.initial = False, CloseRequestView(object=case).get_initial()["retention_years"]
+            years.required, years.initial = False, usual_years
             form.optional_notes = form.optional_notes | {"retention_years": "終了するときは必須"}
-        form.SECTIONS = (("申出、減免、PDFの検査", ("applied_on", "is_late_excused", "waived", "file")),)
+        form.SECTIONS = (("申出、減免、PDFの検査", _UNUSUAL),)  # type: ignore[assignment]
         form.opens_all = case.wished_method == Method.ONLINE and not form.offers
         return form
 

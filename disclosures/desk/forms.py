@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, cast
 from zlib import crc32
 
 from django import forms
@@ -11,6 +11,7 @@ from django.forms.boundfield import BoundField
 
 from disclosures.cases.forms.conditional import ConditionalForm
 from disclosures.decisions.forms.deciding import DecideRequestForm
+from disclosures.decisions.outcomes import outcomes_of
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults
@@ -22,6 +23,8 @@ from web.obstacles import Obstacle
 
 ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_")
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
+_UNUSUAL = ("decided_on", "is_as_wished", *(name for _, names in DecideRequestForm.SECTIONS for name in names))
+_AS_BENDS = (OutcomeKind.DISMISSED, OutcomeKind.TRANSFERRED, OutcomeKind.WITHDRAWN)
 _LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
 
 
@@ -40,21 +43,20 @@ class NumberForm(ConditionalForm):
 class DecisionForm(NumberForm, DecideRequestForm):
     """The decision that the departments' answers suggest; all that is unusual is folded away."""
 
-    GROUPS = (("reason", "理由", ("phrase", "reason")), *DecideRequestForm.GROUPS)
-    SECTIONS = (
-        (
-            "決定した日、一部のみの決定など",
-            ("decided_on", *(name for _, names in DecideRequestForm.SECTIONS for name in names)),
-        ),
-    )
+    GROUPS = (("reason", "理由", ("phrase", "reason")),)  # type: ignore[assignment]
+    SECTIONS = (("決定した日、希望への対応、一部のみの決定など", _UNUSUAL),)  # type: ignore[assignment]
 
     def __init__(self, data: object, *, initial: object, case: DisclosureRequest, on: date) -> None:
         super().__init__(data, initial=initial, case=case, on=on)
+        kind = cast(forms.ChoiceField, self.fields["kind"])
+        kind.choices = [one for one in outcomes_of(case).items() if one[0] not in _AS_BENDS]
+        self.fields = {name: one for name, one in self.fields.items() if name not in ("transferred_to", "conferred_on")}
         if case.kind == RequestKind.DISCLOSURE and self.documents:
-            self.fields["kind"].initial = OutcomeKind.FULL if self.partial_needs else OutcomeKind.PARTIAL
+            kind.initial = OutcomeKind.FULL if self.partial_needs else OutcomeKind.PARTIAL
         elif case.kind == RequestKind.DISCLOSURE and is_held_by_nobody(case):
-            self.fields["kind"].initial = OutcomeKind.ABSENT
-        if "is_as_wished" in self.fields and not case.wished_on:  # a day is for the clerk to grant
+            kind.initial = OutcomeKind.ABSENT
+        self.opens_all = case.wished_on is not None  # a wished day is for the clerk to grant
+        if "is_as_wished" in self.fields and not self.opens_all:
             self.fields["is_as_wished"].initial = "yes"
 
 
@@ -75,18 +77,19 @@ class RowsForm(LetterForm):
         words, self.is_new = words_of(letter), is_new
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
-        super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=self.drafted)
+        super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)
         self.fixed_cost = "copy_cost" in words.get("fixed", {})
         self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
         self.asks_settings = known.policy.pk is None and bool(self.blanks)
         self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
+        about = self.drafted.get("text_subject", "") + self.drafted.get("text_documents", "")
         for department, found in self.purposes.items():
             self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
                 label=f"{department.name}の業務またはファイル",
                 required=False,
                 choices=[("", "選択しない"), *((name, name) for name in found)],
-                initial=next(iter(found)) if len(set(found.values())) == 1 else "",
+                initial=defaults.likely_purpose(found, about),
             )
             self.optional_notes = {_PURPOSE: "台帳と異なるとき", f"purpose_{department.pk}": "", **self.optional_notes}
             self.needed -= {_PURPOSE}

@@ -65,7 +65,7 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     now, embedded = current(steps), Embedded()
     key = f"{now.title}{now.button.url}" if now and now.button else ""
     is_stale = request.method == "POST" and (not key or request.GET.get("step") != key)
-    if now and now.button and not (is_stale or connection.is_read_only):
+    if now and now.button and not (is_stale or _is_standby()):
         query = urlencode({"step": key, "letter": request.GET.get("letter", "")}, safe="/")
         embedded = embed(request, progress, now.button, f"{reverse('advance_request', args=[case.pk])}?{query}")
     if request.method == "POST" and (embedded.is_saved or not embedded.html):
@@ -87,6 +87,11 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     return render(request, "disclosures/request.html", context, status=status)  # htmx would not show a 409
 
 
+def _is_standby() -> bool:
+    """There neither a preview can be drafted nor a look be logged."""
+    return bool(getattr(connection, "is_read_only", False))
+
+
 def _with_paper(request: SignedInRequest, progress: Progress, steps: list[Step]) -> list[Step]:
     """With the approval that waits for the user, or the issue that a task has led to, as the next step."""
     drafts = {str(one.pk): one for one in progress.letters if one.status == LetterStatus.DRAFT}
@@ -105,11 +110,11 @@ def _with_paper(request: SignedInRequest, progress: Progress, steps: list[Step])
 
 def _beside(request: SignedInRequest, progress: Progress, embedded: Embedded, step: Step | None) -> dict[str, object]:
     """The letter of the step; else one that is under way, or the decision's until the closing. A logged look."""
-    if "view_letter" not in progress.may or connection.is_read_only:
+    if "view_letter" not in progress.may or _is_standby():
         return {}
     is_decided = progress.case.status == RequestStatus.DECIDED
     told = [one for one in progress.letters if is_decided and one.kind == LetterKind.DECISION]
-    told = [one for one in told if one.stage == Status.SENT and not one.outcome.is_removed]
+    told = [one for one in told if one.stage == Status.SENT and one.outcome in progress.outcomes]
     letter = embedded.letter or next(reversed(told + [one for one in progress.letters if one.stage in UNDER_WAY]), None)
     if embedded.is_letter_step:
         return {"has_paper": True, "letter": embedded.letter, "paper": embedded.paper, "why": embedded.why}
@@ -117,6 +122,6 @@ def _beside(request: SignedInRequest, progress: Progress, embedded: Embedded, st
         return {}
     if embedded.letter is None:  # the pages of approval and issue log their own
         title = step.title.partition("（")[0] if step else "処理の経過"
-        letter.opened_words = open_letter(letter, purpose=f"表示（{title}）", actor=request.user)
+        vars(letter)["opened_words"] = open_letter(letter, purpose=f"表示（{title}）", actor=request.user)
     paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
     return {"has_paper": True, "letter": letter, "paper": paper}

@@ -1,6 +1,7 @@
 """What a letter that discloses need not be told again: the office's settings, and the purposes in the registers."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 
 from common.formfields import WholeDateField
@@ -77,3 +78,9 @@ def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
         for row in rows.select_related("department").order_by("name"):
             found.setdefault(row.department, {})[f"{register}「{row.name}」"] = row.purpose
     return found
+
+
+def likely_purpose(found: Mapping[str, str], about: str) -> str:
+    """The only one of a department's, or the only one that `about` mentions; empty where that would be a guess."""
+    named = [name for name in found if re.split("「|」|（|に関する", name)[1] in about] or list(found)
+    return named[0] if len({found[name] for name in named}) == 1 else ""

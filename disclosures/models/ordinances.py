@@ -71,10 +71,13 @@ class ExecutionPolicy(TrackedModel):
     """開示の実施の設定: what every letter offers (令第24条第1項). One row; what is empty is asked for at the desk."""
 
     MOST_DAYS = 365
-    _DAYS = {"null": True, "blank": True, "validators": [MaxValueValidator(MOST_DAYS)]}
 
-    first_day = models.PositiveSmallIntegerField("実施できる最初の日（書類の日付からの日数）", **_DAYS)
-    last_day = models.PositiveSmallIntegerField("実施できる最後の日（書類の日付からの日数）", **_DAYS)
+    first_day = models.PositiveSmallIntegerField(
+        "実施できる最初の日（書類の日付からの日数）", null=True, blank=True, validators=[MaxValueValidator(MOST_DAYS)]
+    )
+    last_day = models.PositiveSmallIntegerField(
+        "実施できる最後の日（書類の日付からの日数）", null=True, blank=True, validators=[MaxValueValidator(MOST_DAYS)]
+    )
     opens = models.CharField("開始の時刻", max_length=10, blank=True, help_text="例：8時30分")
     closes = models.CharField("終了の時刻", max_length=10, blank=True, help_text="例：17時")
     place = models.CharField("場所", max_length=200, blank=True, help_text="空欄の場合は、庁舎と担当課の名称です。")

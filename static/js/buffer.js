@@ -156,8 +156,8 @@ const watch = (form, seen) => {
   else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);
 };
-const watchAll = (seen = []) =>
-  document.querySelectorAll("form[data-guard]:not([data-autosave-url]):has(textarea)").forEach((form) => watch(form, seen));
+const UNWATCHED = `form[data-guard]:not([data-autosave-url], :has([name=${FIELD}])):has(textarea)`;
+const watchAll = (seen = []) => document.querySelectorAll(UNWATCHED).forEach((form) => watch(form, seen));
 watchAll();
 // A page that was updated in place has a new form.
 document.querySelector("main")?.addEventListener("htmx:afterSettle", ({ target }) => target.id === "main" && watchAll());

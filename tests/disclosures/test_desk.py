@@ -45,6 +45,7 @@ def office():
     choose()
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付")
     registered_activity(Department.objects.get(name="健康推進課"), name="健康相談", purpose=PURPOSE)
+    registered_activity(Department.objects.get(name="健康推進課"), name="予防接種に関する業務", purpose="接種のため")
     people = papers.office()
     case = answered_request(values={"wished_method": "copy"})
     return SimpleNamespace(people=people, clerk=browser(people.clerk), head=browser(people.head), case=case)
@@ -107,6 +108,7 @@ def test_the_first_letter_asks_for_the_settings_and_a_later_one_may_depart_from_
     letter = second.letters.get()
     said = [format_date(OfficeDays().open_day(LAST)), "8時30分から17時まで", "場所　北庁舎", "140円", "全4枚で40円"]
     assert [words for words in said if words not in text(letter, "execution")] == []
+    assert text(letter, "execution").startswith("・実施できる方法　閲覧、写しの交付または写しの送付\n")
     assert (letter.outcome.kind, letter.stage, text(letter, "purpose")) == ("partial", "requested", "別の目的")
     assert ExecutionPolicy.objects.get().postage == 110
 

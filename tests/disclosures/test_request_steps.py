@@ -194,7 +194,7 @@ def test_the_form_says_beforehand_that_a_partial_disclosure_needs_documents():
     case, office = received(), signed_in(Role.OFFICE)
     url, editor = (reverse(name, args=[case.pk]) for name in ("decide_request", "edit_documents"))
     page = office.get(url)
-    assert f'<a href="{editor}?then=decide">対象文書を入力' in page.text
+    assert f'<a href="{editor}">対象文書を入力' in page.text
     assert [one.data["value"] for one in page.context["form"]["kind"] if one.data["attrs"]["disabled"]] == ["partial"]
     case = documented(case, Found("相談票", 1, [name_withheld()]))
     assert "disabled" not in str(office.get(url).context["form"]["kind"])

@@ -111,7 +111,7 @@ class WardOffice:
         shown.wait_for_load_state("networkidle")
         shown.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
         path = album / f"{name}.webp"
-        path.write_bytes(shown.screenshot())
+        path.write_bytes(shown.screenshot(caret="initial"))  # hiding it leaves a style attribute, which the CSP refuses
         pictures.lighten(path)
         if at:
             shown.close()

@@ -57,10 +57,12 @@ class Office:
     def paper(self, fill, *, sends_later=False):
         """From the step's button to the issued paper. Without approval: three loads (editor, proof, result)."""
         number, before = next(self.numbers), (self.clerk.loads, self.head.loads)
-        self.press()
+        is_at_desk = self.primary.endswith("決裁依頼")
+        if not is_at_desk:
+            self.press()
         field(self.page, "文書番号").fill(f"見本第{number}号")
         fill(self.page)
-        self.clerk.next("保存して決裁依頼")
+        self.clerk.next(self.primary if is_at_desk else "保存して決裁依頼")
         expect(self.page.locator(".messages")).to_contain_text("決裁を依頼しました")
         self.look(self.page, f"{number}-waiting")
         self.follow_notice(self.head, "kokai-kacho")
@@ -72,7 +74,7 @@ class Office:
             self.page.get_by_label("送付は後で登録する").check()
         self.look(self.page, f"{number}-issue")
         self.clerk.next("発出")
-        assert (self.clerk.loads - before[0], self.head.loads - before[1]) == (3 + 1, 2)
+        assert (self.clerk.loads - before[0], self.head.loads - before[1]) == (2 if is_at_desk else 3 + 1, 2)
         self.ward.settle()
         dispatch = Dispatch.objects.latest("pk")
         pdf = self.page.request.get(dispatch.paper_kind.url(dispatch, f"print_{dispatch.kind}")).body()
@@ -85,7 +87,7 @@ def fill_letter(page):
     for box in page.locator("main textarea:visible").all():
         box.fill(box.input_value().replace(TO_FILL, "見本") or "見本")
     for box, value in zip(
-        page.locator("main [name^=blank_]").all(), (DAY, DAY, "9", "17時", "3", "110円"), strict=False
+        page.locator("main [name^=blank_]:visible").all(), (DAY, DAY, "9", "17時", "3", "110円"), strict=False
     ):
         box.fill(value)
 
@@ -97,11 +99,11 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     office = Office(ward, "request")
     page, walk = office.page, office.clerk
 
-    def letters_until(label):
-        while (button := office.primary) != label:
-            assert button.endswith("を作成"), button
+    def letters_until(step):
+        while office.primary.endswith(("を作成", "決裁依頼")):
             office.paper(fill_letter)
             walk.next("対応の手順に戻る")
+        expect(page.locator("[aria-current=step] strong").first).to_have_text(step)
 
     walk.start("請求を受付")
     field(page, "請求者の区分").select_option("法定代理人（未成年者）")
@@ -111,44 +113,36 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     page.get_by_role("textbox", name="作成").nth(1).fill(DAY)
     walk.next("受付")
     address, title = page.url, heading(page).inner_text()
-    walk.next("所管課に照会")
     field(page, "照会する課1").select_option("健康推進課")
     field(page, "照会する課2").select_option("学校教育支援センター")
     walk.next("照会")
     for username, document in (("suishin-tanto", "健康相談票（見本）"), ("shien-tanto", "教育相談の記録（見本）")):
         answer(ward.window(username), title, document)
     page.reload()
-    walk.next("決定を入力")
-    page.get_by_label("部分開示", exact=True).check()
-    walk.next("決定して通知書を作成")
-    page.goto(address)
     office.paper(fill_letter)
     walk.next("対応の手順に戻る")
     case = DisclosureRequest.objects.latest("pk")
     assert case.outcomes.get().notified_on is None
-    letters_until("実施を登録")
+    letters_until("開示の実施")
     assert case.outcomes.get().notified_on == TODAY
 
-    request.hand_out(page)
+    request.hand_out(page, years="")
     page.goto(reverse("file_appeal", args=[case.pk, case.outcomes.get().pk]))
     field(page, "審査庁").select_option(label="練馬区教育委員会")
     field(page, "審査請求の趣旨").fill("不開示とされた部分の開示を求める。")
     office.press()
-    letters_until("答申を登録")
+    letters_until("審査会の答申")
     office.press()
-    office.press()
-    letters_until("裁決を入力")
-    office.press()
+    letters_until("裁決")
     page.get_by_label("一部認容", exact=True).check()
     page.locator("[name=reason]").fill("相談員の氏名は、職務の遂行に係る情報であり、不開示情報に当たらない。")
     office.press()
-    letters_until("決定を入力")
-    office.press()
+    letters_until("裁決に基づく決定")
     page.get_by_label("部分開示", exact=True).check()
     page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名")
     office.press()
     page.goto(address)
-    letters_until("請求を終了")  # the execution of today counts as that of the new decision too
+    letters_until("終了")  # the execution of today counts as that of the new decision too
     assert "裁決" in office.texts[-1]
     assert "相談員の氏名" in office.texts[-1]
     page.goto(reverse("dispatch_list"))

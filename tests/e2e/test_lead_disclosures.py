@@ -82,9 +82,9 @@ def test_an_ordinary_disclosure_takes_sixteen_pages_and_its_letter_one_typed_fie
 
     office.goto("/")
     clerk.start(title)
-    field(office, "健康推進課の業務またはファイル").select_option("業務登録「健康相談（見本）」")
     field(office, "文書番号").fill("8総第2号")
-    expect(office.locator("#paper")).to_contain_text(PURPOSE)
+    office.keyboard.press("Tab")
+    expect(office.locator("#paper")).to_contain_text("8総第2号")
     ward.picture(office, "office-request")
     office.get_by_text("事情が変わったとき").click()
     expect(office.get_by_role("link", name="期限までに決定できない")).to_be_visible()

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from disclosures.appeals.decisions import in_force
-from disclosures.cases.steps.progress import TO_LETTER, Progress, day_text
+from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.decisions.outcomes import words_of
 from disclosures.decisions.services.deciding import waits
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
@@ -137,7 +137,7 @@ def decision(progress: Progress) -> Iterator[Step]:
     step = Step(
         title,
         note=f"{day_text(case.due_on)}まで" if case.due_on else "",
-        button=progress.button("決定を入力", "decide_request", then=TO_LETTER),
+        button=progress.button("決定を入力", "decide_request"),
         due=case.due_on,
     )
     is_untold = any(row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN for row in progress.outcomes)

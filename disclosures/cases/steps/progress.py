@@ -19,7 +19,7 @@ from organization.municipality import organ_name
 from web.steps import Button, Link, Step
 
 # `?then=…` on a form's URL: go on to the next step instead of back to the request.
-TO_DECISION, TO_LETTER, TO_EDITOR, TO_ISSUE = "decide", "letter", "edit", "issue"
+TO_EDITOR, TO_ISSUE = "edit", "issue"
 
 
 def day_text(day: date) -> str:

@@ -9,7 +9,6 @@ from common.wareki import format_date
 from disclosures.cases import special_rules
 from disclosures.cases.forms.parts import DayForm, RemovalForm
 from disclosures.cases.holders import Holders
-from disclosures.cases.steps.progress import TO_DECISION, TO_ISSUE, TO_LETTER
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import DayFormView, RowFormView
 from disclosures.decisions.forms.deciding import DecideRequestForm, WithdrawRequestForm
@@ -18,11 +17,8 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services import deciding as services
 from disclosures.decisions.services import documents
 from disclosures.kinds import RequestKind
-from disclosures.letters import services as letters
-from disclosures.models import RequestStatus
 from disclosures.requesters.services import representation
 from disclosures.requesters.views.reading import documents_shown
-from web.refusals import refusals_as_message
 
 NOTHING_HELD = "照会した課は全て、保有していないと回答しています。"
 
@@ -35,35 +31,14 @@ class EditDocumentsView(RequestFormView):
     template_name = "disclosures/edit_documents.html"
     context_object_name = "case"
 
-    def get_back_url(self) -> str:
-        if self.then != TO_DECISION:
-            return super().get_back_url()
-        return f"{reverse('decide_request', args=[self.object.pk])}?then={TO_LETTER}"
-
-    def get_next_url(self, result: Any) -> Any:
-        """Deleting the last undecided document can leave nothing to decide."""
-        return self.get_back_url() if result.status == RequestStatus.OPEN else result
-
 
 class DecideRequestView(RequestFormView):
     form_class = DecideRequestForm
     form_takes = {"case": "object", "on": "today"}
     service = services.decide_request
-    heading = "決定"
+    heading = submit_label = "決定"
     template_name = "disclosures/decide_request.html"
     context_object_name = "case"
-
-    @property
-    def submit_label(self) -> str:  # type: ignore[override]
-        return "決定して通知書を作成" if self.then == TO_LETTER else "決定"
-
-    def get_next_url(self, result: Any) -> Any:
-        """The decision is saved also where its letter cannot be drafted."""
-        if self.then == TO_LETTER:
-            with refusals_as_message(self.request):
-                letter = letters.draft_first_notice(result, on=self.today, actor=self.user)
-                return f"{reverse('edit_letter', args=[letter.case_id, letter.pk])}?then={TO_ISSUE}"
-        return super().get_next_url(result)
 
     def perform(self, form: Any) -> Any:
         outcome, due_on = super().perform(form), self.object.due_on
@@ -79,7 +54,7 @@ class DecideRequestView(RequestFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if self._nothing_held() else []
         return {
-            "documents_url": f"{reverse('edit_documents', args=[self.object.pk])}?then={TO_DECISION}",
+            "documents_url": reverse("edit_documents", args=[self.object.pk]),
             "waits": services.waits(self.object, self.today),
             "special_notes": [*absent, *special_rules.notes(self.object, Holders(self.object).bodies())],
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),

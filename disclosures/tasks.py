@@ -1,7 +1,7 @@
 """What waits of 開示等請求. A request is named by its number alone."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from functools import cached_property
 from typing import Any
 
@@ -95,12 +95,14 @@ class RequestsToFinish(TaskSource):
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
     actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
-    ordering = ["fiscal_year", "serial"]
+    ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
 
     def rows(self) -> QuerySet:
         papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
         under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
         ended = DisclosureRequest.objects.exclude(status__in=(RequestStatus.OPEN, RequestStatus.CLOSED))
+        # Former registers hold withdrawals that nobody closed.
+        ended = ended.filter(Q(status=RequestStatus.DECIDED) | Q(received_on__gte=self.day - timedelta(days=365)))
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
         return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
 

@@ -31,11 +31,9 @@ def first_letter(ward, department):
     answered(referral, Found(TITLE, 2, [name_withheld(WITHHELD)]), on=TODAY)
     page = ward.window("kokai-tanto", java_script_enabled=False)
     page.goto(case.get_absolute_url())
-    ward.picture(page, "TMP-first")
     request.fill_first_letter(page)
     request.press(page, "決定して決裁依頼")
     expect(page.locator("#paper")).to_contain_text(WITHHELD)
-    ward.picture(page, "TMP-waiting")
     page.close()
 
 
@@ -67,7 +65,6 @@ def test_an_ordinary_disclosure_takes_sixteen_pages_and_its_letter_one_typed_fie
     field(office, "照会する課").select_option("健康推進課")
     field(office, "求める開示の実施の方法").select_option("写しの交付（窓口）")
     clerk.next("受付")
-    ward.picture(office, "TMP-received")
     address, title = office.url, heading(office).inner_text()
     number = title.split()[0]
 
@@ -88,26 +85,20 @@ def test_an_ordinary_disclosure_takes_sixteen_pages_and_its_letter_one_typed_fie
     ward.picture(office, "office-request")
     office.get_by_text("事情が変わったとき").click()
     expect(office.get_by_role("link", name="期限までに決定できない")).to_be_visible()
-    ward.picture(office, "TMP-bends")
     clerk.next("決定して決裁依頼")
 
     visit(head, "決裁")
     expect(head.page.locator("#paper")).to_contain_text("8総第2号")
-    ward.picture(head.page, "TMP-head")
     head.next("決裁")
 
     visit(clerk, "発出")
-    ward.picture(office, "TMP-issue")
     clerk.next("発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "9時から17時まで", "110円", "全3枚で30円", "審査請求")
     assert [words for words in said if fold(words) not in notice] == []
 
     visit(clerk, "対応")
-    ward.picture(office, "TMP-execute")
     request.hand_out(office)
-    ward.picture(office, "TMP-closed")
-    print([walk.visited for walk in walks])
     assert sum(walk.loads for walk in walks) <= 16, [walk.visited for walk in walks]
     assert ward.window("hoiku-tanto").goto(address).status == 404
 

@@ -2,9 +2,10 @@
 
 from copy import copy
 from dataclasses import dataclass
+from typing import cast
 from urllib.parse import urlsplit
 
-from django.http import QueryDict
+from django.http import HttpResponse, QueryDict
 from django.urls import get_script_prefix, resolve, reverse
 from django.utils.safestring import SafeString
 from django.views import View
@@ -29,6 +30,7 @@ class Embedded:
     is_letter_step: bool = False
     paper: str = ""
     why: str = ""
+    leads_to: str = ""
 
     @property
     def is_saved(self) -> bool:
@@ -57,8 +59,11 @@ def embed(request: SignedInRequest, progress: Progress, button: Button, action: 
     if button.post or match.url_name == "edit_letter" or not issubclass(view, ServiceFormView):
         return Embedded()
     options = vars(match.func)["view_initkwargs"] | {"extra_context": {"inline": action}}
-    response = view.as_view(**options)(inner, **match.kwargs)
-    return Embedded(SafeString(response.content.decode()), response.status_code, letter)
+    response = cast(HttpResponse, view.as_view(**options)(inner, **match.kwargs))
+    # Only a request's one decision stays beside the desk once it is issued. Any other letter is printed from its page.
+    is_only = not progress.is_open and len(progress.subjects(LetterKind.DECISION)) == 1
+    leads_to = response.get("Location", "") if letter and not (is_only and letter.kind == LetterKind.DECISION) else ""
+    return Embedded(SafeString(response.text), response.status_code, letter, leads_to=leads_to)
 
 
 def _letter_step(step: LetterStep) -> Embedded:

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
+from common.views import go_to
 from disclosures.cases import related_rows
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.handling import answering
@@ -68,6 +69,8 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     if now and now.button and not (is_stale or _is_standby()):
         query = urlencode({"step": key, "letter": request.GET.get("letter", "")}, safe="/")
         embedded = embed(request, progress, now.button, f"{reverse('advance_request', args=[case.pk])}?{query}")
+    if embedded.leads_to:
+        return go_to(request, embedded.leads_to)
     if request.method == "POST" and (embedded.is_saved or not embedded.html):
         if not embedded.is_saved:
             messages.error(request, _MOVED_ON)

@@ -10,12 +10,12 @@ from common.wareki import format_date
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.decisions.services.documents import Found
 from disclosures.desk.bends import BENDS
-from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, OutcomeKind
+from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, LetterKind, OutcomeKind
 from dispatches.models import Mode
 from organization.models import Department, Role
 from organization.permissions import RULES
 from tests.disclosures.factories import PERSON, received, reference
-from tests.disclosures.letters import edited, text, ward
+from tests.disclosures.letters import drafted, edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified
@@ -154,6 +154,12 @@ def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
     press(desk.clerk, case, none_reason="外部に提供していないため。")
     press(desk.clerk, case, retention_years="5")
     assert again(case).status == "closed"
+
+
+def test_another_letter_is_issued_there_and_printed_from_its_own_page(desk):
+    choose(Mode.NONE)
+    letter = edited(drafted(on_the_way(LetterKind.EXTENSION), LetterKind.EXTENSION))
+    assert press(desk.clerk, letter.case)["Location"] == letter.get_absolute_url()
 
 
 def test_only_what_is_possible_now_is_offered_as_unusual(desk):

@@ -1,21 +1,23 @@
 """What waits of 開示等請求. A request is named by its number alone."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from functools import cached_property
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from disclosures.appeals.rules import not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
+from disclosures.cases.open_points import DONE, WAITS, with_waits
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.notices import deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
@@ -24,10 +26,14 @@ from disclosures.models import (
     CopyState,
     DisclosureRequest,
     Document,
+    Execution,
+    Letter,
+    Outcome,
     Referral,
     RequestStatus,
 )
 from disclosures.redaction.drafts import Draft
+from dispatches.models import Dispatch, Status
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import awaited, current
@@ -85,6 +91,33 @@ class RequestsToDecide(OnOfficeDays):
         asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
         return self.entry(row, title=title, departments=asked)
+
+
+@register
+class RequestsToFinish(TaskSource):
+    """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
+
+    code, title, order = "requests_to_finish", "決定後の開示等請求", 22
+    actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
+    ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
+
+    def rows(self) -> QuerySet:
+        papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
+        under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
+        ended = DisclosureRequest.objects.exclude(status__in=(RequestStatus.OPEN, RequestStatus.CLOSED))
+        # Former registers hold withdrawals that nobody closed.
+        ended = ended.filter(Q(status=RequestStatus.DECIDED) | Q(received_on__gte=self.day - timedelta(days=365)))
+        appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
+        return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, case__authority_lost_on=None)
+        owed = shown.exclude(pk__in=Execution.objects.standing().values("outcome"))
+        return super().read(with_waits(rows).annotate(awaits_execution=Exists(owed)))
+
+    def task(self, row: Any) -> Task:
+        step = "開示の実施" if row.waits_for == DONE and row.awaits_execution else WAITS[row.waits_for]
+        return self.line(row, detail=f"つぎの処理：{step}")
 
 
 @register
@@ -150,7 +183,8 @@ class ReferralsToAnswer(OnOfficeDays):
     queryset = Referral.objects.standing().filter(answered_on=None)
 
     def task(self, row: Referral) -> Task:
-        return self.line(row, state=("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち"))
+        state = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
+        return self.line(row, state=state, step_url=reverse("answer_referral", args=[row.pk]))
 
 
 register(RemediesToRecord)

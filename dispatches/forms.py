@@ -66,8 +66,10 @@ class SendingForm(StepForm):
 
     sent_on = _day("送付日")
 
-    def __init__(self, *args: Any, ways: Sequence[str], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, ways: Sequence[str], asks: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if asks:
+            self.fields["was_sent"] = forms.BooleanField(label="この書類は、変更前の内容のまま既に送付している")
         self.fields["way"] = _way(ways)
 
 

@@ -92,6 +92,10 @@ class PaperKind:
         """Of a draft. A kind that stores the snapshot in its own row overrides this and `refresh_url`."""
         return changes(dispatch.made_from, self.facts(row), dispatch.key) if dispatch.made_from else []
 
+    def changes_since_issue(self, row: Any) -> list[ChangedFact]:
+        """Of an issued paper: what speaks against sending it now."""
+        return []
+
     def take_facts(self, row: Any, on: date, actor: Actor) -> None:
         """Save the present facts into the locked draft, and keep what a person wrote."""
 

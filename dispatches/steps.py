@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from dispatches import kinds
 from dispatches.models import Approval, Mode, Status, approval_mode
+from dispatches.services.approvals import LAPSED, present_stage
 from dispatches.services.rows import of_draft
 from web.steps import Button, Link, Step
 
@@ -32,6 +33,9 @@ def paper_step(
     step: Step, stage: str, dispatch: int | None, *, paper: str, url: str, issue_url: str, verb: str = "発出"
 ) -> Step:
     """`step` for a paper in a stage of UNDER_WAY. Without `issue_url` the reader only watches."""
+    if present_stage(stage, dispatch) == LAPSED:
+        button = Button("変更された内容を確認", issue_url) if issue_url else None
+        return replace(step, note=f"{step.note}宛先または内容が変わったため、決裁は無効です。", button=button)
     if stage == Approval.REQUESTED:
         links = [Link(f"{paper}を表示", issue_url)] if issue_url else []
         return replace(step, note=f"{step.note}決裁待ちです。", links=[*links, *step.links], button=None)

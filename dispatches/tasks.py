@@ -45,6 +45,7 @@ class PapersToSend(Dispatches):
         Q(status=Status.DRAFT, approval=Approval.APPROVED)
         | Q(status__in=(Status.DRAFT, *IN_FORCE), approval__in=(Approval.RETURNED, Approval.OWED))
         | Q(status=Status.ISSUED)
+        | Q(status=Status.DRAFT, approval="") & ~Q(digest="")  # its approval has lapsed
     )
 
     def own_rows(self) -> QuerySet:
@@ -60,8 +61,8 @@ class PapersToSend(Dispatches):
             state, button, url = ("waiting", "未送付"), "送付を登録", reverse("record_sending", args=[row.pk])
         else:
             state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
-        if mark:
-            button, url = "確認", row.get_absolute_url()
+        if mark or row.stage == Status.DRAFT:
+            state, button, url = ("returned", "要確認" if mark else "決裁無効"), "確認", row.get_absolute_url()
         return Task(row.title, url, mark, state, button=button)
 
 

@@ -50,9 +50,9 @@ class StalePage(DomainError):
 
     words = "この画面を開いた後に、内容が変わりました。操作は未実行です。最新の内容を確認して、再度操作してください。"
 
-    def __init__(self, changes: Sequence[object] = ()) -> None:
-        self.changes = changes
-        super().__init__(self.words)
+    def __init__(self, changes: Sequence[object] = (), refusal: str = "") -> None:
+        self.changes, self.may_repeat = changes, not refusal
+        super().__init__(refusal or self.words)
 
 
 def in_words(row: models.Model, refusal: IntegrityError) -> Exception:

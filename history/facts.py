@@ -21,6 +21,7 @@ from history.errors import DomainError
 
 Snapshot = dict[str, list[str]]  # by name: the label, and the value or its digest
 REFRESH = "最新の内容を反映"  # the label of the button that takes the new facts
+_MOST_NAMED = 8
 
 
 @dataclass(frozen=True)
@@ -44,8 +45,11 @@ class ChangedFact:
 class FactsChanged(DomainError):
     """The message has the labels only, because it may be stored in a cookie or a log."""
 
+    found: Sequence[ChangedFact] = ()
+
     def __init__(self, found: Iterable[ChangedFact], way_out: str = f"「{REFRESH}」を押してください。") -> None:
-        super().__init__(f"{summary(found)}{way_out}")
+        self.found = list(found)
+        super().__init__(f"{summary(self.found)}{way_out}")
 
 
 def snapshot(facts: Iterable[Fact], key: CaseKey | None = None) -> Snapshot:
@@ -71,7 +75,8 @@ def changes(
 
 def summary(found: Iterable[ChangedFact]) -> str:
     """One sentence without values, for a task, a notification or a refusal."""
-    return f"作成した後に、{'、'.join(dict.fromkeys(one.label for one in found))}が変わりました。"
+    labels = list(dict.fromkeys(one.label for one in found))
+    return f"作成した後に、{'、'.join(labels[:_MOST_NAMED])}{'など' if labels[_MOST_NAMED:] else ''}が変わりました。"
 
 
 def require_unchanged(found: Sequence[ChangedFact]) -> None:

@@ -4,12 +4,14 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
-from django.urls import reverse_lazy
+from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Value
+from django.db.models.functions import Cast, Concat
+from django.urls import reverse, reverse_lazy
 
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.duties.standing import Duties, may_owe, owing
-from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus
+from incidents.models import Incident, IncidentStatus, Spread, SpreadAnswer, SpreadStatus, YearlyTable
+from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 
@@ -88,6 +90,31 @@ class OwnIncidents(Incidents):
     code, title, order = "own_incidents", "対応中の事故", 12
     actions, except_roles = ("edit_timeline",), [Role.OFFICE]
     list_url = reverse_lazy("incident_list", query={"todo": TO_FINISH})
+
+
+@register
+class OutdatedTables(TaskSource):
+    """Settled by correcting the table."""
+
+    code, title, order = "yearly_tables", "現在の記録と異なる年度別一覧", 123
+    actions, counted_in, button = ("edit_yearly_table",), "incident_list", "確認"
+    is_computed, memo = True, code
+
+    def rows(self) -> QuerySet:
+        """Only those are compared of whose year an incident was written since."""
+        year, trail = OuterRef(OuterRef("fiscal_year")), Incident.history
+        span = Cast(year, CharField()), Concat(Cast(year + 1, CharField()), Value("-04"))
+        saved = YearlyTable.history.filter(id=OuterRef(OuterRef("pk"))).order_by("-history_id").values("history_date")
+        of_year = trail.filter(id=OuterRef("id"), occurred_on__start__gte=span[0], occurred_on__start__lt=span[1])
+        since = trail.filter(Exists(of_year), history_date__gt=saved[:1])
+        return YearlyTable.objects.filter(Exists(since), printed__isnull=False)
+
+    def read(self, rows: QuerySet) -> list[YearlyTable]:
+        return [row for row in rows if row.printed["rows"] != as_it_stands(row)["rows"]]
+
+    def task(self, row: YearlyTable) -> Task:
+        url = reverse("incident_year", query={"year": row.fiscal_year})
+        return Task(str(row), url, "公表した後に、事故の内容が変わりました。", ("submitted", "公表中"))
 
 
 @register

@@ -29,7 +29,11 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
 
 def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Difference]:
     """Every place at which two states of a report differ."""
-    old, new = dict(_places(before)), dict(_places(after))
+    return between(dict(places(before)), dict(places(after)))
+
+
+def between(old: Mapping[str, str], new: Mapping[str, str]) -> list[Difference]:
+    """The same for their `places`."""
     return [
         Difference(place, old.get(place, NOTHING), new.get(place, NOTHING))
         for place in dict.fromkeys([*old, *new])
@@ -37,7 +41,7 @@ def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Dif
     ]
 
 
-def _places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """(Where, what it says) of everything that comes from the registers."""
     carried = values.get("carried_over", {})
     for code, number in values["figures"].items():

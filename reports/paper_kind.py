@@ -8,13 +8,13 @@ from django.utils import timezone
 
 from dispatches.kinds import Description, Options, PaperKind
 from dispatches.models import Dispatch
-from history.facts import Fact
+from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from organization.municipality import organ_name
 from reports import sheets
+from reports.corrections import between, places
 from reports.models import AnnualReport
 from reports.services import annual
-from reports.texts import FIGURES, figure_words
 
 
 class AnnualReports(PaperKind):
@@ -42,8 +42,12 @@ class AnnualReports(PaperKind):
 
     def facts(self, row: AnnualReport) -> list[Fact]:
         """They say what changed; the page is always that of the present registers."""
-        figures = sheets.values(row)["figures"]
-        return [Fact(code, label, figure_words(figures.get(code), unit)) for label, (code, unit) in FIGURES.items()]
+        return [Fact(place, place, words) for place, words in places(sheets.values(row))]
+
+    def changes(self, row: AnnualReport, dispatch: Dispatch) -> list[ChangedFact]:
+        """Also a row of a table that has come or gone."""
+        found = between(dict(old.values()), dict(places(sheets.values(row)))) if (old := dispatch.made_from) else []
+        return [ChangedFact(one.label, one.before, one.after) for one in found]
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         annual.require_ready(row.fiscal_year, options.get("remark", ""), on, actor)

@@ -17,6 +17,7 @@ from django.utils.text import Truncator
 from history import changes
 from history.dependants import Relation, with_parts
 from history.errors import StalePage
+from history.facts import FactsChanged
 from history.links import Link
 from history.sealed import STAND_IN, HoldsSealed
 from organization import rules
@@ -64,7 +65,7 @@ def check(request: HttpRequest, rows: Iterable[Model]) -> None:
 
 @contextmanager
 def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]]) -> Iterator[None]:
-    """Around a service: roll it back and raise StalePage if somebody wrote before it had its locks.
+    """Around a service: roll it back and raise StalePage if facts differ, or somebody wrote before it had its locks.
 
     The check comes last, under the locks that the service took in its own order. It does not see the service's
     writes, which get their links at the commit.
@@ -74,7 +75,10 @@ def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]]) -> Iter
         return
     rows = list(get_rows())
     with transaction.atomic():
-        yield
+        try:
+            yield
+        except FactsChanged as changed:
+            raise StalePage([one for one in changed.found if one.before or one.after], str(changed)) from changed
         check(request, rows)
 
 

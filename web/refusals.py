@@ -1,15 +1,17 @@
 """The two ways to show what a service refuses: in the form that was sent, or as a message on the next page."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.forms import BaseForm
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 
+from common.views import go_to
 from history import conflicts
 from history.errors import DomainError, StaleEdit
+from history.facts import ChangedFact, summary
 
 
 @contextmanager
@@ -32,3 +34,11 @@ def refusals_as_message(request: HttpRequest) -> Iterator[None]:
         messages.error(request, str(refusal))
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
+
+
+def refuse_output(request: HttpRequest, found: Sequence[ChangedFact], back: str) -> HttpResponse | None:
+    """Instead of a file whose facts differ, a redirect to the page that shows them; None where nothing differs."""
+    if not found:
+        return None
+    messages.error(request, f"{summary(found)}最新の内容にしてから、出力してください。")
+    return go_to(request, back)

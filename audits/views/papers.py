@@ -12,10 +12,13 @@ from audits.services import papers as services
 from audits.sheets import CODE
 from audits.views.base import LIST_PAGE
 from common.views import go_to
+from dispatches import kinds
+from dispatches.services.approvals import Standing
 from dispatches.views.mixins import IssueMixin
 from organization import rules
 from web.editing import ServiceFormView
 from web.forms import ReasonForm
+from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
 
 _ACTIONS = ["edit_audit_paper", "issue_audit_paper", "drop_audit_paper"]
@@ -51,7 +54,8 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     paper = _find(request, "print_audit_paper", pk)
     if paper.file_id:
         return go_to(request, "download_file", pk=paper.file_id)
-    return sheet_pdf(request, CODE, paper, f"audit-paper-{pk}")
+    refusal = refuse_output(request, Standing.of(kinds.get(paper.PAPER_KIND), paper).changes, paper.get_absolute_url())
+    return refusal or sheet_pdf(request, CODE, paper, f"audit-paper-{pk}")
 
 
 class PaperFormView(ServiceFormView):

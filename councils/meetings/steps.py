@@ -21,7 +21,7 @@ from councils.models import Convocation, Meeting, MeetingStatus, Minutes, Minute
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
-from councils.papers.readiness import distribution_obstacles, outdated_agenda, unnumbered
+from councils.papers.readiness import distribution_obstacles, outdated_contents, unnumbered
 from dispatches.models import Dispatch, Mode, Status, approval_mode
 from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from notices.models import JobState
@@ -68,6 +68,14 @@ class MeetingSteps:
             notice.meeting = self.meeting
         return notice
 
+    @cached_property
+    def outdated(self) -> list[Obstacle]:
+        """What differs from the present facts, the agenda first."""
+        return outdated_contents(self.meeting, self.parts)
+
+    def _is_agenda_outdated(self) -> bool:
+        return any(one.action == "refresh_agenda" for one in self.outdated)
+
     def _url(self, route: str) -> str:
         return reverse(route, args=[self.meeting.pk])
 
@@ -83,6 +91,8 @@ class MeetingSteps:
         if not self.lines:
             note = "受理済みの案件や報告事項を議題にします。"
             return Step(title, unneeded=self.is_closed, note=note, button=self._button("put_on_agenda", "議題を選択"))
+        if self._is_agenda_outdated():
+            return Step(title, note=self.outdated[0].words, links=links, button=self._remedy(self.outdated[0]))
         if without := unnumbered(self.parts):
             url = reverse("number_consultation", args=[without[0].item.pk])
             button = self._button("number_consultation", "諮問番号を付番", url)
@@ -107,6 +117,8 @@ class MeetingSteps:
             return Step(title, done=True, note=f"{format_date(meeting.convened_on)}発出", links=links)
         if self.has_opened or meeting.held_on < self.today:
             return Step(title, unneeded=True, note="このシステムからは発出していません。")
+        if self._is_agenda_outdated():
+            return Step(title, note="次第に最新の内容を反映した後に発出できます。")
         note = "日時、場所および議題を委員に通知します。"
         step = Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
         is_complete = meeting.place and (meeting.starts_at or meeting.is_written)  # else its page says what is missing
@@ -124,7 +136,7 @@ class MeetingSteps:
         if made is None:
             return self._packet_to_make("資料一式を作成", "次第、資料および記録票を1つのPDFにまとめて保管します。")
         pdf = reverse("download_file", args=[made.file_id])
-        if is_outdated(made):
+        if self.outdated or is_outdated(made):
             step = self._packet_to_make("資料一式を再作成", "")
             return replace(step, note=OUTDATED + step.note, links=[Link("変更前のPDF", pdf), *step.links])
         note = f"{format_date(made.distributed_on)}作成、{made.pages}ページ"
@@ -141,7 +153,7 @@ class MeetingSteps:
             links.append(Link("一括処理の状況", reverse("view_job", args=[job.pk])))
         if job is not None and job.is_unfinished:
             return Step(title, note="作成中です。完了すると、ここにPDFを表示します。", links=links)
-        if obstacles := [*outdated_agenda(self.meeting, self.parts), *distribution_obstacles(self.meeting, self.parts)]:
+        if obstacles := [*self.outdated, *distribution_obstacles(self.meeting, self.parts)]:
             note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
             return Step(title, optional=self.has_opened, note=note, links=links, button=self._remedy(obstacles[0]))
         has_failed = job is not None and job.state == JobState.FAILED

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from django.urls import reverse
+from django.utils import timezone
 
 from common.wareki import format_date
 from councils.agenda.agenda import Line, Part, fullwidth
@@ -12,7 +13,9 @@ from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
 from history.facts import REFRESH, summary
-from records.states import SETTLED, Status
+from records.register import facts
+from records.sheets.kinds import KINDS, sheet_name
+from records.states import SETTLED, UNDECIDED, Status
 from web.obstacles import Obstacle
 
 # The file stands where its paper may be laid before the council.
@@ -42,12 +45,26 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
 
 
 def distribution_obstacles(
-    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None
+    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None, papers: Sequence[MeetingPaper] = ()
 ) -> list[Obstacle]:
-    """What is missing or a draft: of the one `paper`, else of the whole packet."""
+    """What is missing or a draft: of the one `paper`, else of the whole packet; `papers`: all, if read already."""
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
-    return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else rows)]
+    return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else papers or rows)]
+
+
+def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Obstacle]:
+    """The agenda and the undecided sheets that differ from the present facts; of one `paper`, only its sheets."""
+    items = [line.item for line in _lines(parts) if paper is None or line.item.pk == paper.item_id]
+    proposals = [item.proposal for item in items if item.proposal and meeting.status in UNDER_WAY]
+    found = [] if paper else list(outdated_agenda(meeting, parts))
+    for kind in KINDS.values():
+        sheets = [*kind.model.objects.filter(proposal__in=proposals, status__in=UNDECIDED).select_related("proposal")]
+        for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):
+            if changed := facts.changes(sheet, values):
+                words = f"{sheet_name(sheet)}：{summary(changed)}所管課に「{REFRESH}」を依頼してください。"
+                found.append(Obstacle(words, sheet.get_absolute_url()))
+    return found
 
 
 def outdated_agenda(meeting: Meeting, parts: Sequence[Part] | None = None) -> Iterator[Obstacle]:

@@ -13,7 +13,7 @@ from councils.agenda import agenda
 from councils.keeping import PAPERS
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers.packet_contents import contents_digest
-from councils.papers.readiness import distribution_obstacles, outdated_agenda
+from councils.papers.readiness import distribution_obstacles, outdated_contents
 from files import services as files
 from files.models import StoredFile
 from history.errors import DomainError
@@ -206,8 +206,8 @@ def distribute(
 
 def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -> None:
     """Raise NotDistributable for what is missing or a draft: of the one `paper`, else of the whole packet."""
-    outdated = () if paper else outdated_agenda(meeting)
-    if remarks := [*outdated, *distribution_obstacles(meeting, agenda.read(meeting), paper)]:
+    parts = agenda.read(meeting)
+    if remarks := [*outdated_contents(meeting, parts, paper), *distribution_obstacles(meeting, parts, paper)]:
         raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
 
 

@@ -26,8 +26,9 @@ from councils.papers.forms import AddPaperForm, AttachForm, DistributeForm, Pape
 from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.packet_contents import OUTDATED, is_outdated
-from councils.papers.readiness import distribution_obstacles, unfinished_papers
+from councils.papers.readiness import distribution_obstacles, outdated_contents, unfinished_papers
 from councils.papers.visibility import require_visible
+from history.errors import DomainError
 from organization import rules
 from printing.answering import answer_pdf
 from records.models import Proposal
@@ -173,6 +174,8 @@ def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Me
     back = reverse(SECTION, args=[meeting.pk])
     with refusals_as_message(request):
         require_visible(Proposal.objects.filter(proposals), request.user)
+        if outdated := outdated_contents(meeting, read(meeting), record if isinstance(record, MeetingPaper) else None):
+            raise DomainError(outdated[0].words)
         return answer_pdf(request, printed, name=name, record=record, back=back)
     return go_to(request, back)
 
@@ -187,6 +190,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
     drafts = {row.pk for row in papers if any(unfinished_papers([row]))}
     distributions = list(meeting.distributions.select_related("file", "paper"))
     packet = next((one for one in distributions if one.paper is None), None)
+    outdated = outdated_contents(meeting, parts := read(meeting))
     return {
         **meeting_frame(meeting, request.user, SECTION),
         "rows": [
@@ -195,9 +199,9 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         "bare": with_unnumbered_papers(bare, meeting),
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
-        "obstacles": distribution_obstacles(meeting, read(meeting)),
+        "obstacles": [*outdated, *distribution_obstacles(meeting, parts, papers=papers)],
         "distributions": distributions,
-        "outdated": OUTDATED if packet and is_outdated(packet) else "",
+        "outdated": OUTDATED if packet and (outdated or is_outdated(packet)) else "",
         "members": meeting.attendances.seated().select_related("appointment__member"),
     }
 

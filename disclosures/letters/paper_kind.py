@@ -10,6 +10,7 @@ from django.urls import reverse
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Ruling
+from disclosures.models.choices import RequestStatus
 from disclosures.requesters.services.people import note_look
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
@@ -50,6 +51,9 @@ class Letters(PaperKind):
     def refresh_url(self, row: Any, dispatch: Dispatch) -> str:
         return reverse(self.refresh_action, args=[row.case_id, row.pk])
 
+    def changes_since_issue(self, row: Letter) -> list[ChangedFact]:
+        return [] if row.case.key.erased_at else sources.new_addressee(row, services.words_of(row))
+
     def set_day(self, row: Letter, day: date) -> None:
         services.set_day(row, day)
 
@@ -72,11 +76,13 @@ class Letters(PaperKind):
         return services.draft_correction(row, sentence, on, actor)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
+        sent = Dispatch.objects.filter(kind=self.code, sent_on__isnull=False).values("row")
         won = Appeal.objects.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD))
         won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself
         overturned = Q(Exists(won.filter(outcome=OuterRef("outcome"))), kind=LetterKind.DECISION, appeal=None)
         extensions = _taken_back(LetterKind.EXTENSION, "extended_on") | _taken_back(LetterKind.MASS, "mass_notified_on")
         mark = Case(
+            When(Q(case__status=RequestStatus.WITHDRAWN) & ~Q(pk__in=sent), then=Value("請求取下済")),
             When(outcome__is_removed=True, then=Value("決定取消済")),
             *(When(Q((f"{name}__is_removed", True)), then=Value("手続取消済")) for name in ABOUT[1:]),
             When(extensions, then=Value("延長取消済")),

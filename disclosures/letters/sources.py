@@ -1,5 +1,6 @@
 """What a letter was drafted from (history.facts). The snapshot is part of its words, and so encrypted with them."""
 
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from copy import copy
@@ -7,9 +8,10 @@ from datetime import date
 from difflib import SequenceMatcher
 
 from disclosures.appeals import decisions, papers
+from disclosures.cases.holders import is_outside_the_act
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
-from disclosures.letters.facts import facts_of
+from disclosures.letters.facts import apply_by, facts_of
 from disclosures.letters.places import PLACES
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterStatus
@@ -26,9 +28,14 @@ from web.obstacles import Obstacle
 
 # These follow the letter's date, or are the office's own details, which a caution covers.
 _NOT_COMPARED = {"apply_by", "execute_on", "ward", "hall", "issuer", "office", "ward_address", "ward_telephone"}
-# The days and amounts that a section must print as the request has them.
-_FIXED = ("due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost")
-_SLIP = 0.75  # a title at least this similar is the same document's, mistyped
+# The days, amounts and names that a section must print as the request has them.
+_FIXED = (
+    "due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost",
+    "apply_by", "special", "transferred_to",
+)  # fmt: skip
+_VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
+_DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
+_SLIP, _SLIP_LENGTH = 0.75, 5  # a text this similar, and at most so much longer, is the same one, mistyped
 _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
 
 
@@ -54,14 +61,20 @@ def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Wo
     if drafting.has_address(letter):
         printed |= {"postcode", "address"}
     stored = snapshot(fact for fact in present_facts(letter, words, person) if fact.name in printed)
+    words = words | {carrying.FACTS: stored}
     fixed = {
         name: one["key"]
         for one in words["sections"]
-        for name in (*_FIXED, "documents", "withheld")
-        if name in placed.get(one["key"], ()) and (known := stored[name][1])
+        for name in (*_FIXED, "documents", "withheld", "part")
+        if name in placed.get(one["key"], ()) and ((known := _known(letter, words, name)) or name == "part")
         if (name != "copy_cost" or "円" in known) and _says(letter, name, known, one["text"])
     }
-    return words | {carrying.FACTS: stored} | ({"fixed": fixed} if fixed else {})
+    return words | {"verdict": _VERDICT.findall(words["lead"])} | ({"fixed": fixed} if fixed else {})
+
+
+def _known(letter: Letter, words: Words, name: str) -> str:
+    """The last day to apply follows the letter's date, so the snapshot lacks it."""
+    return apply_by(letter.case, counted_from(letter, words)) if name == "apply_by" else words[carrying.FACTS][name][1]
 
 
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
@@ -108,11 +121,11 @@ def keep_periods(words: Words, day: date) -> None:
 def departures(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """The sections in which the typed text says otherwise than the request."""
     sections = {one["key"]: one for one in words["sections"]}
+    if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
+        yield Obstacle.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
     for name, key in words.get("fixed", {}).items():
-        known, text = words[carrying.FACTS][name][1], sections[key]["text"]
-        if not _says(letter, name, known, text):
-            problem = f"請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{known}）"
-            yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], problem)
+        if not _says(letter, name, known := _known(letter, words, name), sections[key]["text"]):
+            yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], _DEPARTS.format(known or "空欄"))
 
 
 def rewordings(words: Words) -> Iterator[str]:
@@ -129,13 +142,25 @@ def _says(letter: Letter, name: str, known: str, text: str) -> bool:
     """A table has the same rows; a reason may be reworded, and a title mended or cleared of blacked-out words."""
     if name in _FIXED:
         return letters(known) in letters(text)
+    if name == "part":
+        return _is_same(letter, letters(known), letters(text))
     ours, typed = _rows(known), _rows(text)
-    if [cells[0] for cells in ours] != [cells[0] for cells in typed]:
-        return False
-    return name != "documents" or all(
-        one[2] == other[2] and (SequenceMatcher(None, one[1], other[1]).ratio() >= _SLIP or quoted(letter.case, one[1]))
+    return [cells[0] for cells in ours] == [cells[0] for cells in typed] and all(
+        _is_same(letter, *(re.sub(r"^\d+ページ", "", cells[1]) for cells in (one, other)))
+        and (one[2] == other[2] if name == "documents" else _is_same_article(letter, one[2], other[2]))
         for one, other in zip(ours, typed, strict=True)
     )
+
+
+def _is_same(letter: Letter, known: str, typed: str) -> bool:
+    is_slip = len(typed) - len(known) <= _SLIP_LENGTH and SequenceMatcher(None, known, typed).ratio() >= _SLIP
+    return is_slip or bool(known and quoted(letter.case, known))
+
+
+def _is_same_article(letter: Letter, known: str, typed: str) -> bool:
+    """「第2号」 may stand for 「法第78条第1項第2号」. The writer names an unknown article, and an assembly's."""
+    ours, theirs = re.findall(r"\d+", known), re.findall(r"\d+", typed)
+    return not ours or ours[-len(theirs) :] == theirs or is_outside_the_act(letter.case, letter.organ)
 
 
 def _rows(table: str) -> list[list[str]]:

@@ -3,7 +3,6 @@
 from datetime import date
 from typing import Any
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -11,7 +10,6 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.views import go_to
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
@@ -33,7 +31,6 @@ from disclosures.requesters.views.guarding import ConfidentialMixin, confidentia
 from dispatches.models import Mode, approval_mode
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
-from history.facts import summary
 from organization import rules
 from organization.municipality import organ_name
 from printing import glyphs, output, pdf
@@ -41,6 +38,7 @@ from printing.answering import answer_pdf
 from printing.letterhead import unset_contact
 from web.editing import ActionView
 from web.obstacles import Obstacle
+from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
 from web.word import word_response
 
@@ -146,7 +144,7 @@ def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     if letter is None or not rules.may_on(request.user, "view_disclosurerequest", letter.case):
         raise Http404
     admit(request, "print_letter", letter.case)
-    return _print(request, letter, LETTER, "印刷")
+    return _refusal(request, letter) or _print(request, letter, LETTER, "印刷")
 
 
 @confidential
@@ -154,18 +152,16 @@ def print_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
 def print_address(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """宛名の印刷 for a window envelope."""
     letter = _find(request, "print_address", pk, number)
-    return _refusal(request, letter) or _print(request, letter, ADDRESS, "宛名の印刷")
+    return _refusal(request, letter, is_for_post=True) or _print(request, letter, ADDRESS, "宛名の印刷")
 
 
-def _refusal(request: HttpRequest, letter: Letter) -> HttpResponse | None:
-    """A label or an enclosure bears no mark of a draft, so none is printed from facts that have changed."""
-    if letter.case.key.erased_at:
+def _refusal(request: HttpRequest, letter: Letter, *, is_for_post: bool = False) -> HttpResponse | None:
+    """An issued letter itself is a record and always prints; its label and its enclosure do not."""
+    if letter.case.key.erased_at or not (is_for_post or letter.status == LetterStatus.DRAFT):
         return None
     words = services.words_of(letter)
-    if not (found := sources.changes_of(letter, words) or sources.new_addressee(letter, words)):
-        return None
-    messages.error(request, f"{summary(found)}通知書を最新の内容にしてから、出力してください。")
-    return go_to(request, letter.get_absolute_url())
+    found = sources.changes_of(letter, words) or sources.new_addressee(letter, words)
+    return refuse_output(request, found, letter.get_absolute_url())
 
 
 @confidential
@@ -173,6 +169,8 @@ def _refusal(request: HttpRequest, letter: Letter) -> HttpResponse | None:
 def export_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等 as a Word file."""
     letter = _find(request, "export_letter", pk, number)
+    if refusal := _refusal(request, letter):
+        return refusal
     letter.opened_words = services.open_letter(letter, purpose="Word出力", actor=request.user)
     about = {"author": organ_name(letter.organ), "day": letter.paper_day, "number": letter.number}
     return word_response(sheet_html(LETTER, letter), _file_name(letter), **about)
@@ -185,7 +183,7 @@ def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     letter = _find(request, "print_enclosure", pk, number)
     if not (kind := enclosure_of(letter)):
         raise Http404
-    if refusal := _refusal(request, letter):
+    if refusal := _refusal(request, letter, is_for_post=True):
         return refusal
     words = services.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
 

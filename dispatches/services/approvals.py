@@ -20,7 +20,7 @@ from dispatches.kinds import Options, PaperKind
 from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.services.rows import describe, locked, of_draft, save
 from history.errors import DomainError, ReasonRequired
-from history.facts import ChangedFact, require_unchanged, snapshot, summary
+from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
 from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import rules
@@ -30,8 +30,9 @@ from organization.municipality import organ_name
 from printing.prose.filling import letters
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
-LAPSE = "lapse_approval"
+LAPSE, LAPSED = "lapse_approval", "lapsed"
 _LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
+_RETURN_IT = "差し戻して、改めて依頼を受けてください。"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
 
 
@@ -192,9 +193,9 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
     if dispatch.status != Status.DRAFT:
         return ""
     if found := dispatch.paper_kind.changes(row, dispatch):
-        return f"{summary(found)}差し戻して、改めて依頼を受けてください。"
+        return f"{summary(found)}{_RETURN_IT}"
     if dispatch.digest != digest_of(dispatch, page):
-        return f"{CHANGED}差し戻して、改めて依頼を受けてください。"
+        return f"{CHANGED}{_RETURN_IT}"
     return ""
 
 
@@ -202,13 +203,14 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
 def approve_dispatch(
     dispatch: Dispatch, *, on: date, actor: User, seen: str | None = None, comment: str = ""
 ) -> Dispatch:
-    """決裁; `seen`: the digest of the page that the approver read. Raises NotApprover, OtherStage."""
+    """決裁; `seen`: the digest of the page that the approver read. Raises NotApprover, FactsChanged, OtherStage."""
     dispatch, row = locked(dispatch, actor, "approve_dispatch")
     if why := why_not_approver(dispatch, row, actor, on):
         raise NotApprover(why)
     page = dispatch.paper_kind.page(row, dispatch.options)
     if why := why_not_approvable(dispatch, row, page):
-        raise OtherStage(why)
+        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage == Approval.REQUESTED else []
+        raise FactsChanged(found, _RETURN_IT) if found else OtherStage(why)
     if seen not in (None, digest_of(dispatch, page)):
         raise OtherStage(
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
@@ -279,6 +281,14 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
         _tell_drafter(dispatch, _LAPSED)
         reset(dispatch, keeps_digest=True)
         save(dispatch, SYSTEM, LAPSE)
+
+
+def present_stage(stage: str, dispatch: int | None) -> str:
+    """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
+    one = dispatch and stage == Approval.APPROVED and Dispatch.objects.filter(pk=dispatch, key__erased_at=None).first()
+    if not one:
+        return stage
+    return LAPSED if Standing.of(one.paper_kind, one.paper_kind.get(one.row)).is_void else stage
 
 
 def lapse_changed(now: datetime) -> None:

@@ -10,11 +10,12 @@ from common.templatetags.ui import chip
 from dispatches import kinds
 from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.register import with_same_number
-from dispatches.services.approvals import Standing
+from dispatches.services.approvals import LAPSED, Standing, present_stage
 from dispatches.steps import awaits_request
 from organization import rules
 
 register = template.Library()
+register.filter(present_stage)
 
 _ISSUED = ("発出済", "ok", "check")
 _CHIPS: dict[str, list[tuple[str, str, str]]] = {
@@ -22,6 +23,7 @@ _CHIPS: dict[str, list[tuple[str, str, str]]] = {
     Status.DROPPED: [("取りやめ", "", "dash")],
     Approval.REQUESTED: [("決裁待ち", "wait", "clock")],
     Approval.RETURNED: [("差戻し", "err", "back")],
+    LAPSED: [("決裁無効", "err", "alert")],
     Approval.APPROVED: [("決裁済", "ok", "check")],
     Status.ISSUED: [_ISSUED, ("未送付", "warn", "clock")],
     Status.SENT: [_ISSUED, ("送付済", "ok", "check")],

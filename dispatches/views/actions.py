@@ -16,6 +16,7 @@ from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
 from dispatches.services import afterwards, approvals
 from history.errors import ReasonRequired
+from history.facts import summary
 from organization import rules
 from web.editing import ActionView, ServiceFormView
 from web.forms import ReasonForm
@@ -126,7 +127,16 @@ class RecordSendingView(DispatchFormView):
 
     def form_options(self) -> dict[str, Any]:
         ways = [*self.object.paper_kind.ways_of(self.paper), self.object.way]
-        return {"ways": list(dict.fromkeys(filter(None, ways)))}
+        return {"ways": list(dict.fromkeys(filter(None, ways))), "asks": bool(self.warning)}
+
+    @cached_property
+    def warning(self) -> str:
+        """No refusal: it may have left before the change. Without values, which would be a look at the addressee."""
+        found = self.object.paper_kind.changes_since_issue(self.paper) if self.object.stage == Status.ISSUED else []
+        return f"{summary(found)}未送付の場合は送付せず、書類のページで訂正の書類を作成してください。" if found else ""
+
+    def perform(self, form: SendingForm) -> Dispatch:
+        return self.call_service(sent_on=form.cleaned_data["sent_on"], way=form.cleaned_data["way"])
 
 
 class RevokeSendingView(DispatchFormView):

@@ -19,6 +19,8 @@ from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
 from dispatches.steps import AS_OFFERED, SUBMIT
+from history.errors import StalePage
+from web import page_versions
 from web.editing import ServiceFormView
 from web.refusals import refusals_as_message, refusals_in
 
@@ -107,7 +109,12 @@ class IssueMixin(ServiceFormView):
             with refusals_in(form):
                 if "lock" in form.cleaned_data:
                     self.object.check_lock(form.cleaned_data["lock"])
-                submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
+                kind, options = self.paper_kind, self.typed_options
+                try:
+                    with page_versions.guard(self.request, self.get_shown_rows):
+                        submit_paper(kind, self.object, options=options, on=self.today, actor=self.user)
+                except StalePage as stale:
+                    return self.respond_stale(stale)
                 messages.success(self.request, _SUBMITTED)
                 return go_to(self.request, self.get_back_url())
             return self.form_invalid(form)

@@ -58,9 +58,14 @@ def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None)
 
 
 def changed_rows(before: Sequence[Mapping[str, object]], now: Sequence[Mapping[str, object]]) -> list[ChangedFact]:
-    """Their numbers alone: what a case says now need not be public."""
+    """For those who may see every incident: what a case says now need not be public."""
     pairs = enumerate(zip_longest(before, now), 1)
-    return [ChangedFact(f"{number}番") for number, (old, new) in pairs if old != new]
+    return [ChangedFact(f"{number}番", _in_words(old), _in_words(new)) for number, (old, new) in pairs if old != new]
+
+
+def _in_words(row: Mapping[str, Any] | None) -> str:
+    cells = [row["kind"], told_of(row), *row["figures"], row["cause"], *row["departments"]] if row else []
+    return "／".join(filter(None, cells))
 
 
 def row_of(line: yearly.Line) -> dict[str, Any]:

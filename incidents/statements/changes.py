@@ -58,6 +58,11 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
     if statement.status != StatementStatus.DRAFT or (statement.key and statement.key.erased_at):
         return []
     then = dated(statement, day)
-    behind = [one for one in behind_the_facts(then) if one.key != DATE_SECTION or day == statement.paper_day]
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
-    return found + [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]
+    return found + changed_sections(then, with_date=day == statement.paper_day)
+
+
+def changed_sections(statement: Statement, *, with_date: bool = True) -> list[ChangedFact]:
+    """Those that would be drafted otherwise now."""
+    behind = [one for one in behind_the_facts(statement) if with_date or one.key != DATE_SECTION]
+    return [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]

@@ -14,7 +14,7 @@ from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.models import LEAK_REPORTS, Audience, Incident, IncidentStatus, Means, Statement, StatementKind, Telling
 from incidents.statements import form_items, services
-from incidents.statements.changes import changes_of, dated, day_at_issue, head_facts
+from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.sheets import code_of
 from organization.municipality import organ_name
@@ -51,6 +51,9 @@ class Statements(PaperKind):
 
     def changes(self, row: Statement, dispatch: Dispatch) -> list[ChangedFact]:
         return changes_of(row, dispatch, day_at_issue(row.paper_day))
+
+    def changes_since_issue(self, row: Statement) -> list[ChangedFact]:
+        return changed_sections(row)
 
     def take_facts(self, row: Statement, on: date, actor: Actor) -> None:
         services.take_facts(row, actor)

@@ -20,7 +20,6 @@ from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, 
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
     NotJoinable,
-    behind_the_facts,
     has_letterhead,
     missing_parts,
     sections_to_edit,
@@ -37,6 +36,7 @@ from organization.municipality import organ_name
 from web.editing import ActionView, ServiceFormView, ServiceView
 from web.forms import ReasonForm
 from web.obstacles import Obstacle
+from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
@@ -110,7 +110,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
         "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
-        "behind": behind_the_facts(statement) if visible == incidents and not is_draft else [],
+        "behind": STATEMENTS.changes_since_issue(statement) if visible == incidents and not is_draft else [],
     }
     return render(request, "incidents/statement.html", context)
 
@@ -122,7 +122,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     statement = _find(request, "print_statement", pk, number)
     if statement.file_id:
         return go_to(request, "download_file", pk=statement.file_id)
-    return sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
+    return _refusal(request, statement) or sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
 
 
 @require_GET
@@ -131,7 +131,12 @@ def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse
     """The paper as a Word file."""
     statement = _find(request, "export_statement", pk, number)
     author = organ_name(form_items.sender(statement))
-    return sheet_word(code_of(statement), statement, statement.get_kind_display(), author=author)
+    name = statement.get_kind_display()
+    return _refusal(request, statement) or sheet_word(code_of(statement), statement, name, author=author)
+
+
+def _refusal(request: HttpRequest, statement: Statement) -> HttpResponse | None:
+    return refuse_output(request, Standing.of(STATEMENTS, statement).changes, statement.get_absolute_url())
 
 
 @require_GET
@@ -141,10 +146,15 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     if statement.kind not in LEAK_REPORTS:
         raise Http404
     is_draft = statement.status == StatementStatus.DRAFT
+    standing = Standing.of(STATEMENTS, statement)
+    changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
+    items = [row for row in statement.sections.all() if row.heading and not row.is_removed]
     context = {
         "incident": statement.incident,
         "statement": statement,
-        "items": [row for row in statement.sections.all() if row.heading and not row.is_removed],
+        "items": [] if changes and not statement.sent_on else items,
+        "standing": standing,
+        "changes": changes,
         "missing": missing_parts(statement) if is_draft else [],
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
     }

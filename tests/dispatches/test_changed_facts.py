@@ -1,5 +1,6 @@
 """No kind of paper goes out on facts that have changed since it was made."""
 
+import re
 from datetime import time, timedelta
 from functools import partial
 from types import SimpleNamespace
@@ -11,15 +12,17 @@ from django.urls import reverse
 from audits.services.findings import add_finding
 from councils.agenda.services.agenda import add_block, add_item, put_on_agenda
 from councils.meetings.services.convening import convene_meeting
-from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind
 from councils.papers.services import NotDistributable, require_distributable
+from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.letters.services import issue_letter
 from dispatches import kinds
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
+from dispatches.services.issues import Particulars
 from history.facts import REFRESH, FactsChanged
 from history.writing import SYSTEM
 from incidents.models import StatementKind
@@ -34,16 +37,19 @@ from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.disclosures import letters
 from tests.disclosures.factories import received
-from tests.dispatches.desk import TODAY, approved, browser, choose, office
+from tests.dispatches.desk import TODAY, approved, browser, choose, office, submitted
 from tests.dispatches.test_present_facts import moved
+from tests.ending import end_transaction
 from tests.incidents import test_statements as statements
 from tests.incidents.factories import edited
+from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.test_minutes import settled
 from tests.records.factories import proposal_in
 from tests.reports.factories import table_issued
 from tests.wards import shared
 from tests.writes import refused
+from web.page_versions import FIELD
 
 pytestmark = pytest.mark.django_db
 BY = {"on": TODAY, "actor": SYSTEM}
@@ -127,6 +133,15 @@ PAPERS = {
 }
 
 
+OUTPUTS = {"statement": ["print_statement", "export_statement"], "audit-paper": ["print_audit_paper"]}
+
+
+def version(client, url):
+    """What the page's form carries."""
+    end_transaction()
+    return {FIELD: re.search(f'name="{FIELD}" value="([^"]+)"', client.get(url).text)[1]}
+
+
 def approve(code, row, desk, options):
     dispatch = submit_paper(code, row, options=options, on=TODAY, actor=desk.clerk)
     return approve_dispatch(dispatch, on=TODAY, actor=desk.auditor if code == "audit-paper" else desk.head)
@@ -145,6 +160,9 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
     for url in (kind.url(dispatch), kind.issue_url(dispatch)):
         page = clerk.get(url).text
         assert (one.label in page, page.count(f'action="{button}"')) == (True, 1), url
+    assert "決裁済みです" not in clerk.get(kind.url(dispatch)).text
+    for route in OUTPUTS.get(kind.code, ()):
+        assert clerk.get(kind.url(dispatch, route))["Location"] == kind.url(dispatch), route
     assert clerk.post(button).status_code == 303
     row = one.row.case.letters.get(status="draft") if kind.code == "letter" else kind.get(dispatch.row)
     assert not Standing.of(kind, row).changes
@@ -153,6 +171,53 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
         row = settle_minutes(send_minutes(row, actor=SYSTEM), actor=SYSTEM)
     with refused(NotApproved):
         one.issue(row)
+
+
+def test_an_old_window_responds_409_when_the_facts_have_changed(desk):
+    clerk, head, one = browser(desk.clerk), browser(desk.head), letter()
+    url = reverse("issue_letter", args=[one.row.case_id, one.row.pk])
+    form = boxes(clerk, url) | version(clerk, url)
+    one.change()
+    for button in ({}, {"submit_for_approval": "1"}):
+        response = clerk.post(url, form | button)
+        assert (response.status_code, "現在：転居先" in response.text) == (409, True)
+    prompt = statements.complete(statements.drafted(kind=StatementKind.PROMPT, law="act"))
+    url = reverse("approve_dispatch", args=[submitted(prompt, desk).pk])
+    form = version(head, url)
+    edited(prompt.incident, "1800名分")
+    response = head.post(url, form)
+    assert response.status_code == 409
+    assert "1,800" in "".join(change.after for change in response.context["stale_page"].changes)
+    assert head.post(url).status_code == 422
+
+
+def test_a_report_that_differs_offers_nothing_to_copy(desk):
+    def offered():
+        page = clerk.get(statements.page("copy_statement", prompt)).text
+        return "data-copy=" in page, "現在：" in page, f'action="{button}"' in page
+
+    choose(Mode.NONE)
+    prompt = statements.complete(statements.drafted(kind=StatementKind.PROMPT, law="act"))
+    clerk, button = browser(desk.clerk), statements.page("redraft_section", prompt)
+    incident = edited(prompt.incident, "1800名分")
+    assert offered() == (False, True, True)
+    clerk.post(button)
+    assert offered() == (True, False, False)
+    prompt.refresh_from_db()
+    issue_statement(prompt, issued_on=TODAY, lock=prompt.lock, particulars=Particulars(sends_later=True), **BY)
+    assert offered() == (True, False, False)
+    edited(incident, "1900名分")
+    assert offered() == (False, True, False)
+    for url in (prompt.get_absolute_url(), reverse("record_sending", args=[prompt.dispatch_key])):
+        assert "作成した後に" in clerk.get(url).text
+
+
+def test_an_annual_report_names_the_cells_that_changed(desk):
+    case, report = received(statements.KNOWN), annual_report()
+    approve("annual-report", report.row, desk, report.options)
+    withdraw_request(case, withdrawn_on=statements.KNOWN, **BY)
+    found = Standing.of(kinds.get("annual-report"), report.row).changes
+    assert "1" in {one.after for one in found if "取下げ" in one.label}
 
 
 def test_a_paper_is_dated_at_its_issue_and_never_before_its_approval(desk):
@@ -214,11 +279,26 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     clerk, button = browser(desk.clerk), reverse("refresh_agenda", args=[meeting.pk])
     page = clerk.get(reverse("view_agenda", args=[meeting.pk])).text
     assert ("現在：新しい件名" in page, button in page) == (True, True)
+    for route in ("print_agenda", "print_convocation", "print_packet"):
+        assert clerk.get(reverse(route, args=[meeting.pk])).status_code == 303, route
+    assert "説明担当課" in clerk.get(reverse("meeting_papers", args=[meeting.pk])).text
+    agenda, notice = clerk.get(meeting.get_absolute_url()).context["steps"][:2]
+    assert (agenda.done, "説明担当課" in agenda.note, notice.button) == (False, True, None)
     assert clerk.post(button).status_code == 303
     assert {one.pk: (one.title, one.presenter) for one in meeting.items.all()} == {
         copied.pk: ("新しい件名", "後継課"),
         typed.pk: ("手で書いた議題", "事務局・後継課"),
     }
+
+
+def test_draft_minutes_that_differ_are_not_exported(desk):
+    meeting = sitting(members=3, present=3)
+    row = begin_minutes(meeting, actor=SYSTEM)
+    absent = meeting.attendances.first()
+    absent.came = False
+    absent.save_as(SYSTEM, action="record_presence")
+    for route in ("print_minutes", "export_minutes"):
+        assert browser(desk.clerk).get(reverse(route, args=[row.pk]))["Location"] == row.get_absolute_url()
 
 
 def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections_prove(desk, monkeypatch):

@@ -9,15 +9,16 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from disclosures.cases.services.closing import close_request
+from disclosures.cases.steps import steps_of
 from disclosures.deadlines.services.extending import extend_request
-from disclosures.decisions.services.deciding import notify_outcome
+from disclosures.decisions.services.deciding import notify_outcome, withdraw_request
 from disclosures.letters.cautions import warnings_of
 from disclosures.letters.facts import apply_by
 from disclosures.letters.gaps import why_outdated
-from disclosures.letters.services import Incomplete, issue_letter, redraft_letter, words_of
+from disclosures.letters.services import Incomplete, edit_letter, issue_letter, redraft_letter, words_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.people import edit_requester, person_of
-from dispatches.errors import NotApproved, OtherStage
+from dispatches.errors import NotApproved
 from dispatches.models import Mode
 from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import approve_dispatch, lapse_changed
@@ -29,8 +30,8 @@ from notices.models import Notice
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
-from tests.disclosures.letters import asked, decided, drafted, edited, text, ward
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
 from tests.incidents.pages import boxes
 from tests.printing.papers import fold, text_of
 from tests.wards import shared
@@ -86,7 +87,7 @@ def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_addre
     moved(old.case)
     for page in (clerk.get(url(route, old)).text for route in ("view_letter", "issue_letter")):
         assert (f"現在：{NEW}" in page, page.count(url("redraft_letter", old))) == (True, 1)
-    for route in ("print_address", "print_enclosure"):
+    for route in ("print_address", "print_enclosure", "print_letter", "export_letter"):
         assert clerk.get(url(route, old))["Location"] == old.get_absolute_url()
     assert lapses(desk.head) == 0
     assert clerk.post(url("issue_letter", old), form).status_code == 422
@@ -104,7 +105,7 @@ def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_addre
 def test_a_letter_that_differs_is_neither_submitted_nor_approved_nor_issued(desk):
     dispatch = submitted(desk.letter, desk)
     moved(desk.letter.case, name="見本　改姓")
-    with refused(OtherStage, "宛先の氏名"):
+    with refused(FactsChanged, "宛先の氏名"):
         approve_dispatch(dispatch, on=TODAY, actor=desk.head)
     with refused(FactsChanged, "宛先の氏名"):
         submitted(desk.letter, desk)
@@ -155,6 +156,34 @@ def test_an_issued_letter_stays_and_warns_of_a_move_until_it_is_sent(desk):
     assert f"現在：{NEW}" in clerk.get(letter.get_absolute_url()).text
     assert clerk.get(url("print_address", letter)).status_code == 303
     assert NEW not in str(words_of(Letter.objects.get(pk=letter.pk)))
+    sending = groups(desk.clerk)["papers_to_send"].rows[0].url
+    page, form = clerk.get(sending).text, {"sent_on": str(TODAY), "way": "letter"}
+    assert ("宛先の住所が変わりました" in page, NEW in page) == (True, False)
+    assert [clerk.post(sending, form | more).status_code for more in ({}, {"was_sent": "on"})] == [422, 303]
+
+
+def test_a_lapsed_approval_says_so_at_once_and_stays_on_the_home(desk):
+    letter, clerk = desk.letter, browser(desk.clerk)
+    approved(letter, desk)
+    assert "決裁無効" not in clerk.get(letter.get_absolute_url()).text
+    moved(letter.case)
+    page = clerk.get(letter.get_absolute_url()).text
+    assert ("決裁無効" in page, "決裁済" in page) == (True, False)
+    case = DisclosureRequest.objects.get(pk=letter.case_id)
+    case.status = "decided"
+    assert "決裁は無効です" in "".join(step.note for step in steps_of(case, {"issue_letter"}, TODAY))
+    lapse_changed(timezone.now())
+    (task,) = groups(desk.clerk)["papers_to_send"].rows
+    assert (task.state[1], task.url) == ("決裁無効", letter.get_absolute_url())
+
+
+def test_a_letter_of_a_withdrawn_request_is_not_offered_for_issue(desk):
+    letter = edited(drafted(on_the_way(LetterKind.EXTENSION), LetterKind.EXTENSION))
+    approved(letter, desk)
+    withdraw_request(letter.case, withdrawn_on=TODAY, on=TODAY, actor=SYSTEM)
+    (task,) = groups(desk.clerk)["papers_to_send"].rows
+    assert (task.state[1], task.detail, task.button) == ("要確認", "請求取下済", "確認")
+    assert "請求取下済のため" in browser(desk.clerk).get(task.url).text
 
 
 def test_a_letter_is_dated_at_its_issue_and_its_periods_follow_without_a_second_approval(
@@ -195,6 +224,26 @@ def test_a_correction_mends_a_slip_and_adds_no_document(desk):
     new = edited(new, documents=listed.replace("受付票", "受付表"))
     assert "誤記の訂正に限って" in "".join(warnings_of(new, words_of(new)))
     assert issue(new).stage == "sent"
+
+
+def test_a_correction_cannot_change_the_decision(desk):
+    choose(Mode.NONE)
+    old = issue(edited(drafted(decided().case)))
+    new = edited(correct_dispatch(dispatch_of(old), on=old.paper_day + 2 * DAY, actor=desk.clerk), number="6総第2号")
+    lead, withheld = words_of(new)["lead"], text(new, "withheld")
+    for label, head, texts in [
+        ("前文", {"lead": lead.replace("一部を開示", "全部を開示")}, {}),
+        ("この決定の対象", {}, {"part": "催告の記録5枚も開示します"}),
+        ("開示しない部分", {}, {"withheld": withheld.replace("相談員以外の者の氏名（見本1）", "なし")}),
+        ("開示しない部分", {}, {"withheld": withheld.replace("第2号", "第7号")}),
+        ("申出", {}, {"application": "令和9年3月27日までに申し出てください"}),
+    ]:
+        with rolled_back():
+            given = {"number": new.number, "paper_day": new.paper_day, "lock": new.lock, "actor": SYSTEM}
+            edit_letter(new, head=head, texts=texts, **given)
+            with refused(Incomplete, label):
+                issue(new)
+    assert issue(edited(new, withheld=withheld.replace("相談員", "相談者"))).stage == "sent"
 
 
 def test_an_appellant_who_moved_after_the_closing_gets_the_letters_at_the_new_address(desk):

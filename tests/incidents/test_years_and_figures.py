@@ -22,6 +22,7 @@ from incidents.publication.services.yearly_tables import NotReady, edit_yearly_t
 from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
+from tests.home.dashboards import groups
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
@@ -226,6 +227,12 @@ class TestFiveCases:
         cases = [accept_incident(case, actor=SYSTEM) for case in cases]
         table = edit_yearly_table(2024, **CALL | {"issued_on": ON})
         assert [row["number"] for row in table.printed["rows"]] == [1, 2, 3]
+        user = person(Role.OFFICE)
+        assert not groups(user, only="yearly_tables")
+        cases[0] = edited(cases[0], "70名分", reason="訂正")
+        (group,) = groups(user, only="yearly_tables")
+        (change,) = office.get(group.rows[0].url).context["changes"]
+        assert ("70名分" in change.before, "70名分" in change.after) == (False, True)
         cancel_incident(cases[0], reason="事故ではなかった", actor=SYSTEM)
         page = office.get(f"{reverse('incident_year')}?year=2024")
         assert (bool(page.context["changes"]), "現在の記録と異なります" in page.content.decode()) == (True, True)
@@ -234,6 +241,7 @@ class TestFiveCases:
             edit_yearly_table(2024, **again)
         table = edit_yearly_table(2024, **again | {"reason": "1件は事故ではなかった"})
         assert len(table.printed["rows"]) == 2
+        assert not groups(user, only="yearly_tables")
 
     def test_a_corrected_table_says_when_and_why_and_the_office_reads_the_one_before(self, cases, office):
         cases = [accept_incident(case, actor=SYSTEM) for case in cases]

@@ -10,6 +10,9 @@ from lxml import html
 
 from bench.timing import statements
 from common.wareki import PartialDate
+from councils.agenda.services.agenda import put_on_agenda
+from councils.models import BlockKind
+from councils.papers.services import NotDistributable, distribute, require_distributable
 from history.facts import FactsChanged
 from history.writing import SYSTEM
 from organization.models import Department, OrganizationChange, Role
@@ -29,7 +32,11 @@ from registry.corrections import correct_activity
 from registry.misfits import queries
 from registry.services import register_activity
 from registry.transfers.services import transfer_activity, undo_activity_transfer
+from tests.councils.factories import TermFactory, meeting_of
+from tests.disclosures.letters import blank_pdf
+from tests.dispatches.test_changed_facts import version
 from tests.home.dashboards import groups
+from tests.incidents.pages import boxes
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
@@ -232,9 +239,32 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
     sheet = refresh_record(sheet, actor=ward.clerk)
     assert (sheet.department_name.endswith("保育課"), sheet.responsible) == (True, "見本の担当課長")
     steps.approve_proposal(proposal, actor=ward.head)
+    client.force_login(ward.office)
+    url = reverse("accept_proposal", args=[proposal.pk])
+    form = boxes(client, url) | version(client, url)
     merge(ward)
     with refused(FactsChanged, "委託先の名称"):
         settling.accept_proposal(proposal, actor=ward.office)
+    response = client.post(url, form)
+    assert (response.status_code, NEW in response.text) == (409, True)
+
+
+def test_no_packet_is_made_from_a_sheet_that_differs(ward, client):
+    sheet = renew(ward, "change")
+    proposal = steps.approve_proposal(steps.request_approval(sheet.proposal, actor=ward.clerk), actor=ward.head)
+    proposal = settling.accept_proposal(proposal, routes={fresh(sheet): Route.REPORT}, actor=ward.office)
+    meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(days=9))
+    put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
+    distribute(meeting, blank_pdf(), note="", actor=SYSTEM)
+    merge(ward)
+    with pytest.raises(NotDistributable, match="委託先の名称"):
+        require_distributable(meeting)
+    client.force_login(ward.office)
+    step = client.get(meeting.get_absolute_url()).context["steps"][2]
+    assert (step.done, "委託先の名称" in step.note) == (False, True)
+    assert "委託先の名称" in client.get(reverse("meeting_papers", args=[meeting.pk])).text
+    refresh_record(fresh(sheet), actor=ward.office)
+    require_distributable(meeting)
 
 
 def test_a_use_names_the_section_that_provides_on_its_first_day(ward):

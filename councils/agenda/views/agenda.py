@@ -48,7 +48,7 @@ from printing import output, sheets
 from printing.answering import answer_pdf
 from records.models import Proposal
 from records.states import Status
-from web.refusals import refusals_as_message
+from web.refusals import refusals_as_message, refuse_output
 from web.strike_outs import StrikeOutView
 
 _ACTIONS = [
@@ -286,7 +286,7 @@ class StrikeOutConsultationView(StrikeOutView):
 def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     """次第の印刷."""
     meeting = find_meeting(request, "print_agenda", pk)
-    return answer_pdf(
+    return refuse_output(request, agenda_changes(meeting), reverse("view_agenda", args=[pk])) or answer_pdf(
         request,
         partial(output.print_one, sheets.get(CODE), meeting, timezone.localdate()),
         name=f"agenda-{meeting.pk}",

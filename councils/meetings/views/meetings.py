@@ -15,6 +15,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from councils.agenda import agenda
+from councils.agenda.changes import agenda_changes
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import (
     CancelMeetingForm,
@@ -59,7 +60,7 @@ from web.columns import DATE, Column, Kind, extra_column, state_column
 from web.editing import ServiceFormView
 from web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
 from web.lists import ListView
-from web.refusals import refusals_as_message, refusals_in
+from web.refusals import refusals_as_message, refusals_in, refuse_output
 from web.routes import link_to
 from web.sheets import sheet_pdf
 
@@ -215,7 +216,8 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
 def print_convocation(request: HttpRequest, pk: int) -> HttpResponse:
     """開催通知の印刷: the one that was sent, else a draft without a number."""
     meeting = find_meeting(request, "print_convocation", pk)
-    return sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
+    found, back = [] if meeting.convened_on else agenda_changes(meeting), reverse("view_agenda", args=[pk])
+    return refuse_output(request, found, back) or sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
 
 
 class OpenMeetingView(MeetingActionView):

@@ -16,6 +16,7 @@ from councils.meetings.views.steps import (
     MeetingFormView,
     find_meeting,
 )
+from councils.minutes.changes import minutes_changes
 from councils.minutes.forms.minutes import (
     AddUtteranceForm,
     HeadingsForm,
@@ -30,6 +31,7 @@ from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message
 from councils.models import Minutes, MinutesStatus, Utterance
 from organization import rules
 from web.editing import ActionView, ServiceView
+from web.refusals import refuse_output
 from web.sheets import sheet_pdf
 from web.word import sheet_word
 
@@ -60,14 +62,19 @@ class BeginMinutesView(MeetingActionView):
 def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
     minutes = rules.find(MINUTES, request.user, "print_minutes", pk=pk)
-    return sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+    return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
 
 
 @require_GET
 def export_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     """会議要録の出力（Word）."""
     minutes = rules.find(MINUTES, request.user, "export_minutes", pk=pk)
-    return sheet_word(CODE, minutes, str(minutes)[:80])
+    return _refusal(request, minutes) or sheet_word(CODE, minutes, str(minutes)[:80])
+
+
+def _refusal(request: HttpRequest, minutes: Minutes) -> HttpResponse | None:
+    """Settled minutes are a record, and always print."""
+    return refuse_output(request, [] if minutes.settled_on else minutes_changes(minutes), minutes.get_absolute_url())
 
 
 class MinutesFormView(MeetingFormView):

@@ -111,9 +111,9 @@ class Progress:
 
     def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
         url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
-        return paper_step(
-            step, letter.stage, letter.dispatch_key, paper=paper, url=letter.get_absolute_url(), issue_url=url
-        )
+        # The dashboard reads the steps of every open request, and cannot afford to compare each draft.
+        dispatch = None if self.is_open and letter.status == LetterStatus.DRAFT else letter.dispatch_key
+        return paper_step(step, letter.stage, dispatch, paper=paper, url=letter.get_absolute_url(), issue_url=url)
 
     def _url(self, action: str, *rows: int, then: str = "") -> str:
         url = reverse(action, args=[self.case.pk, *rows])

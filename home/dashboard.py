@@ -89,7 +89,7 @@ def table(listed: list[Group], *, room: int) -> Table:
     for group, task in every:
         if task.countdown or task.url not in dated:
             lines.setdefault(task.url, (group, task))
-    chosen = {task.url for group in listed for task in group.rows[:1]}
+    chosen = {task.url for group in listed for task in sorted(group.rows, key=lambda one: not one.countdown)[:1]}
     chosen.update([url for url in lines if url not in chosen][: max(room - len(chosen), 0)])
     chosen.update(*(group.arrived for group in listed))
     cut = [group for group in listed if group.total > len(group.rows)]

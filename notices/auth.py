@@ -15,6 +15,8 @@ from history.links import Link
 from notices.models import Notice
 from organization.models import SavedList, User
 
+ANNOTATIONS: dict[str, Subquery] = {}  # what higher apps read with the user; filled in `AppConfig.ready`
+
 
 class NoticeBackend(ModelBackend):
     """Signing in by name and password; the person carries `unread_notices`, `has_saved_lists` and `trail_position`."""
@@ -31,4 +33,5 @@ def _users() -> QuerySet:
     unread = Notice.objects.filter(user=OuterRef("pk"), read_at__isnull=True)
     kept = Exists(SavedList.objects.filter(user=OuterRef("pk")))
     last = Subquery(Link.objects.order_by("-sequence").values("sequence")[:1])  # for web.page_versions
-    return User.objects.annotate(unread_notices=CountOf(unread), has_saved_lists=kept, trail_position=last).order_by()
+    users = User.objects.annotate(unread_notices=CountOf(unread), has_saved_lists=kept, trail_position=last)
+    return users.annotate(**ANNOTATIONS).order_by()

@@ -26,6 +26,7 @@ from organization.moves import undo_log
 from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
 from organization.services import succeed
+from organization.signals import work_moved
 
 ACTION = "reorganize"
 
@@ -85,6 +86,7 @@ def reorganize(
         _reassign(change, choices or {})
     if had_administrator and not _has_administrator(on):
         raise LastAdministrator
+    work_moved.send(None, write=Write(actor, ACTION, reason))
     return created
 
 

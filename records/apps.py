@@ -11,7 +11,9 @@ class RecordsConfig(AppConfig):
         from django.db.models.signals import post_migrate
         from django.utils import timezone
 
+        from history import actions
         from notices import housekeeping
+        from organization.signals import cancellation_shown, work_moved
         from records.contracts.services.supervision_files import register_purpose
         from records.importing.registration import register_resources
         from records.models.proposals import register_kind
@@ -24,6 +26,7 @@ class RecordsConfig(AppConfig):
         from records.proposals.services.notifications import notify_of_business_name
         from records.register.impact import register_impact
         from records.register.links import register_links
+        from records.register.services import moves
         from records.register.services.endings import send_reminders
         from records.search import register_documents
         from records.shares import register_shares
@@ -51,4 +54,7 @@ class RecordsConfig(AppConfig):
         activity_registered.connect(link_registered)
         activity_registered.connect(notify_of_business_name)
         activity_moved.connect(follow_transfer)
+        actions.register(moves.ACTION, "移管・組織改正の反映")
+        work_moved.connect(moves.follow_move)
+        cancellation_shown.connect(moves.cancellation_note)
         post_migrate.connect(after_migrate, sender=self)

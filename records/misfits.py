@@ -51,7 +51,7 @@ class RecordRule(Rule):
         return super().read(rows).annotate(is_being_changed=Exists(under_way))
 
     def title_of(self, row: Any) -> str:
-        return f"{self.noun}：{getattr(row, 'subject', '') or row}"
+        return f"{self.noun}：{row.shown_title}"
 
     def followers(self) -> QuerySet:
         """For a subquery: the changes and ends of a row."""
@@ -217,7 +217,7 @@ def _names(record: Any, book: PartnerBook) -> list[str]:
 class ExpiredContracts(RecordRule):
     """The contract is past its last day and does not renew, while the record goes on."""
 
-    code, label, audited_in = "contract", "契約期間の経過", "outsourcings"
+    code, label, audited_in, is_deadline = "contract", "契約期間の経過", "outsourcings", True
 
     def rows(self, day: date) -> QuerySet:
         over = Q(contract_to__end__lt=day.isoformat()) & ~Q(contract_to__end="")
@@ -237,7 +237,7 @@ register(ExpiredContracts, OUTSOURCING)
 class PendingRenewals(RecordRule):
     """A contract that has left the task 年度更新 for a procedure which has put nothing into force yet."""
 
-    code, label, audited_in = "renewal", "契約の更新が未了", "outsourcings"
+    code, label, audited_in, is_deadline = "renewal", "契約の更新が未了", "outsourcings", True
 
     def rows(self, day: date) -> QuerySet:
         expired = ExpiredContracts(self.kind).rows(day).filter(pk=OuterRef("pk"))
@@ -262,7 +262,7 @@ register(PendingRenewals, OUTSOURCING)
 class ChangedFacts(RecordRule):
     """A sheet that was prepared before its first day, and differs from the facts of that day (`register.facts`)."""
 
-    label = "作成後の変更"
+    label, is_deadline = "作成後の変更", True
 
     def __init__(self, kind: RecordKind) -> None:
         super().__init__(kind)
@@ -289,6 +289,7 @@ class ChangedFacts(RecordRule):
             first = row.valid_from or self.kind.period(row)[0]
             misfit = Misfit(self, row, summary(found), found, None if row.status == Status.DRAFT else first)
             if row.valid_from is None:
+                misfit.is_blocking = row.status not in WAITING  # a council's result is always entered
                 misfit.words += f"記録票のページで「{REFRESH}」を押すまで、承認や受理はできません。"
             elif row.valid_from > day:
                 misfit.words += f"{format_date(row.valid_from)}に効力が生じる前に、「{REFRESH}」を押してください。"

@@ -1,4 +1,7 @@
+from datetime import date
+
 from django.apps import AppConfig
+from django.db.models import Subquery
 
 
 class RegistryConfig(AppConfig):
@@ -10,11 +13,12 @@ class RegistryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils import timezone
 
-        from notices import housekeeping
+        from notices import auth, housekeeping
         from organization.models.municipality import ward_validating
         from organization.moves import cancellations
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
+        from registry.models import ActivityTransfer
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
         from registry.procedure import effects
@@ -35,3 +39,4 @@ class RegistryConfig(AppConfig):
         ward_validating.connect(require_numbers_fit)
         effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
+        auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])

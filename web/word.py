@@ -44,7 +44,8 @@ def sheet_word(code: str, row: Any, name: str, *, title: str = "", author: str =
     sheet, today = sheets.get(code), timezone.localdate()
     if sheet.complete is not None:
         sheet.complete([row], today)
-    fragment = sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today))
+    layout = sheets.layout_for(sheet, row, today=today)
+    fragment = sheets.render_fragment(sheet, sheet.values(row), layout, standing=sheet.standing(row, today))
     pictures = output.pictures_of(sheet, row)
     return word_response(fragment, name, title=title, author=author, day=sheet.form_date(row), pictures=pictures)
 

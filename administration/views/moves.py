@@ -15,6 +15,7 @@ from common.wareki import format_date
 from organization.models import ChangeKind, OrganizationChange
 from organization.moves import cancellations, services
 from organization.moves.plans import Plan
+from organization.signals import cancellation_shown
 from web.editing import ServiceFormView
 from web.forms import ReasonForm
 from web.refusals import refusals_in
@@ -65,7 +66,9 @@ class CancelChangeView(ServiceFormView):
         return change
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"obstacle": "" if form.non_field_errors() else cancellations.obstacle(self.object, self.today)}
+        obstacle = "" if form.non_field_errors() else cancellations.obstacle(self.object, self.today)
+        answers = cancellation_shown.send(None, change=self.object, user=self.user)
+        return {"obstacle": obstacle, "notes": [words for _, words in answers if words]}
 
     def succeed(self, result: Any) -> HttpResponse:
         if result:

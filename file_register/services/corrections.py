@@ -24,6 +24,7 @@ from registry.procedure.effects import Effect, named
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
 from registry.signals import row_rewriting
+from registry.transfers.services import move_revived
 
 
 class Files(Register):
@@ -103,7 +104,9 @@ def correct_file_abolition(
 ) -> PersonalFileVersion:
     """個人情報ファイルの廃止の訂正."""
     write = Write(actor, FILES.correct_abolition, reason)
-    return corrections.correct_abolition(FILES, version, write, on=on, abolition_reason=abolition_reason)
+    ended = FILES.last(FILES.locked(version, write)).valid_to
+    last = corrections.correct_abolition(FILES, version, write, on=on, abolition_reason=abolition_reason)
+    return _follow_transfers(last, ended, write)
 
 
 @transaction.atomic
@@ -111,7 +114,16 @@ def undo_file_abolition(
     version: PersonalFileVersion, *, reason: str, actor: Actor, alone: bool = False
 ) -> PersonalFileVersion:
     """個人情報ファイルの廃止の取消し; unless `alone`, also of the 消除 that followed it."""
-    return corrections.undo_abolition(FILES, version, Write(actor, FILES.undo_abolition, reason), alone=alone)
+    write = Write(actor, FILES.undo_abolition, reason)
+    ended = FILES.last(FILES.locked(version, write)).valid_to
+    return _follow_transfers(corrections.undo_abolition(FILES, version, write, alone=alone), ended, write)
+
+
+def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
+    move_revived(FILES.versions(last), last.activities, ended, write)
+    if (moved := FILES.last(last)) != last:
+        FILES.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
+    return moved
 
 
 def register_effects() -> None:

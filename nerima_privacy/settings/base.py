@@ -92,6 +92,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
+    "registry.transfers.middleware.DueTransfersMiddleware",
     "web.menu_counts.MenuCountsMiddleware",
     "home.middleware.DomainErrorMiddleware",
     "printing.in_use.LayoutsInUseMiddleware",

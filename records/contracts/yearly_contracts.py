@@ -177,14 +177,21 @@ def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[Change
     return coming_changes({line.record: line.starts_on for line in going_on if line.starts_on}, day)
 
 
-def digest(changes: Mapping[int, list[ChangedFact]]) -> str:
-    """For a page to say which of them it showed; empty for none."""
-    return f"{crc32(repr(sorted(changes.items())).encode()):08x}" if changes else ""
+def digest(shown: object) -> str:
+    """For a page to say what it showed."""
+    return f"{crc32(repr(shown).encode()):08x}"
+
+
+def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
+    """A line's key where it is left out, that with a digest where its new sheet changes, else empty."""
+    if found := changes.get(line.record_id):
+        return f"{line.pk}.{digest(found)}"
+    return str(line.pk) if line.exclusion else ""
 
 
 def version_of(
     batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
 ) -> str:
     """What the head has seen: the batch as it was saved, which of its lines are left out, and their `changes_of`."""
-    seen = digest(changes_of(lines, timezone.localdate()) if changes is None else changes)
-    return "-".join(map(str, [batch.lock, *(line.pk for line in lines if line.exclusion), *filter(None, [seen])]))
+    changes = changes_of(lines, timezone.localdate()) if changes is None else changes
+    return "-".join([str(batch.lock), *filter(None, (version_part(line, changes) for line in lines))])

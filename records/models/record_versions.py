@@ -121,6 +121,11 @@ class RecordVersion(DepartmentScoped, VersionModel):
                 raise ValidationError({name: f"様式にない値です：{'、'.join(sorted(map(str, unknown)))}"})
 
     @property
+    def shown_title(self) -> str:
+        """Its 件名, or without one its activity."""
+        return getattr(self, "subject", "") or str(self)
+
+    @property
     def has_number_data(self) -> bool:
         """Whether it says that it handles 特定個人情報."""
         return self.number_data not in ("", NumberData.NONE)

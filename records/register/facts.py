@@ -37,7 +37,7 @@ _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_addres
 
 def outdated(sheets: Sequence[RecordVersion], day: date) -> list[Values]:
     """For each sheet, saved or not and all of one kind, the new values of its outdated fields; five queries at most."""
-    firsts = [_first_day(sheet, day) for sheet in sheets]
+    firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):
         return [{} for _ in sheets]
     sources, found = _Sources(sheets), []
@@ -81,7 +81,8 @@ def require_current(sheets: Sequence[RecordVersion]) -> None:
             raise facts.FactsChanged(found, f"{sheet_name(sheet)}のページで「{facts.REFRESH}」を押してください。")
 
 
-def _first_day(sheet: RecordVersion, day: date) -> date | None:
+def first_day(sheet: RecordVersion, day: date) -> date | None:
+    """That whose facts count; None for a sheet that is not compared."""
     first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
     return sheet.valid_from or (first if first and first > day - RECENT else None)
 
@@ -224,8 +225,10 @@ class _Sources:
         if partner.id != named:
             typed = [row.partner_address for row, pk in linked if pk == partner.id]
             yield "partner_address", partner.address or ["", *typed][-1]
-        elif partner.address and texts["partner_address"]:
-            known = self.partners.known([named], self._written(sheet.pk, "partner_address").history_date, moment)
+        elif partner.address:
+            written = self._written(sheet.pk, "partner_address").history_date
+            # A blank is outdated only if there was no address to copy.
+            known = self.partners.until(named, written)[0 if texts["partner_address"] else -1 :]
             if texts["partner_address"] in {row.address for row in known}:
                 yield "partner_address", partner.address
 

@@ -10,8 +10,9 @@ from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from common.text import name_key
 from common.wareki import format_date
 from records.contracts.partner_names import PartnerBook, partner_key
-from records.models import Partner
-from records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
+from records.models import Partner, RecordVersion
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
+from records.states import Status
 from registry.models import ActivityVersion
 
 ACTIVITY_NAMES, PARTNER_NAMES = "activity_names", "partner_names"
@@ -140,6 +141,17 @@ def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet
     spelt = [name for name in unlinked if partner_key(name) in keys] if keys else []
     rows: QuerySet[Any] = model.objects.filter(Q(partner__in=partners) | Q(partner=None, partner_name__in=spelt))
     return rows
+
+
+def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
+    """Of each kind, the sheets that name a successor of `partner` where they, or the version before, had named it."""
+    later, found = [one for one in with_successors(partner) if one != partner], []
+    for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
+        had = kind.model.history.filter(partner=partner).values("id")
+        rows: QuerySet = kind.model.objects.filter(Q(pk__in=had) | Q(replaces__in=naming_partners(kind, [partner])))
+        rows = rows.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+        found.append(rows.filter(partner__in=later, ends_on=None))
+    return found
 
 
 def naming_businesses(kind: RecordKind, activities: Collection[int]) -> QuerySet[Any]:

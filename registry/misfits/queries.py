@@ -28,7 +28,7 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
     standing = Dismissal.objects.filter(rule__in={one.rule.code for one in found}, is_undone=False)
     dismissals = {(one.rule, one.case, one.fact): one for one in standing}
     for one in found:
-        one.dismissal = dismissals.get(one.key)
+        one.dismissal = None if one.is_blocking else dismissals.get(one.key)
     return found
 
 
@@ -91,7 +91,7 @@ def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
     remedies = misfit.remedies if is_own and misfit.dismissal is None else ()
     allowed = [one for one in remedies if permissions.may_on(user, one.action, one.row)]
     action = "undo_dismissal" if misfit.dismissal else "dismiss_misfit"
-    return Mark(misfit, is_own, allowed, permissions.may_on(user, action, misfit.row))
+    return Mark(misfit, is_own, allowed, not misfit.is_blocking and permissions.may_on(user, action, misfit.row))
 
 
 def _shown_on(model: Any, key: Any, day: date) -> list[tuple[Rule, QuerySet]]:

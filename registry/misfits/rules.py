@@ -38,6 +38,7 @@ class Misfit:
     since         its first day; None while the row has not taken effect, when it is only a warning on the page
     is_inherited  it came in so from the former register (移行)
     for_office    whether it is a task of the office too, beside the row's departments
+    is_blocking   whether it bars a step of its case, which no dismissal would lift
     """
 
     rule: "Rule"
@@ -48,6 +49,7 @@ class Misfit:
     remedies: Sequence[Remedy] = ()
     is_inherited: bool = False
     for_office: bool = False
+    is_blocking: bool = False
     dismissal: Dismissal | None = None
 
     @property
@@ -94,6 +96,7 @@ class Rule:
     model: Any  # has `owned_by`, and a rule `view_<model>` in the permission table
     audited_in: str  # the `audits.models.Register` whose item shows it
     is_supervision = False  # only an audit item worded under the Act asks for it
+    is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
     related: Sequence[str] = ()  # for `select_related`
 

@@ -30,6 +30,8 @@ def dismiss_misfit(row: Any, *, rule: str, reason: str, actor: Actor, fact: str 
     code, case, present = misfit.key
     if misfit.dismissal is not None:
         raise MisfitChanged("この事項は、既に対応不要とされています。")
+    if misfit.is_blocking:
+        raise MisfitChanged(f"手続を進められなくなるため、対応不要にはできません。{misfit.words}")
     if fact and fact != present:
         raise MisfitChanged("この事項の内容が変わりました。ページを開き直して、確認してください。")
     key = {"rule": code, "case": case, "fact": present}

@@ -2,12 +2,14 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from datetime import date, timedelta
 from typing import NamedTuple
 from zlib import crc32
 
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
+from common.countdown import Countdown
 from organization.models import Role
 from registry.misfits import queries
 from registry.misfits.rules import Misfit
@@ -46,8 +48,9 @@ class Misfits(TaskSource):
                 is_own = any(department.pk in own for department in one.departments)
                 is_own |= is_office and (one.for_office or not one.departments)
                 together[is_own, "" if one.is_inherited else one.url].append(one)
-        lines = [Line(is_own, _task(its) if url else _summary(its)) for (is_own, url), its in together.items()]
-        return sorted(lines, key=lambda line: line.task.day is not None)  # the summary is never cut off
+        lines = [Line(mine, _task(its, self.day) if url else _summary(its)) for (mine, url), its in together.items()]
+        # The summary is never cut off, and the nearest deadlines follow it.
+        return sorted(lines, key=lambda one: (bool(one.task.day), (one.task.countdown and one.task.day) or date.max))
 
     def key(self, item: Line) -> int:
         return crc32(item.task.url.encode())
@@ -69,10 +72,13 @@ class WatchedMisfits(Misfits):
         return not item.is_own
 
 
-def _task(misfits: Sequence[Misfit]) -> Task:
+def _task(misfits: Sequence[Misfit], day: date) -> Task:
     first = misfits[0]
     detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
-    return Task(first.title, first.url, detail, ("submitted", first.rule.label), first.since)
+    dated = [one.since for one in misfits if one.since and (one.rule.is_deadline or one.since > day)]
+    due = min(dated) - timedelta(days=1) if dated else None
+    state, countdown = ("submitted", first.rule.label), Countdown.to(due, day) if due else None
+    return Task(first.title, first.url, detail, state, due or first.since, countdown)
 
 
 def _summary(misfits: Sequence[Misfit]) -> Task:

@@ -9,6 +9,7 @@ from typing import Protocol
 from django.db.models import Field, ForeignKey, Model
 from django.urls import NoReverseMatch, resolve, reverse
 
+from common.wareki import format_date
 from history.changes import UNREAD_FIELDS, trails_of
 from history.dependants import dependants
 from organization import rules
@@ -56,6 +57,7 @@ class Remainder:
     title: str
     url: str
     writes: dict[str, tuple[Entry, str, str]] = field(default_factory=dict)
+    outcome: str = ""  # what stays, where the writes do not say it
 
 
 def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
@@ -84,15 +86,22 @@ def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
         page = pages.get(key) or next((pages[one] for one in _targets(row) if one in pages), None)
         if page is None or _key(page) not in rows or {row, page} & {*scope.restored} or not _url(page):
             continue
-        restores = {"valid_to"} if key in resumed else set()
+        if getattr(page, "is_end", False):  # an end is listed under the record that it ends
+            page = getattr(page, "replaces")  # noqa: B009
+        # Where a change has ended a version, the change is listed.
+        is_changed = hasattr(row, "replaced_by") and row.replaced_by.filter(valid_from__isnull=False).exists()
+        restores = {"valid_to"} if key in resumed or is_changed else set()
         for write, fields in _lasting(trail, is_later, steps if row in scope.own else (), restores):
             if _view(type(row)) or (write.action in rules.RULES and rules.may(user, write.action)):
                 title = f"{page._meta.verbose_name}：{page}"
                 # A change of state is undone on the proposal.
                 undone = filter(None, [page, getattr(row, "proposal", None) if "status" in fields else None])
                 names = "、".join(fields.values()) if row in scope.own else ""
-                line = write, names, _undo_url(user, write.action, undone)
-                found.setdefault(_url(page), Remainder(title, _url(page))).writes[write.action] = line
+                entry = found.setdefault(_url(page), Remainder(title, _url(page)))
+                entry.writes.pop(write.action, None)  # in the order of the end's steps
+                entry.writes[write.action] = write, names, _undo_url(user, write.action, undone)
+                if "valid_to" in fields and "valid_from" not in fields and (last := getattr(row, "last_day", None)):
+                    entry.outcome = f"{format_date(last)}で終了したままになります。"
     return list(found.values())
 
 

@@ -4,14 +4,14 @@ The business's versions are split at once, as by a reorganisation. What hangs on
 the day, and then goes as its `reassignment.Share` says.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -23,9 +23,10 @@ from organization import reassignment, rules
 from organization.charge_holders import holders
 from organization.models import Department, DepartmentKind, Role
 from organization.reassignment import Share, WithActivity
+from organization.signals import work_moved
 from registry.corrections import ACTIVITIES
 from registry.departments import lasting, realign
-from registry.models import UNDECIDED, ActivityTransfer, ActivityVersion
+from registry.models import UNDECIDED, Activity, ActivityTransfer, ActivityVersion
 from registry.procedure.corrections import drop_move
 from registry.procedure.effects import BuiltUpon, named
 from registry.procedure.steps import store
@@ -87,6 +88,7 @@ def transfer_activity(
         _complete(transfer, write)
     else:
         _notify(transfer, "は、{day}に{source}から{target}へ移管されます。", actor)
+    work_moved.send(None, write=write, activity=activity)
     return transfer
 
 
@@ -101,15 +103,31 @@ def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> A
 
 
 def complete_due_transfers(day: date) -> None:
-    """For the daily housekeeping. One that is refused holds no other back, and the office is told."""
+    """For the housekeeping and for requests. One that is refused holds no other back, and the office is told."""
     for transfer in ActivityTransfer.objects.due(day):
         try:
             complete_activity_transfer(transfer, actor=SYSTEM)
+        except NotTransferable:
+            continue  # another process has just completed it
         except (DomainError, ValidationError) as refusal:
             why = " ".join(getattr(refusal, "messages", [str(refusal)]))
             for user in holders([Role.OFFICE], day):
                 url = reverse("view_activity", args=[transfer.activity_id])
                 tell(user, f"業務 {transfer.activity} の移管を実施できませんでした。{why}", url)
+
+
+def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: Write) -> None:
+    """`rows` had ended on `since` and last again: they go with the transfers that passed them by, and their undos."""
+    for transfer in ActivityTransfer.objects.completed().filter(activity__in=activities, on__gte=since):
+        log, own = undo_log.UndoLog(transfer.target, transfer.on, write), set(rows.all())
+        for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
+            for row in kind.going:
+                if kind.share.with_activity and row in own:
+                    kind.share.with_activity.move(row, log)
+        if log.entries:
+            held = {*transfer.undo_log["held"], *(f"{one['model']}:{one['pk']}" for one in log.entries)}
+            kept = {"entries": transfer.undo_log["entries"] + log.entries, "held": sorted(held)}
+            store(transfer, write, undo_log=kept)
 
 
 @transaction.atomic
@@ -136,6 +154,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
         responsible = former if is_retitled else version.responsible
         store(version, write, department=transfer.source, responsible=responsible)
     realign(activity, on, write)
+    work_moved.send(None, write=write, activity=activity)
     _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
     return transfer
 

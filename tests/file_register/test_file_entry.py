@@ -4,6 +4,8 @@ import io
 import json
 import re
 from datetime import date
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from django.core.management import call_command
@@ -131,8 +133,10 @@ def test_page_prints_it_for_all_staff_but_a_draft_for_its_department(ward):
 def test_the_word_file_is_imported_as_the_same_entry(ward):
     items = "\n".join(f"{number}項目" for number in range(1, 41))
     version = registered_file(ward.department, items=items, has_sensitive=True, has_manual_twin=True)
+    abolish_personal_file(version, on=date(2025, 4, 1), reason="事業の終了", actor=SYSTEM)
     stranger = ward.client("他課の担当")
     answer = stranger.get(reverse("export_file_entry", args=[version.pk]))
+    assert "失効（令和7年3月31日まで有効）" in ZipFile(BytesIO(answer.content)).read("word/document.xml").decode()
     register = registers.get("files")
     found = importing.interpret(register, importing.read_all([("単票.docx", answer.content)]), Options())
     exported = register.resource().export(PersonalFileVersion.objects.filter(pk=version.pk)).dict[0]

@@ -9,9 +9,11 @@ from django.utils import timezone
 from lxml import html
 
 from bench.timing import statements
+from common.countdown import Countdown
 from common.wareki import PartialDate
 from history.facts import FactsChanged
 from history.writing import SYSTEM
+from home.dashboard import Group, table
 from organization.models import Department, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
@@ -27,8 +29,10 @@ from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Route
 from registry.corrections import correct_activity
 from registry.misfits import queries
+from registry.misfits.services import MisfitChanged, dismiss_misfit
 from registry.services import register_activity
 from registry.transfers.services import transfer_activity, undo_activity_transfer
+from tests.ending import end_transaction
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -37,7 +41,9 @@ from tests.records.test_renewals import TABLE, WHY, successor, table_of
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.web.test_page_versions import version_in
 from tests.writes import nothing_written, refused, rolled_back
+from web.tasks import Task
 
 pytestmark = pytest.mark.django_db
 OLD, NEW, MAY = "見本甲株式会社", "見本乙株式会社", NEXT + timedelta(days=40)
@@ -123,19 +129,94 @@ def test_the_table_and_the_head_see_the_successor_and_the_new_sheet_names_it(war
     sheet = successor(ward.record)
     assert (sheet.partner, sheet.partner_name, sheet.partner_address) == (ward.new, NEW, ward.new.address)
     assert (fresh(ward.record).partner_name, tasks(ward.clerk), tasks(ward.clerk, MAY)) == (OLD, {}, {})
+    client.force_login(ward.office)
+    undo = html.fromstring(client.get(reverse("undo_partner_succession", args=[ward.old.pk])).text)
+    assert undo.xpath("//*[@aria-labelledby='h-remainders']//a/@href") == [sheet.get_absolute_url()]
     unmerge(ward)
     assert differences() == {"委託先の名称": OLD, "委託先の住所": ward.old.address}
+    task = tasks(ward.clerk)[sheet.get_absolute_url()]
+    assert (task.day, task.countdown) == (LAST, Countdown.to(LAST, TODAY))
+    drafts = Group(SimpleNamespace(assumed_days=1), [Task("下書き", f"/{number}/") for number in range(3)], 3)
+    misfits = Group(SimpleNamespace(assumed_days=30), [Task("移行した記録の確認", "/misfits/"), task], 2)
+    assert (misfits, task) in table([drafts, misfits], room=2).shown
 
 
-def test_a_cancelled_reorganization_is_a_task_on_the_sheets_that_name_its_section(ward):
+def test_the_heads_old_page_is_refused_with_what_has_changed_since(ward, client):
+    def slip():
+        correct(ward, ward.record, subject="別の件名")
+
+    client.force_login(ward.head)
+    with rolled_back():
+        typed = table_of(client)
+        slip()
+        with nothing_written():
+            assert "新しい記録票の内容が変わりました" in client.post(TABLE, typed).text
+    batch = requested(ward.own, ward.clerk)
+    approve = reverse("approve_renewal", args=[batch.pk])
+
+    def shown_after(change):
+        end_transaction()
+        page = client.get(batch.get_absolute_url())
+        change()
+        end_transaction()
+        with nothing_written():
+            response = client.post(approve, version_in(page, approve) | {"version": page.context["version"]})
+        assert response.status_code == 409
+        return [(one.before, one.after) for one in response.context["stale_page"].changes]
+
+    assert shown_after(lambda: merge(ward)) == [(OLD, NEW), (ward.old.address, ward.new.address)]
+    assert shown_after(slip) == [("封入の委托", "別の件名")]
+    assert shown_after(lambda: unmerge(ward)) == [("新しい記録票で変更", "現在の記録票のとおり")]
+    page = client.get(batch.get_absolute_url())
+    client.post(approve, version_in(page, approve) | {"version": page.context["version"]})
+    assert successor(ward.record).subject == "別の件名"
+
+
+def printed(sheet):
+    return fresh(sheet).department_name.replace("\u3000", " "), fresh(sheet).responsible
+
+
+def cancel(ward):
+    cancel_change(OrganizationChange.objects.get(), actor=SYSTEM, reason=WHY)
+
+
+def test_a_sheet_that_begins_with_a_move_prints_the_new_section_and_goes_back_with_the_undo(ward):
+    correct(ward, ward.record, responsible="見本の担当課長")
+    past, renamed = printed(ward.record), (f"{ward.own.parent.name} 納税課", "納税課長")
+    for choice in ("renew", "change"):
+        with rolled_back(choice):
+            sheet = renew(ward, choice)
+            moved = transfer(ward)
+            assert (printed(sheet), differences()) == ((ward.other.full_name, ward.other.head_title), {})
+            undo_activity_transfer(moved, reason=WHY, actor=SYSTEM)
+            assert printed(sheet) == past
+            rename_section(ward)
+            assert (printed(sheet), printed(ward.record), differences()) == (renamed, past, {})
+            cancel(ward)
+            transfer(ward, MAY)
+            assert (printed(sheet), differences()) == (past, {})
+
+
+def test_the_cancellation_of_a_reorganization_names_the_sheets_and_notifies_their_section(ward, client):
     rename_section(ward)
     sheet = renew(ward)
     assert (sheet.responsible, differences()) == ("納税課長", {})
-    cancel_change(OrganizationChange.objects.get(), actor=SYSTEM, reason=WHY)
-    assert tasks(ward.clerk)[sheet.get_absolute_url()].day == NEXT
-    sheet = refresh_record(sheet, actor=ward.clerk)
-    assert (sheet.department_name, sheet.responsible) == (ward.record.department_name, ward.own.head_title)
-    assert tasks(ward.clerk) == {}
+    client.force_login(person(Role.ADMIN))
+    page = client.get(reverse("cancel_reorganization", args=[OrganizationChange.objects.get().pk]))
+    assert "効力発生前の記録票1件「封入の委托」" in page.text
+    cancel(ward)
+    assert (printed(sheet), tasks(ward.clerk)) == (printed(ward.record), {})
+    assert ward.clerk.notices.get(text__contains="組織改正の取消しにより").url == sheet.get_absolute_url()
+
+
+def test_an_address_that_is_entered_later_is_missing_from_the_sheet_unless_somebody_left_it_out(ward):
+    edit_partner(ward, address="")
+    correct(ward, ward.record, partner_address="")
+    sheet = renew(ward)
+    edit_partner(ward, address="移転先")
+    assert differences() == {"委託先の住所": "移転先"}
+    correct(ward, refresh_record(sheet, actor=ward.clerk), partner_address="")
+    assert differences() == {}
 
 
 def test_a_corrected_slip_is_marked_on_the_renewed_sheet_and_one_button_takes_it(ward, client):
@@ -177,12 +258,8 @@ def test_every_fact_is_compared_and_none_that_changes_after_the_first_day(ward):
         (lambda: edit_partner(ward, address="移転先"), {"委託先の住所": "移転先"}),
         (lambda: rename_activity(NEXT), {"業務の名称": "徴収の業務"}),
         (correct_name, {"業務の名称": "徴収の業務"}),
-        (lambda: rename_section(ward), {"所管課名": f"{ward.own.parent.name} 納税課", head: "納税課長"}),
-        (lambda: transfer(ward), {"所管課名": ward.other.full_name, head: ward.other.head_title}),
         (retitle, {head: "収納担当課長"}),
-        (lambda: undo_activity_transfer(transfer(ward), reason=WHY, actor=SYSTEM), {}),
         (lambda: (merge(ward, MAY), rename_activity(MAY)), {}),
-        (lambda: transfer(ward, MAY), {}),
     ]:
         with rolled_back():
             change()
@@ -200,7 +277,7 @@ def test_a_sheet_in_force_stays_as_it_was_and_keeps_its_task_until_it_is_changed
     correct(ward, ward.record, subject="封入の委託")
     assert (list(differences(MAY)), tasks(ward.clerk, MAY)[sheet.get_absolute_url()].day) == (
         ["委託先の名称", "委託先の住所"],
-        NEXT,
+        LAST,
     )
     with refused(NotRefreshable, "効力が生じた"):
         refresh_record(sheet, actor=ward.clerk)
@@ -223,14 +300,18 @@ def accept(ward, proposal):
 def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward, client):
     sheet = renew(ward, "change")
     proposal = steps.request_approval(made.edited(sheet, responsible="見本の担当課長").proposal, actor=ward.clerk)
-    transfer(ward)
-    with refused(FactsChanged, "所管課名"):
+    edit_partner(ward, address="移転先")
+    with refused(MisfitChanged, "対応不要にはできません"):
+        dismiss_misfit(sheet, rule="facts-outsourcing", reason=WHY, actor=ward.clerk)
+    with refused(FactsChanged, "委託先の住所"):
         steps.approve_proposal(proposal, actor=ward.head)
     client.force_login(ward.head)
     for url in (proposal.get_absolute_url(), reverse("approve_proposal", args=[proposal.pk])):
-        assert "作成した後に、所管課名が変わりました" in client.get(url).text
-    sheet = refresh_record(sheet, actor=ward.clerk)
-    assert (sheet.department_name.endswith("保育課"), sheet.responsible) == (True, "見本の担当課長")
+        page = client.get(url).text
+        assert ("作成した後に、委託先の住所が変わりました" in page, "対応不要とする" in page) == (True, False)
+    refresh_record(sheet, actor=ward.clerk)
+    transfer(ward)
+    assert printed(sheet) == (ward.other.full_name, "見本の担当課長")
     steps.approve_proposal(proposal, actor=ward.head)
     merge(ward)
     with refused(FactsChanged, "委託先の名称"):
@@ -246,16 +327,17 @@ def test_a_use_names_the_section_that_provides_on_its_first_day(ward):
     values |= {"providing_department": ward.own, "providing_department_name": ward.own.full_name}
     use = made.the_record(made.draft(OUT_OF_PURPOSE, department=ward.other, **values))
     rename_section(ward)
-    assert refresh_record(use, actor=person(Role.CLERK, ward.other)).providing_department_name.endswith("納税課")
+    assert fresh(use).providing_department_name.endswith("納税課")
 
 
 def test_a_draft_does_not_hide_a_lapsed_contract(ward):
     url = ward.record.get_absolute_url()
     with rolled_back():
         requested(ward.own, ward.clerk)
-        assert (tasks(ward.clerk), tasks(ward.clerk, MAY)[url].day) == ({}, NEXT)
+        assert (tasks(ward.clerk), tasks(ward.clerk, MAY)[url].day) == ({}, LAST)
     sheet = renew(ward, "change")
-    assert [tasks(user, day)[url].day for user in (ward.clerk, ward.head) for day in (TODAY, MAY)] == [NEXT] * 4
+    assert [tasks(user, day)[url].day for user in (ward.clerk, ward.head) for day in (TODAY, MAY)] == [LAST] * 4
+    assert str(tasks(ward.clerk, MAY)[url].countdown) == "41日超過"
     assert [one.rule.code for one in queries.of_user(ward.office, MAY)] == ["renewal"]
     accept(ward, made.edited(sheet, items="氏名").proposal)
     assert tasks(ward.clerk, MAY) == {}

@@ -111,6 +111,14 @@ def test_of_an_end_that_the_undo_takes_back_only_the_certificate_is_listed(ward)
     assert listed(ward.office, "undo_activity_abolition", version.pk)[1] == {url_of(ward.record), undo}
 
 
+def test_a_record_that_stays_ended_is_listed_once_and_says_so(ward):
+    version = abolish_activity(ward.version, on=ON, **WHY)
+    proposal = notified(end(ward.record, LAST))
+    text, links = listed(ward.office, "undo_activity_abolition", version.pk)
+    assert links == {url_of(ward.record), reverse("undo_acceptance", args=[proposal.pk])}
+    assert (text.count("外部委託記録票"), "令和6年3月31日で終了したままになります" in text) == (1, True)
+
+
 def test_a_certificate_for_an_end_that_is_undone_is_named_and_is_a_task_until_it_is_undone(ward):
     proposal = notified(end(ward.record, LAST))
     assert listed(ward.office, "undo_acceptance", proposal.pk) == ("", set())

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import pytest
 from django.apps import apps
 from django.core.exceptions import ValidationError
+from django.db import connections
 from django.urls import reverse
 from django.utils import timezone
 
@@ -16,7 +17,7 @@ from organization import rules
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from records.register.services.amending import revise_record
-from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry import corrections, services, statistics
 from registry.corrections import correct_activity_abolition, undo_activity_registration
 from registry.models import ActivityTransfer
@@ -160,6 +161,36 @@ def test_a_transfer_ahead_leaves_all_with_the_old_department_until_the_worker_co
     assert powers(ward, ward.taker) == {True}
 
 
+def test_without_a_worker_the_first_request_that_can_write_completes_it(ward, sign_in, monkeypatch):
+    moved = transfer(ward, AHEAD)
+    then = timezone.now() + (LATER - TODAY)
+    monkeypatch.setattr(timezone, "now", lambda: then)
+    taker, page = sign_in(ward.taker), reverse("end_record", args=[LINKAGE, ward.record.pk])
+    with monkeypatch.context() as standby:
+        standby.setattr(type(connections["default"]), "is_read_only", True)
+        assert taker.get(page).status_code == 403
+    response = taker.get(page)
+    assert (response.status_code, sign_in(ward.giver).get(page).status_code) == (200, 403)
+    assert [(one.action, one.request_id) for one in moved.history.exclude(completed_on=None)] == [
+        ("complete_activity_transfer", "")
+    ]
+
+
+def test_a_file_that_was_abolished_before_the_day_follows_when_it_lasts_again(ward):
+    for revive in (
+        lambda: files.undo_file_abolition(ward.file, **WHY),
+        lambda: files.correct_file_abolition(ward.file, on=LATER, **WHY),
+    ):
+        with rolled_back():
+            files.abolish_personal_file(ward.file, on=PAST, **WHY)
+            moved = transfer(ward, TODAY)
+            last = revive()
+            assert (last.department, last.valid_from, last.replaces.department) == (ward.new, TODAY, ward.old)
+            assert ward.taker.notices.filter(text__contains="の所管になりました").count() == 1
+            undo_activity_transfer(moved, **WHY)
+            assert ward.file.file.versions.as_of(TODAY).get() == ward.file
+
+
 def test_a_transfer_ahead_lapses_with_an_abolition_and_returns_with_its_undo(ward):
     transfer(ward, AHEAD)
     before = course(ward)
@@ -225,7 +256,8 @@ def test_a_day_or_a_department_that_does_not_fit_is_refused(ward):
         transfer(ward, LATER, late)
 
 
-def test_the_office_transfers_completes_and_undoes_from_the_page(ward, sign_in, monkeypatch):
+def test_the_office_transfers_completes_and_undoes_from_the_page(ward, sign_in, monkeypatch, settings):
+    settings.MIDDLEWARE = [name for name in settings.MIDDLEWARE if "DueTransfers" not in name]  # as after a refusal
     office, page = sign_in(ward.office), reverse("view_activity", args=[ward.business.activity_id])
     url = reverse("transfer_activity", args=[ward.business.pk])
     assert url in office.get(page).text

@@ -53,7 +53,7 @@ class RenewalForm(WardForm):
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
         self.changes = coming_changes(self.starts, today)
-        self.fields["facts"].initial = digest(self.changes) or "none"
+        self.fields["facts"].initial = digest([self.changes, [one.record.lock for one in contracts]])
         if any(one.next_period[0] < today for one in contracts):
             self.fields["late_reason"] = forms.CharField(
                 label="事後届出の理由",

@@ -16,7 +16,7 @@ from organization.locks import locked
 from records.contracts.services.partners import require_new_name
 from records.models import Partner
 from records.proposals.services.notifications import notify_of_partner
-from records.register.present_names import names_of, succession_words, with_successors
+from records.register.present_names import names_of, naming_successors, succession_words, with_successors
 
 
 class AlreadySucceeded(DomainError):
@@ -64,9 +64,10 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
     if partner.successor is None:
         raise NotSucceeded
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
+    sheets = naming_successors(partner)
     partner.successor = partner.succeeded_on = None
     _save(partner, "undo_partner_succession", reason, actor)
-    notify_of_partner(partner, text, actor=actor)
+    notify_of_partner(partner, text, actor=actor, also=sheets)
     return partner
 
 

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
@@ -145,15 +146,27 @@ class ApproveRenewalView(ActionView):
         yearly_contracts.note_exclusions(lines, heir_for(self.user, self.object.department, self.today), self.today)
         return lines
 
+    def get_shown_rows(self) -> list[Model]:
+        """The new sheets are copies of the lines' records."""
+        return [self.object, *(line.record for line in self.lines)]
+
     def get_own_versions(self) -> dict[str, str]:
         return {"version": yearly_contracts.version_of(self.object, self.lines)}
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """Which contracts are left out is computed, so the trail does not tell it."""
-        seen = self.request.POST.get("version", "").split("-")[1:]
-        moved = [line for line in self.lines if bool(line.exclusion) != (str(line.pk) in seen)]
-        sides = [(line, ("対象", line.exclusion) if line.exclusion else ("対象外", "対象")) for line in moved]
-        stale.changes = [*stale.changes, *(changes.Change(str(line.record), *both) for line, both in sides)]
+        """Which contracts are left out, and what changes on their new sheets, is computed: the trail has neither."""
+        seen = {part.partition(".")[0]: part for part in self.request.POST.get("version", "").split("-")[1:]}
+        coming, found = yearly_contracts.changes_of(self.lines, self.today), []
+        for line in self.lines:
+            if (was := seen.get(str(line.pk), "")) == yearly_contracts.version_part(line, coming):
+                continue
+            new = [(f"{line}　{one.label}", one.before, one.after) for one in coming.get(line.record_id, ())]
+            if line.exclusion or was.isdigit():
+                found.append((str(line), "対象", line.exclusion) if line.exclusion else (str(line), "対象外", "対象"))
+            elif not new:
+                found.append((str(line), "新しい記録票で変更", "現在の記録票のとおり"))
+            found += new
+        stale.changes = [*stale.changes, *(changes.Change(*one) for one in found)]
         return super().respond_stale(stale)
 
     def perform(self) -> Any:

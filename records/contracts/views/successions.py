@@ -1,8 +1,11 @@
 """Pages for a partner's succession, and for undoing it or a renaming."""
 
+from organization import rules
 from records.contracts.services import successions
 from records.models import Partner
 from records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
+from records.register.present_names import naming_successors
+from registry.procedure.remainders import Remainder
 from web.editing import ServiceFormView
 
 
@@ -31,6 +34,15 @@ class UndoPartnerSuccessionView(PartnerStepView):
     explanation = "誤って登録した合併・承継を取り消します。記録票のある課に通知します。"
     success_message = "合併・承継を取り消しました。"
     is_destructive = True
+
+    def page_context(self, form: UndoForm) -> dict[str, object]:
+        stays = "承継先の名称が記載されたままになります。記録票のページで修正してください。"
+        found = [
+            Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)
+            for rows in naming_successors(self.object)
+            for row in rules.permitted(rows, self.user, f"view_{rows.model._meta.model_name}")
+        ]
+        return {"remainders": found}
 
 
 class UndoPartnerRenameView(PartnerStepView):

@@ -33,11 +33,11 @@ def notify(departments: Iterable[Department], text: str, url: str, *, actor: Act
             tell(user, text, url)
 
 
-def notify_of_partner(partner: Partner, text: str, *, actor: Actor) -> None:
-    """Notify the departments whose current records name `partner`, or one that it has succeeded."""
+def notify_of_partner(partner: Partner, text: str, *, actor: Actor, also: Iterable[QuerySet] = ()) -> None:
+    """Notify the departments whose current records name `partner` or one that it has succeeded, or are in `also`."""
     partners = with_predecessors([partner])
     records = [naming_partners(kind, partners) for kind in KINDS.values() if kind is not OUT_OF_PURPOSE]
-    notify(_departments(records), f"{text}{_SHEETS_STAY}", partner.get_absolute_url(), actor=actor)
+    notify(_departments([*records, *also]), f"{text}{_SHEETS_STAY}", partner.get_absolute_url(), actor=actor)
 
 
 def notify_of_partner_name(partner: Partner, before: str, *, actor: Actor) -> None:

@@ -39,7 +39,7 @@ def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
     else:
         put_into_force(record, actor=actor, action=ACTION)
     if record.status != Status.DRAFT:
-        words = f"記録票「{getattr(record, 'subject', '') or record}」の{labels}に、最新の内容が反映されました。"
+        words = f"記録票「{record.shown_title}」の{labels}に、最新の内容が反映されました。"
         office = record.status != Status.AWAITING_HEAD
         notify([record.owner], words, record.get_absolute_url(), actor=actor, office=office)
     return record

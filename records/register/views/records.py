@@ -53,9 +53,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
     found = misfits.marks(request.user, record, today)
-    # A dismissal does not lift the bar on an undecided sheet, so that one keeps its button.
-    shown = (one.misfit for one in found if not (one.misfit.dismissal and record.valid_from))
-    changed = [one for one in shown if isinstance(one.rule, ChangedFacts)]
+    changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
     has_begun = record.valid_from is not None and record.valid_from <= today
     may_refresh = changed and not has_begun and rules.may_on(request.user, "refresh_record", record)
     context = {

@@ -15,7 +15,7 @@ from tests.records.machine.steps import REASON
 
 
 def open_cases(ward):
-    """(what it is and the state in which it is, calls). A misfit can always be dismissed, and is left out."""
+    """(what it is and the state in which it is, calls). A misfit can be dismissed or refreshed, and is left out."""
     rows = ward.rows
     for versions, submit, register in [
         (rows.activities, activities.submit_activity, activities.register_activity),

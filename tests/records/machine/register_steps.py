@@ -165,7 +165,7 @@ def undismiss(misfit, dismissal):
 
 @step(
     "misfits",
-    when=lambda rows, misfit: not misfit.dismissal,
+    when=lambda rows, misfit: not (misfit.dismissal or misfit.is_blocking),
     asked=lambda misfit: misfit.row,
     undo=undismiss,
     after=["abolish_activity"],

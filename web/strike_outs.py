@@ -6,7 +6,6 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, resolve_url
 
 from common.views import go_to
-from history import deleted
 from organization import rules
 from organization.strike_outs import StrikeOut, refusal_of, strike_out
 from web.editing import ServiceFormView
@@ -29,8 +28,8 @@ class StrikeOutView(ServiceFormView):
         try:
             return super().dispatch(request, *args, **kwargs)
         except Http404:
-            model, pk = self.kind.model, kwargs["pk"]
-            if model._base_manager.filter(pk=pk).exists() or not deleted.in_bulk(model, [pk]):
+            history = self.kind.model.history  # type: ignore[attr-defined]
+            if not history.filter(id=kwargs["pk"], history_type="-").exists():
                 raise
         messages.info(request, "既に取り消されています。")
         return go_to(request, self.get_next_url(None))

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.formfields import WholeDateField
+from common.formfields import RowsChosenField, WholeDateField
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
@@ -67,7 +67,7 @@ class DraftStatementForm(CaseForm):
         widget=forms.TextInput(attrs=ECHO),
         help_text="この日の様式で、この日までの事故の内容から作成します。",
     )
-    others = forms.ModelMultipleChoiceField(
+    others = RowsChosenField(
         label="併せて発表する事故",
         queryset=Incident.objects.none(),
         required=False,

@@ -173,7 +173,9 @@ class _Sources:
         ]
         for field, column, present in fields[: 1 if side else 2]:
             text, written = name_key(str(texts[field])), self._written(sheet.pk, field).history_date
-            held = {filed, *(row.department_id for row in self.activities.known(keys, written, moment))}
+            # A transfer that was entered after the text and undone again was never its source.
+            sources = self.activities.known(keys, written, moment)
+            held = {filed, *(row.department_id for row in sources if row.valid_from)}
             line = self._line(held, self.successions.known(self.successions.rows, written, moment))
             former = self._spellings(self.units.known(line, written, moment), column, written, moment)
             # After a move, the old sheet's own wording of its department is outdated as well.

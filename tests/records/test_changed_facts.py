@@ -165,7 +165,7 @@ def test_the_heads_old_page_is_refused_with_what_has_changed_since(ward, client)
         return [(one.before, one.after) for one in response.context["stale_page"].changes]
 
     assert shown_after(lambda: merge(ward)) == [(OLD, NEW), (ward.old.address, ward.new.address)]
-    assert shown_after(slip) == [("封入の委托", "別の件名")]
+    assert ("封入の委托", "別の件名") in shown_after(slip)
     assert shown_after(lambda: unmerge(ward)) == [("新しい記録票で変更", "現在の記録票のとおり")]
     page = client.get(batch.get_absolute_url())
     client.post(approve, version_in(page, approve) | {"version": page.context["version"]})

@@ -111,7 +111,8 @@ class RequestsToFinish(TaskSource):
         return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, case__authority_lost_on=None)
+        shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, is_replaced=False)
+        shown = shown.filter(case__authority_lost_on=None, case__death_known_on=None)
         owed = shown.exclude(pk__in=Execution.objects.standing().values("outcome"))
         return super().read(with_waits(rows).annotate(awaits_execution=Exists(owed)))
 

@@ -55,7 +55,7 @@ def deadline_runs() -> Q:
     letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
     letters = letters.filter(Exists(posted.exclude(sent_on=None, returns=[])))
     unsent = Outcome.objects.standing().filter(~Exists(letters), case=OuterRef("pk"), notified_on=None, earlier=None)
-    is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None)
+    is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None, death_known_on=None)
     revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
     is_open = Q(~Exists(revised), status=RequestStatus.OPEN)
     return Q(status__in=(RequestStatus.OPEN, RequestStatus.DECIDED)) & (is_open | is_unsent)

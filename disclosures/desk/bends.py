@@ -8,7 +8,7 @@ from django.urls import reverse
 from disclosures.cases.steps.progress import Progress
 from disclosures.decisions.outcomes import words_of
 from disclosures.kinds import RequestKind
-from disclosures.models import ENDINGS, Outcome, OutcomeKind, Referral
+from disclosures.models import ENDINGS, Letter, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
 
 
@@ -18,7 +18,7 @@ class Bend(NamedTuple):
     action: str
     sentence: str
     term: str
-    when: Callable[[Progress], bool | Iterable[Outcome | Referral]] = lambda now: True
+    when: Callable[[Progress], bool | Iterable[Outcome | Referral | Letter]] = lambda now: True
 
 
 def _is_extended(now: Progress) -> bool:
@@ -36,7 +36,7 @@ def _answers(now: Progress) -> list[Referral]:
 
 def _unused(now: Progress) -> list[Outcome]:
     used = {*now.case.executions.standing().values_list("outcome", flat=True), *(one.outcome_id for one in now.appeals)}
-    return [one for one in now.outcomes if one.pk not in used and now.case.authority_lost_on is None]
+    return [one for one in now.outcomes if one.pk not in used and now.case.lapsed_on is None]
 
 
 def _untold(now: Progress) -> list[Outcome]:
@@ -44,7 +44,8 @@ def _untold(now: Progress) -> list[Outcome]:
 
 
 def _revisable(now: Progress) -> list[Outcome]:
-    return [one for one in now.outcomes if one.notified_on and not one.is_replaced and one.kind != OutcomeKind.REVOKED]
+    told = [one for one in now.outcomes if one.notified_on and one.kind != OutcomeKind.REVOKED]
+    return [] if now.case.lapsed_on else [one for one in told if not (one.is_replaced or one.awaits)]
 
 
 BENDS = (
@@ -65,6 +66,10 @@ BENDS = (
     Bend("report_authority_loss", "代理人が資格を失った", "資格喪失の届出", lambda now: may_lose_authority(now.case)),
     Bend("record_death", "本人が死亡した", "本人の死亡の登録", lambda now: not now.case.lapsed_on),
     Bend("revise_outcome", "通知した決定を改める、文書が後から見つかった", "決定の見直し", _revisable),
+    Bend("abandon_revision", "決定の見直しをやめる", "見直しの取りやめ",
+         lambda now: [one for one in now.outcomes if one.awaits]),
+    Bend("view_letter", "送付した書類が戻ってきた", "返戻の登録",
+         lambda now: [one for one in now.letters if one.sent_on]),
     Bend("strike_out_request", "同じ請求を二重に入力した", "受付の取消し"),
     Bend("correct_request_day", "請求のあった日を誤って入力した", "請求のあった日の訂正"),
     Bend("edit_request", "受付の内容を誤って入力した", "受付票の編集"),
@@ -84,6 +89,12 @@ def offered(now: Progress) -> list[tuple[str, str, str]]:
         if rows is True:
             found.append((sentence, term, reverse(action, args=[now.case.pk])))
         for row in () if isinstance(rows, bool) else rows:
-            name, keys = (row.department.name, []) if isinstance(row, Referral) else (words_of(row), [now.case.pk])
-            found.append((sentence, f"{term}（{name}）", reverse(action, args=[*keys, row.pk])))
+            keys = [row.pk] if isinstance(row, Referral) else [now.case.pk, row.pk]
+            found.append((sentence, f"{term}（{_name(row)}）", reverse(action, args=keys)))
     return found
+
+
+def _name(row: Outcome | Referral | Letter) -> str:
+    if isinstance(row, Referral):
+        return row.department.name
+    return row.get_kind_display() if isinstance(row, Letter) else words_of(row)

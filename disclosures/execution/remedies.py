@@ -20,7 +20,8 @@ _HOLDING = Referral.objects.standing().filter(is_held=True)
 _RULINGS = Appeal.objects.standing().filter(grants(), outcome=OuterRef("pk")).order_by("-ruled_on")
 _TOLD = Case(When(kind__in=ACCEPTING, notified_on__isnull=False, then="decided_on"))
 _GRANTED_ON = Coalesce(Subquery(_RULINGS.values("ruled_on")[:1]), _TOLD)  # of an outcome; null where it grants nothing
-_GRANTS = Outcome.objects.standing().annotate(day=_GRANTED_ON).exclude(day=None).order_by("-day", "-pk")
+_IN_FORCE = Outcome.objects.standing().filter(is_replaced=False)
+_GRANTS = _IN_FORCE.annotate(day=_GRANTED_ON).exclude(day=None).order_by("-day", "-pk")
 _FOUND = Document.objects.standing().filter(outcome=OuterRef("pk"), referral__in=_HOLDING)
 _CONCERNS = Exists(_FOUND.filter(referral=OuterRef(OuterRef("pk")))) | ~Exists(_FOUND)
 _OF_REFERRAL = _GRANTS.filter(_CONCERNS, case=OuterRef("case"))[:1]

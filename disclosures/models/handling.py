@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common.validators import MAX_REASON
-from disclosures.models.choices import OutcomeKind, Revision, SpecialBasis, Unheard
+from disclosures.models.choices import ENDINGS, OutcomeKind, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
 from history.locking import CountedSaves
@@ -160,7 +160,7 @@ class Outcome(AboutRequest, TrackedModel):
     @property
     def revision_words(self) -> str:
         """What a further decision with a result is called; else empty."""
-        if self.kind in (OutcomeKind.REVOKED, OutcomeKind.WITHDRAWN):
+        if self.kind in (OutcomeKind.REVOKED, *ENDINGS):
             return ""
         return "取消し後の決定" if self.revision == Revision.REVOCATION else self.get_revision_display()
 

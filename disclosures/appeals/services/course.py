@@ -15,7 +15,16 @@ from disclosures.appeals.services.parties import Person, add_party, list_parties
 from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, locked_row, require_day
-from disclosures.models import Appeal, DisclosureRequest, Outcome, OutcomeKind, PartyRole, RequestStatus, Ruling
+from disclosures.models import (
+    ENDINGS,
+    Appeal,
+    DisclosureRequest,
+    Outcome,
+    OutcomeKind,
+    PartyRole,
+    RequestStatus,
+    Ruling,
+)
 from disclosures.requesters.services.people import move_requester
 from history.errors import DomainError
 from history.writing import Actor
@@ -43,7 +52,7 @@ def file_appeal(
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "file_appeal")
-    if outcome.kind in (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED):
+    if outcome.kind in ENDINGS:
         raise OutOfTurn(f"{outcome.get_kind_display()}には、審査請求はできません。")
     require_day(outcome.case, "審査請求のあった日", filed_on, on)
     if filed_on < outcome.decided_on:
@@ -178,7 +187,7 @@ def _replacement(outcome: Outcome, ruled_on: date) -> Outcome:
     """An appeal goes on against a decision as the office has changed it. Raises OutOfTurn."""
     while outcome.is_replaced:
         successor = in_force(outcome, ruled_on).successor
-        if outcome.awaits or successor is None or successor.kind in (OutcomeKind.REVOKED, OutcomeKind.WITHDRAWN):
+        if outcome.awaits or successor is None or successor.kind in (OutcomeKind.REVOKED, *ENDINGS):
             raise OutOfTurn("決定の見直しが、裁決の日までに完了していません。先に完了するか、取りやめてください。")
         outcome = successor
     return outcome

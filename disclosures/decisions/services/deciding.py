@@ -223,12 +223,7 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     if is_sent(outcome):
         raise AlreadySent
     _refuse_used(outcome, executions="実施の記録", appeals="審査請求", further="見直しによる決定")
-    if outcome.kind != OutcomeKind.REVOKED:
-        require_no_revision(case)
-    elif earlier and not earlier.awaits:
-        raise OutcomeInUse("取消し後の決定")
-    if earlier and earlier.further.standing().filter(pk__gt=outcome.pk).exists():
-        raise OutcomeInUse("後の決定")
+    _require_latest(outcome)
     if case.death_known_on is not None:
         raise OutcomeInUse("本人の死亡の登録")
     if case.authority_lost_on is not None:
@@ -249,6 +244,16 @@ def remove_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
         earlier.save_as(actor, action="remove_outcome", reason=reason)
     open_again(case, actor, "remove_outcome", reason)
     return outcome
+
+
+def _require_latest(outcome: Outcome) -> None:
+    earlier = outcome.earlier
+    if outcome.kind != OutcomeKind.REVOKED:
+        require_no_revision(outcome.case)
+    elif earlier and not earlier.awaits:
+        raise OutcomeInUse("取消し後の決定")
+    if earlier and earlier.further.standing().filter(pk__gt=outcome.pk).exists():
+        raise OutcomeInUse("後の決定")
 
 
 def is_sent(outcome: Outcome) -> bool:

@@ -15,7 +15,7 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.decisions.outcomes import require_no_revision
 from disclosures.decisions.services import deciding
 from disclosures.decisions.services.documents import Held, undecided, write_withheld
-from disclosures.models import Document, Outcome, OutcomeKind, RequestStatus, Revision
+from disclosures.models import ENDINGS, Document, Outcome, OutcomeKind, RequestStatus, Revision
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -53,10 +53,12 @@ def revise_outcome(
 
 def why_not_revisable(outcome: Outcome, revision: str = Revision.CHANGE) -> str:
     """A sentence; else empty."""
-    if outcome.kind in (OutcomeKind.WITHDRAWN, OutcomeKind.REVOKED) or outcome.is_replaced:
+    if outcome.kind in (*ENDINGS, OutcomeKind.REVOKED) or outcome.is_replaced:
         return "見直しができるのは、現在効力のある決定だけです。"
     if first_told_on(outcome) is None:
         return "通知していない決定です。誤りのときは、決定を取り消して入力し直してください。"
+    if outcome.case.death_known_on is not None:
+        return "本人が死亡したため、見直しはできません。"
     if outcome.case.authority_lost_on is not None:
         return "代理人の資格喪失の届出があり、請求は取り下げられたものとみなされるため、見直しはできません。"
     if revision == Revision.SUPPLEMENT:

@@ -102,12 +102,16 @@ def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
     return [(party, wait) for party in parties if (wait := wait_of(party))]
 
 
-def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
+def _check_requester(outcome: Outcome, executed_on: date) -> None:
     if executed_on >= (outcome.case.death_known_on or date.max):
         raise NotExecutable("本人が死亡したため、遺族や代理人にも開示しません（法第2条第1項、第76条）。")
     lost_on = outcome.case.authority_lost_on
     if lost_on is not None and executed_on >= lost_on:
         raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
+
+
+def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
+    _check_requester(outcome, executed_on)
     decision = in_force(outcome, executed_on)
     if decision.successor or (outcome.is_replaced and outcome.awaits):
         raise NotExecutable(

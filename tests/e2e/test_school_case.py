@@ -84,7 +84,7 @@ def test_from_the_draft_to_the_reported_paper(ward):
     expect(state(office)).to_have_text("報告済")
     clerk.reload()
     text = printed(clerk, BUSINESS)
-    assert BOXES.sub("", text) == paper("out-of-purpose-school", *CORRECTIONS)
+    assert BOXES.sub("", text) == paper("out-of-purpose-school", *CORRECTIONS) + "失効(令和5年3月31日まで有効)"
 
 
 def test_the_list_of_uses_shows_it_on_a_day_of_its_period(ward):

@@ -108,6 +108,7 @@ class RequestsToFinish(TaskSource):
         # Former registers hold withdrawals that nobody closed.
         ended = ended.filter(Q(status=RequestStatus.DECIDED) | Q(received_on__gte=self.day - timedelta(days=365)))
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
+        ended = ended.exclude(pk__in=DisclosureRequest.objects.filter(deadline_runs()))  # those are listed as due
         return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
 
     def read(self, rows: QuerySet) -> QuerySet:

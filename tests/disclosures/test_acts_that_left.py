@@ -13,7 +13,7 @@ from disclosures.deadlines.services.corrections import ask_request_correction, s
 from disclosures.deadlines.services.extending import extend_request, notify_mass, take_back_extension
 from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.deadlines.terms import NoticeTooLate
-from disclosures.decisions.services.deciding import NotYetDecidable, Particulars
+from disclosures.decisions.services.deciding import AlreadySent, NotYetDecidable, Particulars, remove_outcome
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters.services import issue_letter, redraft_letter, words_of
 from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
@@ -244,6 +244,8 @@ def test_a_returned_decision_is_sent_again_to_the_new_address_and_its_days_run_f
         assert "令和9年1月25日送付、令和9年2月1日返戻" in clerk.get(url).text
     assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "返戻"
     assert (awaited_executions(again(case)), remind_request_ends(day(2, 18))) == ([], 0)
+    with refused(AlreadySent):
+        remove_outcome(case.outcomes.get(), reason="誤り", actor=SYSTEM)
     with refused(OtherStage, "再送の書類"):
         record_sending(dispatch_of(first), sent_on=day(2, 1), way="letter", **by(day(2, 1)))
     edit_requester(case, person=person_of(case) | {"address": NEW_ADDRESS}, lock=again(case).lock, actor=SYSTEM)

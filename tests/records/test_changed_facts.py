@@ -204,6 +204,13 @@ def test_a_sheet_that_begins_with_a_move_prints_the_new_section_and_goes_back_wi
             assert (printed(sheet), differences()) == (past, {})
 
 
+def test_an_undone_transfer_does_not_make_a_persons_own_wording_outdated(ward):
+    sheet = renew(ward)
+    correct(ward, sheet, department_name=ward.other.full_name)
+    undo_activity_transfer(transfer(ward), reason=WHY, actor=SYSTEM)
+    assert differences() == {}
+
+
 def test_the_cancellation_of_a_reorganization_names_the_sheets_and_notifies_their_section(ward, client):
     rename_section(ward)
     sheet = renew(ward)

@@ -33,6 +33,7 @@ from disclosures.decisions.services.transfers import require_conferred
 from disclosures.models import (
     DisclosureRequest,
     Document,
+    Letter,
     LetterKind,
     Outcome,
     OutcomeKind,
@@ -42,6 +43,7 @@ from disclosures.models import (
     Unheard,
 )
 from disclosures.requesters.services.people import unproven
+from dispatches.models import Dispatch, Status
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -257,8 +259,10 @@ def _require_latest(outcome: Outcome) -> None:
 
 
 def is_sent(outcome: Outcome) -> bool:
-    """Whether its notice or its 移送書 has left."""
-    return bool(outcome.letters.sent().filter(kind__in=(LetterKind.DECISION, LetterKind.TRANSFER)).exists())
+    """Whether its notice or its 移送書 has left, even if it came back."""
+    letters = outcome.letters.filter(kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
+    returned = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row__in=letters.values("pk")).exclude(returns=[])
+    return bool(letters.sent().exists() or returned.exclude(status=Status.CANCELLED).exists())
 
 
 def require_after(earlier: Outcome, day: date) -> None:

@@ -1,6 +1,7 @@
 """The desk without JavaScript: one transaction a button, what is known filled in, and the name a logged look."""
 
 from datetime import timedelta
+from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -18,7 +19,7 @@ from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
-from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified
+from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified, remedied
 from tests.dispatches import desk as papers
 from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
 from tests.organization.factories import person
@@ -151,6 +152,7 @@ def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
     assert press(desk.clerk, case).status_code == 422
     press(desk.clerk, case, approved_on=TODAY, approver="情報公開課長")
     assert text(case.letters.get(), "reason") == "生年月日の誤記を改める。"
+    remedied(again(case), TODAY)
     press(desk.clerk, case, none_reason="外部に提供していないため。")
     press(desk.clerk, case, retention_years="5")
     assert again(case).status == "closed"
@@ -158,7 +160,7 @@ def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
 
 def test_another_letter_is_issued_there_and_printed_from_its_own_page(desk):
     choose(Mode.NONE)
-    letter = edited(drafted(on_the_way(LetterKind.EXTENSION), LetterKind.EXTENSION))
+    letter = edited(drafted(on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22)), LetterKind.EXTENSION))
     assert press(desk.clerk, letter.case)["Location"] == letter.get_absolute_url()
 
 
@@ -172,5 +174,7 @@ def test_only_what_is_possible_now_is_offered_as_unusual(desk):
     assert {"期限の延長", "回答の差戻し（健康推進課）", "取下げ"} <= offered(desk.case)
     assert offered(desk.case, browser(person(Role.AUDITOR))) == set()
     assert "期限の延長" not in offered(received())  # its deadline has passed
-    assert offered(decided(received()).case) == {"通知日の登録（全部開示）", "登録の取消し（全部開示）"}
+    assert offered(decided(received()).case) == {
+        "通知日の登録（全部開示）", "登録の取消し（全部開示）", "本人の死亡の登録", "請求のあった日の訂正", "受付の取消し"
+    }  # fmt: skip
     assert "審査請求の受付（不存在）" in offered(notified(kind=OutcomeKind.ABSENT, reason="理由").case)

@@ -301,11 +301,11 @@ def test_a_change_after_a_ruling_starts_from_the_decision_that_followed_it(first
 def test_recipients_are_told_again_of_what_a_change_corrects():
     case = steps.correction()
     outcome = steps.notified(case, kind=OutcomeKind.PARTLY_ACCEPTED, reason="理由")
-    recipients.list_recipients(case, recipients=[Recipient("見本市長")], actor=SYSTEM)
+    recipients.list_recipients(steps.remedied(again(case)), recipients=[Recipient("見本市長")], actor=SYSTEM)
     recipients.tell_recipient(case.recipient_notices.get(), notified_on=ON, needless_reason="", **BY)
     assert refusals(case) == []
     further(revised(outcome), OutcomeKind.ACCEPTED)
-    assert refusals(case) == ["通知していない提供先があります"]
+    assert refusals(case) == ["訂正または利用停止の実施を登録していません", "通知していない提供先があります"]
 
 
 def test_the_copy_of_the_first_decision_is_void_and_its_marks_go_on():

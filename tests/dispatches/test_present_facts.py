@@ -178,7 +178,7 @@ def test_a_lapsed_approval_says_so_at_once_and_stays_on_the_home(desk):
 
 
 def test_a_letter_of_a_withdrawn_request_is_not_offered_for_issue(desk):
-    letter = edited(drafted(on_the_way(LetterKind.EXTENSION), LetterKind.EXTENSION))
+    letter = edited(drafted(on_the_way(LetterKind.EXTENSION, TODAY - 22 * DAY), LetterKind.EXTENSION))
     approved(letter, desk)
     withdraw_request(letter.case, withdrawn_on=TODAY, on=TODAY, actor=SYSTEM)
     (task,) = groups(desk.clerk)["papers_to_send"].rows

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from audits.models import AuditStatus
 from councils.models import AmendmentStage, FollowUpStatus, MeetingStatus, MinutesStatus
+from disclosures.models import RequestStatus
 from disposal.models import ItemStatus
 from exchange.models import RunState
 from history import actions
@@ -117,6 +118,7 @@ def test_the_states_that_the_table_names_are_those_of_the_documents():
         *AuditStatus,
         *ItemStatus,
         *AccessChangeStatus,
+        *RequestStatus,
         "registered",
     }
     named = {state for rule in RULES.values() for grant in rule.grants.values() for state in grant.states or ()}

@@ -66,7 +66,7 @@ BENDS = (
     Bend("report_authority_loss", "代理人が資格を失った", "資格喪失の届出", lambda now: may_lose_authority(now.case)),
     Bend("record_death", "本人が死亡した", "本人の死亡の登録", lambda now: not now.case.lapsed_on),
     Bend("revise_outcome", "通知した決定を改める、文書が後から見つかった", "決定の見直し", _revisable),
-    Bend("abandon_revision", "決定の見直しを取りやめる", "見直しの取りやめ",
+    Bend("abandon_revision", "決定の見直しが不要になった", "見直しの取りやめ",
          lambda now: [one for one in now.outcomes if one.awaits]),
     Bend("view_letter", "送付した書類が戻ってきた", "返戻の登録",
          lambda now: [one for one in now.letters if one.sent_on]),

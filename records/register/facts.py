@@ -32,6 +32,7 @@ from registry.models import ActivityVersion
 Values = dict[str, object]  # by field
 NOW = datetime.max.replace(tzinfo=UTC)
 RECENT = timedelta(days=366)  # an undecided sheet that began earlier records the past, in the names of its time
+_UNDOS = ("undo_", "cancel_")
 _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_address"}
 
 
@@ -107,7 +108,7 @@ class _Sources:
         before = {_original(one) for one in sheets} - {None}
         keys = Q(id__in=[*before, *(one.pk for one in sheets if one.pk)])
         keys |= Q(id__in=kind.model.history.filter(id__in=before).values("replaces_id"))
-        columns = ["replaces_id", "valid_from", *self.copied, *(["partner_id"] if self.has_partner else [])]
+        columns = ["action", "replaces_id", "valid_from", *self.copied, *(["partner_id"] if self.has_partner else [])]
         self.sheets = Trail(kind.model.history.filter(keys), *columns)
         activities = {one.serializable_value(field) for one in sheets for field in business_fields(kind)} - {None}
         period = "valid_from", "valid_to"
@@ -133,9 +134,15 @@ class _Sources:
         return {name: value for name, value in texts.items() if value != getattr(sheet, name)}
 
     def _written(self, pk: int | None, name: str) -> Row:
-        """The history row in which a field got its value."""
+        """The history row in which a field got its value; an undo that gave an earlier one back does not count."""
         rows = self.sheets.rows.get(pk) or [Row(history_date=NOW, history_id=float("inf"))]
-        return [rows[0], *(new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name))][-1]
+        writes = [rows[0]]
+        for row in (new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name)):
+            if row.action.startswith(_UNDOS) and len(writes) > 1 and getattr(writes[-2], name) == getattr(row, name):
+                writes.pop()
+            else:
+                writes.append(row)
+        return writes[-1]
 
     def _inherited(self, sheet: RecordVersion, name: str, moment: datetime) -> object:
         """A copied text follows its original, also through a version that has not taken the correction."""

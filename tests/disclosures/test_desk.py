@@ -1,7 +1,6 @@
 """The desk without JavaScript: one transaction a button, what is known filled in, and the name a logged look."""
 
 from datetime import timedelta
-from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -174,7 +173,6 @@ def test_only_what_is_possible_now_is_offered_as_unusual(desk):
     assert {"期限の延長", "回答の差戻し（健康推進課）", "取下げ"} <= offered(desk.case)
     assert offered(desk.case, browser(person(Role.AUDITOR))) == set()
     assert "期限の延長" not in offered(received())  # its deadline has passed
-    assert offered(decided(received()).case) == {
-        "通知日の登録（全部開示）", "登録の取消し（全部開示）", "本人の死亡の登録", "請求のあった日の訂正", "受付の取消し"
-    }  # fmt: skip
+    always = {"本人の死亡の登録", "請求のあった日の訂正", "受付の取消し"}
+    assert offered(decided(received()).case) == {"通知日の登録（全部開示）", "登録の取消し（全部開示）", *always}
     assert "審査請求の受付（不存在）" in offered(notified(kind=OutcomeKind.ABSENT, reason="理由").case)

@@ -308,6 +308,12 @@ def test_recipients_are_told_again_of_what_a_change_corrects():
     assert refusals(case) == ["訂正または利用停止の実施を登録していません", "通知していない提供先があります"]
 
 
+def test_a_grant_that_was_changed_into_a_refusal_is_owed_by_nobody():
+    case = steps.correction()
+    further(revised(steps.notified(case, kind=OutcomeKind.ACCEPTED, reason="理由")), OutcomeKind.DECLINED)
+    assert refusals(case) == []
+
+
 def test_the_copy_of_the_first_decision_is_void_and_its_marks_go_on():
     clerk = person(Role.OFFICE)
     document = records.with_original(records.a_document(), clerk)

@@ -39,7 +39,7 @@ from councils.meetings.views.steps import (
     MeetingPartMixin,
     find_meeting,
 )
-from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingStatus
+from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting, MeetingStatus
 from councils.papers.readiness import UNDER_WAY, remarks
 from councils.papers.services import number_file_papers
 from councils.strike_outs import CONSULTATION
@@ -278,7 +278,8 @@ class StrikeOutConsultationView(StrikeOutView):
     explanation = "議題は、番号のない状態で次第に残ります。"
 
     def get_object(self) -> object:
-        item = AgendaItem.objects.filter(consultation=self.kwargs["pk"]).order_by("is_removed", "-pk").first()
+        items = AgendaItem.objects.filter(consultation__in=Consultation.objects.filter(pk=self.kwargs["pk"]))
+        item = items.order_by("is_removed", "-pk").first()
         self.list_page = ("次第", reverse("view_agenda", args=[item.meeting_id])) if item else ("会議", "meeting_list")
         return super().get_object()
 

@@ -5,6 +5,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
+from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm, EraseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
@@ -29,6 +30,7 @@ class CloseRequestView(RequestFormView):
         return {"retention_years": self.object.retention_years or (last.retention_years if last else None)}
 
     def page_context(self, form: Any) -> dict[str, Any]:
+        related_rows.prefetch([self.object], "outcomes", "appeals")
         return {"refusals": [*refusals(self.object), *closing.unfinished(self.object, self.today)]}
 
 

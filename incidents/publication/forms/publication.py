@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
+from common.text import row_number
 from common.validators import long_text, reason_text
 from common.wareki import Precision, format_date
 from incidents.models import Incident, Publication
@@ -91,6 +92,6 @@ class PublishBatchForm(CaseForm):
         shown = [str(value) for value in self.data.getlist("incidents")] if self.is_bound else []
         keys = [row.pk for row in waiting]
         # What was shown and waits no more is refused by the service, which says why.
-        self.fields["incidents"].choices = [(key, key) for key in {*keys, *map(int, filter(str.isdecimal, shown))}]
+        self.fields["incidents"].choices = [(key, key) for key in {*keys, *filter(None, map(row_number, shown))}]
         self.fields["incidents"].initial = keys
         self.fields["published_on"].initial = format_date(timezone.localdate())

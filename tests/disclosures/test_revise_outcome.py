@@ -310,7 +310,9 @@ def test_recipients_are_told_again_of_what_a_change_corrects():
 
 def test_a_grant_that_was_changed_into_a_refusal_is_owed_by_nobody():
     case = steps.correction()
-    further(revised(steps.notified(case, kind=OutcomeKind.ACCEPTED, reason="理由")), OutcomeKind.DECLINED)
+    further(
+        revised(steps.notified(case, kind=OutcomeKind.ACCEPTED, reason="理由")), OutcomeKind.DECLINED, reason="理由"
+    )
     assert refusals(case) == []
 
 

@@ -20,7 +20,7 @@ from disclosures.cases.steps.progress import Progress
 from disclosures.cases.views import case as panels
 from disclosures.cases.views.answering import find_request
 from disclosures.desk import bends
-from disclosures.desk.embedding import Embedded, embed
+from disclosures.desk.embedded_steps import Embedded, embed
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus

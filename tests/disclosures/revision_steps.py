@@ -1,6 +1,6 @@
 """The steps by which a notified decision is revised, for the request's state machine (tests/courses.py)."""
 
-from disclosures.decisions.services import revising
+from disclosures.decisions.services import revisions
 from disclosures.models import LetterKind, RequestStatus, Revision
 from tests.courses import step
 from tests.disclosures.course_steps import standing
@@ -8,13 +8,13 @@ from tests.dispatches.sending import WHY
 
 
 class RevisionSteps:
-    @step(standing("outcomes"), lambda row: not revising.why_not_revisable(row), weight=2, revision=Revision.values)
+    @step(standing("outcomes"), lambda row: not revisions.why_not_revisable(row), weight=2, revision=Revision.values)
     def revise_outcome(self, outcome, revision):
-        revising.revise_outcome(outcome, revision=revision, revision_reason=WHY, decided_on=self.day, **self.by)
+        revisions.revise_outcome(outcome, revision=revision, revision_reason=WHY, decided_on=self.day, **self.by)
 
     @step(standing("outcomes"), lambda row: row.awaits)
     def abandon_revision(self, outcome):
-        revising.abandon_revision(outcome, reason=WHY, **self.by)
+        revisions.abandon_revision(outcome, reason=WHY, **self.by)
 
     def whatever_left_is_on_record(self, case):
         """And a decision is replaced only by another, or while that is awaited, for which no deadline runs."""

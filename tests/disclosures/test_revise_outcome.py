@@ -18,7 +18,7 @@ from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.deadlines.services.extending import extend_request, notify_mass
 from disclosures.decisions.services.deciding import AlreadySent, notify_outcome, remove_outcome, withdraw_request
 from disclosures.decisions.services.documents import Found
-from disclosures.decisions.services.revising import abandon_revision, revise_outcome
+from disclosures.decisions.services.revisions import abandon_revision, revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.execution.services.executing import NotExecutable

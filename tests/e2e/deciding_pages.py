@@ -4,7 +4,7 @@ from disclosures.appeals.services.course import consult_appeal, file_appeal, rul
 from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.appeals.services.parties import Person, join_appeal
 from disclosures.decisions.services.documents import Found
-from disclosures.decisions.services.revising import revise_outcome
+from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind

@@ -98,7 +98,7 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
 
 @transaction.atomic
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """終了の取消し: back to what it was, 対応中, 決定ずみ or 取下げ. Raises ReasonRequired, AlreadyErased."""
+    """終了の取消し: back to what it was, 対応中, 決定済 or 取下げ. Raises ReasonRequired, AlreadyErased."""
     case = locked(case, actor, "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased

@@ -20,7 +20,7 @@ from disclosures.decisions.forms.deciding import (
 from disclosures.decisions.forms.documents import EditDocumentsForm
 from disclosures.decisions.outcomes import SHOWING, under_revision
 from disclosures.decisions.services import deciding as services
-from disclosures.decisions.services import documents, revising
+from disclosures.decisions.services import documents, revisions
 from disclosures.kinds import RequestKind
 from disclosures.requesters.services import representation
 from disclosures.requesters.views.reading import documents_shown
@@ -113,12 +113,12 @@ class RemoveOutcomeView(RowFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         refusal = str(services.AlreadySent()) if services.is_sent(self.object) else ""
-        return {"refusal": refusal, "may_be_revised": not revising.why_not_revisable(self.object)}
+        return {"refusal": refusal, "may_be_revised": not revisions.why_not_revisable(self.object)}
 
 
 class ReviseOutcomeView(RowFormView):
     form_class = ReviseOutcomeForm
-    service = revising.revise_outcome
+    service = revisions.revise_outcome
     heading = "決定の見直し"
     explanation = (
         "通知した決定は記録に残したまま、新たな決定をして通知します。開始すると、照会と対象文書を再び入力できます。"
@@ -130,7 +130,7 @@ class ReviseOutcomeView(RowFormView):
 
 class AbandonRevisionView(RowFormView):
     form_class = RemovalForm
-    service = revising.abandon_revision
+    service = revisions.abandon_revision
     heading = "決定の見直しの取りやめ"
     explanation = "先の決定が、そのまま残ります。対象文書と開示しない部分は、見直しを開始する前の内容に戻ります。"
     submit_label = "取りやめを確定"

@@ -7,7 +7,7 @@ from disclosures.appeals.services.parties import Person
 from disclosures.cases.services import closing, receiving
 from disclosures.cases.services.entries import remove_row
 from disclosures.deadlines.services import corrections, extending
-from disclosures.decisions.services import deciding, referring, revising
+from disclosures.decisions.services import deciding, referring, revisions
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
@@ -236,8 +236,10 @@ PAIRS = [
     Pair(
         "revise_outcome",
         notified,
-        lambda w: revising.revise_outcome(w.outcome, revision="change", revision_reason=REASON, on=DAY, actor=w.office),
-        lambda w: revising.abandon_revision(w.outcome, reason=REASON, on=DAY, actor=w.office),
+        lambda w: revisions.revise_outcome(
+            w.outcome, revision="change", revision_reason=REASON, on=DAY, actor=w.office
+        ),
+        lambda w: revisions.abandon_revision(w.outcome, reason=REASON, on=DAY, actor=w.office),
         stays_again={"Outcome.awaits_reason: *": ENCRYPTED_ANEW}
         | dict.fromkeys(
             ["Withholding lost *", "Withholding gained *"], "each revision keeps the parts in rows of its own"

@@ -8,12 +8,11 @@ from web.tasks import Task, TaskSource, register
 
 @register
 class AccessChanges(TaskSource):
-    """An auditor finds them among the recent changes, beside the state of the audit trail."""
-
     code, title, order = "access_changes", "権限の変更", 140
+    verb, button, assumed_days = "権限の変更を承認する", "確認", 3
     actions, except_roles = ("approve_access_change",), [Role.AUDITOR]
     counted_in, list_url = "access_change_list", reverse_lazy("access_change_list")
-    detail, button, limit = "{row.actor_label}　{row.reason}", "確認", 5
+    detail = "{row.actor_label}　{row.reason}"
     related, ordering = ["user", "actor"], AccessChange._meta.ordering or ()
     queryset = AccessChange.objects.all()
 

@@ -10,6 +10,7 @@ from administration.views import (
     imports,
     layouts,
     masters,
+    modules,
     moves,
     notices,
     organization,
@@ -19,6 +20,7 @@ from organization.models import ChangeKind
 from web.menu import in_menu
 
 urlpatterns = [
+    path("modules/", modules.ChooseModulesView.as_view(), name="choose_modules"),
     *in_menu(
         "department_list",
         path("departments/", organization.DepartmentListView.as_view(), name="department_list"),

@@ -5,9 +5,8 @@ from django.contrib import admin
 from assessments.models import AssessmentPolicy
 from organization.admin_base import ReferenceAdmin
 
-
-@admin.register(AssessmentPolicy)
-class AssessmentPolicyAdmin(ReferenceAdmin):
-    """評価の方針."""
-
-    list_display = ["basis", "raises_priority", "reviews_priority", "hearing_days", "valid_from", "valid_to"]
+admin.site.register(
+    AssessmentPolicy,
+    ReferenceAdmin,
+    list_display=["basis", "raises_priority", "reviews_priority", "hearing_days", "valid_from", "valid_to"],
+)

@@ -1,13 +1,9 @@
 """見本の区の評価: the ward's policy, and the reviews that its yearly report prints, from fixtures/demo/."""
 
-import json
 from collections.abc import Mapping
 from datetime import date
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid5
-
-from django.conf import settings
 
 from assessments.models import (
     AssessedWork,
@@ -18,6 +14,7 @@ from assessments.models import (
 )
 from history.writing import SYSTEM
 from organization import rules
+from organization.demo import read_fixture, write
 from organization.models import Department
 from records.demo.demo import DemoWard
 
@@ -27,22 +24,21 @@ _TOKENS = UUID("5b6c2f0e-6a44-4a55-9d0b-0b7d2f1c8e21")
 def load_assessments(ward: DemoWard) -> None:
     """評価 of a ward that has a file of them; what the source does not say stays empty."""
     rules.require_action(SYSTEM, "load_demo")
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward.key}-assessments.json"
-    if not path.exists():
+    data = read_fixture(f"{ward.key}-assessments")
+    if not data:
         return
-    data = json.loads(path.read_text(encoding="utf-8"))
     for item in data["policies"]:
-        _write(AssessmentPolicy(**item | {"valid_from": _day(item["valid_from"])}))
+        write(AssessmentPolicy(**item | {"valid_from": _day(item["valid_from"])}))
     departments = {department.name: department for department in ward.departments.values()}
     for item in data["reviews"]:
         _load(item, departments, f"出典：{data['sources'][item['source']]}　{item['table']}")
 
 
 def _load(item: Mapping[str, Any], departments: Mapping[str, Department], note: str) -> None:
-    work = _write(AssessedWork(name=item["name"], token=uuid5(_TOKENS, item["name"]), source_note=note))
+    work = write(AssessedWork(name=item["name"], token=uuid5(_TOKENS, item["name"]), source_note=note))
     for place, name in enumerate(item["departments"]):
-        _write(WorkDepartment(work=work, department=departments.get(name), name=name, position=place))
-    _write(
+        write(WorkDepartment(work=work, department=departments.get(name), name=name, position=place))
+    write(
         Assessment(
             work=work,
             status=AssessmentStatus.DONE,
@@ -60,8 +56,3 @@ def _load(item: Mapping[str, Any], departments: Mapping[str, Department], note: 
 
 def _day(text: str | None) -> date | None:
     return date.fromisoformat(text) if text else None
-
-
-def _write(row: Any) -> Any:
-    row.full_clean()
-    return row.save_as(SYSTEM, action="load_demo")

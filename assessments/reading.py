@@ -22,7 +22,7 @@ class Reviewed:
 
 def reviewed_in(year: int) -> list[Reviewed]:
     """第三者点検 of a fiscal year, as the tables print them: 全項目 before 重点項目, in each by day."""
-    rows = _reviewed(year).select_related("work").order_by("-level", "reviewed_on", "pk")
+    rows = reviews_of(year).select_related("work").order_by("-level", "reviewed_on", "pk")
     return [
         Reviewed(row.kind_words, row.printed_name or row.work.name, _departments(row), row.reviewed_on) for row in rows
     ]
@@ -30,10 +30,11 @@ def reviewed_in(year: int) -> list[Reviewed]:
 
 def review_bodies(year: int) -> list[str]:
     """The bodies that did the 第三者点検 of a fiscal year."""
-    return sorted(set(_reviewed(year).values_list("review_body", flat=True)))
+    return sorted(set(reviews_of(year).values_list("review_body", flat=True)))
 
 
-def _reviewed(year: int) -> QuerySet[Assessment]:
+def reviews_of(year: int) -> QuerySet[Assessment]:
+    """The assessments whose 第三者点検 was in a fiscal year."""
     days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
     return Assessment.objects.standing().filter(reviewed_on__range=days)
 

@@ -1,6 +1,7 @@
 """What waits of 特定個人情報保護評価."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from django.db.models import QuerySet
 from django.urls import reverse_lazy
@@ -21,9 +22,10 @@ class Assessments(TaskSource):
     """What is overdue, due soon or to be done now; the calendar has every day."""
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
+    verb, button = "評価の手続を進める", "確認"
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
-    name, day_label, button = "{row.name}", "期限", "確認"
+    name = "{row.name}"
     is_computed, memo = True, code
     calendar = Calendar("assessments", title, 120, actions=actions)
 
@@ -32,9 +34,6 @@ class Assessments(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Standing]:
         return by_urgency(standings(rows, self.day), self.day)
-
-    def key(self, item: Standing) -> int:
-        return item.work.pk
 
     def is_pressing(self, item: Standing) -> bool:
         return any(point.is_pressing(self.day) for point in item.points)
@@ -46,7 +45,8 @@ class Assessments(TaskSource):
         # The words of a running round may name a later step.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
         detail = "　".join(filter(None, [row.departments, duty, f"つぎの処理：{step.title}" if step else ""]))
-        return self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
+        task = self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
+        return replace(task, step_url=step.button.url, button=step.button.label) if step and step.button else task
 
     def dates(self, row: Standing) -> Iterator[Due]:
         shares = row.work.shares  # type: ignore[attr-defined]  # prefetched by `standings`

@@ -17,14 +17,18 @@ class AuditsConfig(AppConfig):
         from audits.services import trail_checks
         from audits.shares import register_shares
         from audits.sheets import register_paper
+        from audits.trail.erasures import forget
         from audits.trail.indexing import complete
         from audits.upgrading import after_migrate
+        from disclosures.models import Erasure
         from dispatches import kinds
+        from history.signals import rows_written
         from notices import housekeeping, jobs, nightly
         from records.demo.demo import register_part
 
         register_part(load_audits)
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
+        rows_written.connect(forget, sender=Erasure)
         register_purposes()
         register_documents()
         register_shares()

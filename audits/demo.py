@@ -4,19 +4,16 @@ From fixtures/demo/<ward>-audits.json. The audits are taken over from the paper,
 they have none. The paper itself stands as it went out; no file is kept with it.
 """
 
-import json
 import uuid
 from collections.abc import Mapping
 from datetime import date
-from pathlib import Path
 from typing import Any
-
-from django.conf import settings
 
 from audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, PaperStatus, TrainingKind, WatchPolicy
 from audits.standard_items import standard_items
 from history.writing import SYSTEM
 from organization import rules
+from organization.demo import read_fixture, write
 from records.demo.demo import DemoWard
 
 _DAYS = ("valid_from", "valid_to", "held_on", "paper_day", "issued_on")
@@ -25,29 +22,28 @@ _DAYS = ("valid_from", "valid_to", "held_on", "paper_day", "issued_on")
 def load_audits(ward: DemoWard) -> None:
     """監査: for a ward of which something is known or made up as a sample."""
     rules.require_action(SYSTEM, "load_demo")
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward.key}-audits.json"
-    if not path.exists():
+    data = read_fixture(f"{ward.key}-audits")
+    if not data:
         return
-    data = json.loads(path.read_text(encoding="utf-8"))
     for place, item in enumerate(data["items"]):
-        _write(AuditItem(position=place, **_fields(item)))
+        write(AuditItem(position=place, **_fields(item)))
     for fields in standard_items() if data.get("has_standard_items") else ():
-        _write(AuditItem(**fields))
+        write(AuditItem(**fields))
     for place, name in enumerate(data["training_kinds"]):
-        _write(TrainingKind(name=name, position=place, source_note=data["training_note"]))
-    _write(WatchPolicy(**_fields(data["watch"])))
+        write(TrainingKind(name=name, position=place, source_note=data["training_note"]))
+    write(WatchPolicy(**_fields(data["watch"])))
     for item in data["audits"]:
         _load_audit(item, data["auditors"], ward)
     for item in data["papers"]:
-        _write(AuditPaper(status=PaperStatus.ISSUED, token=_token(item["title"], item), **_fields(item)))
+        write(AuditPaper(status=PaperStatus.ISSUED, token=_token(item["title"], item), **_fields(item)))
 
 
 def _load_audit(item: Mapping[str, Any], auditors: list[Mapping[str, Any]], ward: DemoWard) -> None:
     given = _fields(item) | {"department": ward.departments[item["department"]]}
-    audit = _write(Audit(status=AuditStatus.SETTLED, token=_token(item["name"], item), **given))
+    audit = write(Audit(status=AuditStatus.SETTLED, token=_token(item["name"], item), **given))
     for one in auditors:
         place = ward.departments[one["department"]] if one["department"] else None
-        _write(Auditor(audit=audit, auditee=audit.department, name=one["name"], department=place))
+        write(Auditor(audit=audit, auditee=audit.department, name=one["name"], department=place))
 
 
 def _fields(item: Mapping[str, Any]) -> dict[str, Any]:
@@ -58,9 +54,3 @@ def _fields(item: Mapping[str, Any]) -> dict[str, Any]:
 
 def _token(name: str, item: Mapping[str, Any]) -> uuid.UUID:
     return uuid.uuid5(uuid.NAMESPACE_OID, f"{name}{item['fiscal_year']}")
-
-
-def _write(row: Any) -> Any:
-    row.full_clean()
-    row.save_as(SYSTEM, action="load_demo")
-    return row

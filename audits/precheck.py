@@ -147,10 +147,16 @@ def linkages_untold(departments: Iterable[int], day: date) -> QuerySet:
     return _owned(LinkageVersion.objects.as_of(day), departments).filter(untold)
 
 
+# Each gives the rows, with a `department`, that prove a training between two days. A higher app adds its own.
+TRAINING_RECORDS: list[Callable[[date, date], QuerySet]] = [Training.objects.held_between]
+
+
 def without_training(department: Department, departments: Iterable[int], since: date, day: date) -> QuerySet:
-    """ク: the department itself, where it held no 研修 in the year."""
-    held = Training.objects.held_between(since, day).filter(department__in=departments)
-    return Department.objects.filter(pk=department.pk).exclude(Exists(held))
+    """ク: the department itself, where it held no 研修 in the year and none of its staff attended one."""
+    found = Department.objects.filter(pk=department.pk)
+    for read in TRAINING_RECORDS:
+        found = found.exclude(Exists(read(since, day).filter(department__in=departments)))
+    return found
 
 
 def _owned(rows: QuerySet, departments: Iterable[int]) -> QuerySet:

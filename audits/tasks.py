@@ -2,9 +2,11 @@
 
 from collections.abc import Iterator
 
-from django.urls import reverse_lazy
+from django.db.models import Exists, OuterRef, QuerySet
+from django.urls import reverse, reverse_lazy
 
-from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus
+from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus, TrailCheck
+from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 
 
@@ -13,16 +15,19 @@ class Findings(TaskSource):
     """To be corrected, or to be confirmed as corrected; only the former has a deadline."""
 
     code, title, order = "audit_findings", "監査の指摘事項", 110
+    verb, button, assumed_days = "改善の報告を確認する", "確認", 14
     actions = ("report_improvement", "confirm_improvement")
     counted_in, list_url = "finding_list", reverse_lazy("finding_list")
-    detail, due, day_label, button = "{row.audit.name}{late}", "due_on", "改善の期限", "確認"
+    detail, due = "{row.audit.name}{late}", "due_on"
     calendar = Calendar("findings", title, 100, actions=("view_auditfinding",))
     related, can_return = ["audit__department__parent"], True
     queryset = AuditFinding.objects.followed_up()
 
     def task(self, row: AuditFinding) -> Task:
         if row.status == FindingStatus.OPEN:
-            return self.line(row)
+            form = reverse("report_improvement", args=[row.pk])
+            task = self.line(row, verb="指摘事項の改善を報告する", button="報告", step_url=form)
+            return self.owed_by(row.audit.department_id, task, "指摘事項の改善を督促する")
         return self.line(row, detail=row.audit.name, countdown=None)
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
@@ -36,15 +41,34 @@ class PlannedAudits(TaskSource):
 
     code, title, order = "audits", "監査の予定", 111
     actions = ("view_audit",)
-    counted_in, list_url = None, reverse_lazy("audit_list")
-    due, day_label, related = "planned_on", "予定日", ["department__parent"]
+    late_verb, counted_in, list_url = "監査の実施を督促する", None, reverse_lazy("audit_list")
+    due, related = "planned_on", ["department__parent"]
     calendar = Calendar("audits", "監査", 110)
     queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        own = Audit.objects.filter(pk=OuterRef("pk"), auditors__department__in=self.user.department_ids_today)
+        return super().read(rows.annotate(is_by_own_people=Exists(own)))
+
     def task(self, row: Audit) -> Task:
-        is_late = not row.held_on and (row.planned_on or self.day) < self.day
-        return self.line(row, detail="予定日を過ぎています" if is_late else "", countdown=None)
+        is_late, roles = not row.held_on and (row.planned_on or self.day) < self.day, self.user.roles_today
+        is_own = row.is_by_own_people or Role.AUDITOR in roles
+        verb = "監査を実施する" if is_own else self.late_verb if is_late and Role.OFFICE in roles else ""
+        return self.line(row, detail="予定日を過ぎています" if is_late else "", countdown=None, verb=verb)
 
     def dates(self, row: Audit) -> Iterator[Due]:
         if not row.held_on:
             yield from self.entry(row, is_event=True)
+
+
+@register
+class TrailFaults(TaskSource):
+    """Office and administrator have them among the problems of the running system."""
+
+    code, title, order = "trail_faults", "履歴の検証", 4
+    verb, button, assumed_days = "履歴の異常を調査する", "確認", 0
+    actions, roles, counted_in = ("view_trailcheck",), [Role.AUDITOR], "trail_check_list"
+    queryset = TrailCheck.objects.filter(pk__in=TrailCheck.objects.values("pk")[:1], fault_count__gt=0)
+
+    def task(self, row: TrailCheck) -> Task:
+        return Task(str(row), row.get_absolute_url(), "台帳または履歴が、システムを経由せずに書き換えられています。")

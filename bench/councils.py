@@ -13,7 +13,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.rows import BenchWard
+from bench.rows import BenchWard, written
 from bench.timing import Line, in_turn, line, milliseconds, within
 from bench.visitors import Visitor
 from councils.agenda import sheets as agenda
@@ -24,7 +24,6 @@ from councils.models import AgendaBlock, AgendaItem, BlockKind, Body, Meeting, M
 from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of, print_packet
 from councils.papers.services import add_paper, attach
-from history import bulk
 from history.writing import SYSTEM
 from printing import caching, pdf, sheets
 from printing.binding import pages_of
@@ -124,10 +123,6 @@ def _add_meetings(count: int) -> None:
     """Closed meetings with an item and three utterances each; one in fifty speaks of the word."""
     body = Body.objects.first()
     first = date(1990, 1, 10)
-
-    def written(rows: list) -> list:
-        bulk.create_all_as(rows, SYSTEM, action="create_meeting")
-        return rows
 
     meetings = written(
         [

@@ -1,7 +1,7 @@
 """事故の速さ: the list, the search and the similar cases, over many cases."""
 
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from typing import Any
 from urllib.parse import urlencode
@@ -9,14 +9,12 @@ from urllib.parse import urlencode
 from django.db import transaction
 from django.urls import reverse
 
-from bench.rows import ACTION, BATCH, BenchWard
+from bench.rows import BATCH, BenchWard, written
 from bench.searches import MANY, WITH_FEW
 from bench.timing import Line, counted, statements, timed, within
 from bench.visitors import Visitor, of_django
 from common.paging import PER_PAGE
 from common.wareki import PartialDate
-from history import bulk
-from history.writing import SYSTEM
 from incidents.models import CauseCode, Incident, IncidentDepartment, IncidentKind, IncidentStatus, Quantity
 from organization.models import Department
 
@@ -48,9 +46,9 @@ def _add_batch(places: Sequence[int], kinds: Sequence[Any], causes: Sequence[Any
         )
         for place in places
     ]  # fmt: skip
-    _written(cases)
-    _written([IncidentDepartment(incident=row, department=row.department, name=row.department.name) for row in cases])
-    _written([Quantity(incident=row, value=1 + row.pk % 90, unit="名分") for row in cases])
+    written(cases)
+    written([IncidentDepartment(incident=row, department=row.department, name=row.department.name) for row in cases])
+    written([Quantity(incident=row, value=1 + row.pk % 90, unit="名分") for row in cases])
 
 
 def text(place: int) -> str:
@@ -62,26 +60,26 @@ def text(place: int) -> str:
 def incident_lines(ward: BenchWard) -> Iterator[Line]:
     """Seen by the office, which sees every case."""
     office, django, rounds = Visitor(ward.office), of_django(ward.office), min(ROUNDS, ward.most_rounds)
-    first, peer = _getter(office, reverse("incident_list")), reverse("plain:incidents_incident_changelist")
+    first, peer = office.getter(reverse("incident_list")), reverse("plain:incidents_incident_changelist")
     count = Incident.objects.count()
-    last = _getter(office, f"{reverse('incident_list')}?page={max(1, count // PER_PAGE)}")
-    yield timed("事故の一覧：最初のページ／素の管理画面", first, _getter(django, peer), target=TO_LIST, rounds=rounds)
+    last = office.getter(f"{reverse('incident_list')}?page={max(1, count // PER_PAGE)}")
+    yield timed("事故の一覧：最初のページ／素の管理画面", first, django.getter(peer), target=TO_LIST, rounds=rounds)
     yield timed("事故の一覧：最後のページ／最初のページ", last, first, target=TO_FIRST_PAGE, rounds=rounds)
     to_admin = TO_ADMIN if count >= MANY else WITH_FEW
     for word in (COMMON, RARE):
-        page = _getter(office, f"{reverse('search')}?{urlencode({'q': word, 'kind': 'incident'})}")
-        admin = _getter(django, f"{peer}?{urlencode({'q': word})}")
+        page = office.getter(f"{reverse('search')}?{urlencode({'q': word, 'kind': 'incident'})}")
+        admin = django.getter(f"{peer}?{urlencode({'q': word})}")
         yield timed(f"事故の検索（{word}）／素の管理画面の検索", page, admin, target=to_admin, rounds=rounds)
-        narrowed = _getter(office, f"{reverse('incident_list')}?{urlencode({'q': word})}")
+        narrowed = office.getter(f"{reverse('incident_list')}?{urlencode({'q': word})}")
         yield timed(f"事故の一覧（{word}）／素の管理画面の検索", narrowed, admin, target=to_admin, rounds=rounds)
     for words, url in _pages_of_one().items():
-        yield within(words, _getter(office, url), rounds=rounds)
+        yield within(words, office.getter(url), rounds=rounds)
 
 
 def incident_statements(ward: BenchWard) -> dict[str, int]:
     """Statements of the page of a case and of its similar ones, with few cases and again with many."""
     office = Visitor(ward.office)
-    return {words: statements(_getter(office, url)) for words, url in _pages_of_one().items()}
+    return {words: statements(office.getter(url)) for words, url in _pages_of_one().items()}
 
 
 def incident_statement_lines(few: dict[str, int], many: dict[str, int]) -> Iterator[Line]:
@@ -96,11 +94,3 @@ def _pages_of_one() -> dict[str, str]:
         "事故のページ（似た事故をふくむ）": case.get_absolute_url(),
         "似た事故の一覧": reverse("similar_incident_list", args=[case.pk]),
     }
-
-
-def _getter(visitor: Visitor, url: str) -> Callable[[], object]:
-    return lambda: visitor.get(url)
-
-
-def _written(rows: list[Any]) -> None:
-    bulk.create_all_as(rows, SYSTEM, action=ACTION)

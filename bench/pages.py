@@ -1,7 +1,7 @@
 """画面の速さ: lists against the plain admin and against the bare list; the preview against the record's page."""
 
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
@@ -42,18 +42,18 @@ def list_lines(ward: BenchWard) -> Iterator[Line]:
     office, django = Visitor(ward.office), of_django(ward.office)
     rounds = min(ROUNDS, ward.most_rounds)
     for label, name, model in LISTS:
-        first = _getter(office, reverse(name))
+        first = office.getter(reverse(name))
         peer = f"{model._meta.app_label}_{model._meta.model_name}"
-        changelist = _getter(django, reverse(f"plain:{peer}_changelist"))
-        bare = _getter(django, reverse("bench_list", args=[model._meta.model_name]))
+        changelist = django.getter(reverse(f"plain:{peer}_changelist"))
+        bare = django.getter(reverse("bench_list", args=[model._meta.model_name]))
         pages = _full_pages(model)
-        middle, last = (_getter(office, f"{reverse(name)}?page={page}") for page in ((pages + 1) // 2, pages))
+        middle, last = (office.getter(f"{reverse(name)}?page={page}") for page in ((pages + 1) // 2, pages))
         yield timed(f"{label}の一覧：最初のページ／素の管理画面", first, changelist, target=TO_ADMIN, rounds=rounds)
         yield timed(f"{label}の一覧：最初のページ／values_list", first, bare, target=TO_BARE_LIST, rounds=rounds)
         yield timed(f"{label}の一覧：中ほどのページ／最初のページ", middle, first, target=TO_FIRST_PAGE, rounds=rounds)
         yield timed(f"{label}の一覧：最後のページ／最初のページ", last, first, target=TO_FIRST_PAGE, rounds=rounds)
         if model is not Proposal:  # which has no 基準日
-            past = _getter(office, f"{reverse(name)}?as_of={PAST}")
+            past = office.getter(f"{reverse(name)}?as_of={PAST}")
             yield timed(f"{label}の一覧：過去の基準日／最初のページ", past, first, target=TO_FIRST_PAGE, rounds=rounds)
 
 
@@ -76,10 +76,10 @@ def filtered_lines(ward: BenchWard) -> Iterator[Line]:
     for label, name, row, ours, plain in asked:
         ours |= {"f.業務の名称.has": "1", "sort": "-業務の名称"}
         plain |= {"valid_to__isnull": True, "o": "-1"}
-        listed = _getter(office, f"{reverse(name)}?{urlencode(ours)}")
+        listed = office.getter(f"{reverse(name)}?{urlencode(ours)}")
         office.get(f"{reverse(name)}?{urlencode(ours)}&format=json")  # 400 where a condition is not understood
         changelist = reverse(f"plain:{row._meta.app_label}_{row._meta.model_name}_changelist")
-        floor, title = _getter(django, f"{changelist}?{urlencode(plain)}"), f"{label}の一覧：3つの条件と並べ替え"
+        floor, title = django.getter(f"{changelist}?{urlencode(plain)}"), f"{label}の一覧：3つの条件と並べ替え"
         rounds = min(ROUNDS, ward.most_rounds)
         yield timed(f"{title}／素の管理画面", listed, floor, target=TO_FILTERED_ADMIN, rounds=rounds)
         with rows_a_page(PER_PAGE * 2):
@@ -97,7 +97,7 @@ def preview_line(ward: BenchWard) -> Line:
     clerk = Visitor(ward.clerk)
     url = reverse("autosave_record", args=[LINKAGE, ward.draft.pk])
     data = form_data(ward.draft)
-    page = _getter(clerk, ward.draft.get_absolute_url())
+    page = clerk.getter(ward.draft.get_absolute_url())
     rounds = min(ROUNDS, ward.most_rounds)
     return timed(
         "入力中の下見／記録票のページ", lambda: clerk.post(url, data), page, target=TO_RECORD_PAGE, rounds=rounds
@@ -110,7 +110,7 @@ def paper_preview_lines(ward: BenchWard) -> Iterator[Line]:
     """
     clerk, paper = Visitor(ward.clerk), _long_paper(ward)
     url, data = reverse("autosave_paper", args=[paper.pk]), _paper_data(paper)
-    page = _getter(clerk, ward.draft.get_absolute_url())
+    page = clerk.getter(ward.draft.get_absolute_url())
     rounds = min(ROUNDS, ward.most_rounds)
     name = "入力中の資料（3枚）の下見"
     typed = partial(clerk.post, url, data)
@@ -137,16 +137,12 @@ def _paper_data(paper: Paper) -> dict[str, Any]:
     return data
 
 
-def _getter(visitor: Visitor, url: str) -> Callable[[], Any]:
-    return lambda: visitor.get(url)
-
-
 def list_statement_lines(ward: BenchWard) -> Iterator[Line]:
     """Statements of each list with 100 rows a page (value) and with 50 (floor), for the office and for a clerk."""
     for words, user in (("情報公開課", ward.office), ("所管課", ward.clerk)):
         visitor = Visitor(user)
         for label, name in COUNTED:
-            get = _getter(visitor, reverse(name))
+            get = visitor.getter(reverse(name))
             get()  # the first request of a visitor also writes its session
             with rows_a_page(PER_PAGE * 2):
                 many = statements(get)
@@ -169,7 +165,7 @@ def page_statements(ward: BenchWard) -> dict[str, int]:
     }
     for visitor, url in pages.values():
         visitor.get(url)  # the first request after a change also fills history.memo
-    return {label: statements(_getter(visitor, url)) for label, (visitor, url) in pages.items()}
+    return {label: statements(visitor.getter(url)) for label, (visitor, url) in pages.items()}
 
 
 def page_statement_lines(few: dict[str, int], many: dict[str, int]) -> Iterator[Line]:

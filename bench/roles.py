@@ -15,7 +15,7 @@ from records.sheets.kinds import LINKAGE
 from records.states import Status
 
 ROUNDS = 15
-TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 2.0
+TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 1.5
 
 
 def role_lines(ward: BenchWard) -> Iterator[Line]:

@@ -88,7 +88,7 @@ def _add_batch(version: ActivityVersion, records: Sequence[RecordVersion], place
     # No paper of the ward has a number from 5000 on.
     numbers = [f"{5000 + place // 100:04d}-{place % 100:02d}" for place in places]
     names = [f"{version.name}（{place}）" for place in places]
-    activities = _written([Activity(number=number, token=uuid.uuid4()) for number in numbers])
+    activities = written([Activity(number=number, token=uuid.uuid4()) for number in numbers])
     versions = [
         _copy(version, activity=activity, name=name, number_as_printed=number, purpose=text(place), replaces=None)
         for place, activity, name, number in zip(places, activities, names, numbers, strict=True)
@@ -97,10 +97,10 @@ def _add_batch(version: ActivityVersion, records: Sequence[RecordVersion], place
     first = records[0].proposal
     titles = [f"{first.title}（{place}）" for place in places]
     decided = {"status": Status.DECIDED}
-    proposals = _written([_copy(first, title=title, token=uuid.uuid4(), **decided) for title in titles])
+    proposals = written([_copy(first, title=title, token=uuid.uuid4(), **decided) for title in titles])
     for record in records:
         table = type(record)._meta.get_field(record.IDENTITY).related_model
-        identities = _written([table(token=uuid.uuid4()) for _ in places])
+        identities = written([table(token=uuid.uuid4()) for _ in places])
         rows = zip(activities, numbers, names, proposals, identities, strict=True)
         _written_through_time([_copy_record(record, *row) for row in rows], places)
 
@@ -111,9 +111,9 @@ def _written_through_time(versions: Sequence[Any], places: Sequence[int]) -> Non
         version.valid_from, version.valid_to = FIRST_DAY + timedelta(days=place * 7 % DAYS), None
     changed = versions[::CHANGED]
     past = [_copy(now, valid_from=now.valid_from - timedelta(days=365), valid_to=now.valid_from) for now in changed]
-    for version, before in zip(changed, _written(past), strict=True):
+    for version, before in zip(changed, written(past), strict=True):
         version.replaces = before
-    _written(versions)
+    written(versions)
 
 
 def text(place: int) -> str:
@@ -138,6 +138,7 @@ def _copy(row: Any, **changes: Any) -> Any:
     return type(row)(**{field.attname: getattr(row, field.attname) for field in kept}, **changes)
 
 
-def _written(rows: list[Any]) -> list[Any]:
+def written(rows: list[Any]) -> list[Any]:
+    """Insert new rows of one table, with their history."""
     bulk.create_all_as(rows, SYSTEM, action=ACTION)
     return rows

@@ -3,19 +3,16 @@
 import uuid
 from collections.abc import Iterator
 from functools import partial
-from typing import Any
 
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
 from bench.database import settle
-from bench.rows import ACTION, BenchWard
+from bench.rows import BenchWard, written
 from bench.timing import Line, counted, statements, timed, within
 from bench.visitors import Visitor, of_django
 from common import fiscal_year
-from history import bulk
-from history.writing import SYSTEM
 from organization.models import Department, DepartmentKind
 from safeguards.board.rows import read_board
 from safeguards.models import Course, CourseAttendance, Designation, Duty, LoggedSystem, SafeguardPlan, SelfCheck
@@ -47,8 +44,8 @@ def _plan() -> SafeguardPlan:
     plan = SafeguardPlan(fiscal_year=year, handlers_due_on=last, self_check_due_on=last, logs_from=first)
     for duty in Duty:
         setattr(plan, duty, True)
-    _written([plan])
-    _written([Course(plan=plan, title=one, audience=one, due_on=last) for one in ("all", "handler")])
+    written([plan])
+    written([Course(plan=plan, title=one, audience=one, due_on=last) for one in ("all", "handler")])
     return plan
 
 
@@ -57,9 +54,9 @@ def _add(plan: SafeguardPlan, places: range) -> None:
     """A 課 for each, with a system, a self-check and 50 persons, of whom nine in ten have attended both courses."""
     first, token = fiscal_year.first_day(plan.fiscal_year), uuid.uuid4()
     parent = Department.objects.filter(kind=DepartmentKind.DIVISION).earliest("pk")
-    sections = _written([Department(kind=DepartmentKind.SECTION, name=f"測定第{at}課", parent=parent) for at in places])
-    _written([SelfCheck(plan=plan, department=one) for one in sections])
-    _written([LoggedSystem(name=f"{one.name}のシステム", department=one, valid_from=first) for one in sections])
+    sections = written([Department(kind=DepartmentKind.SECTION, name=f"測定第{at}課", parent=parent) for at in places])
+    written([SelfCheck(plan=plan, department=one) for one in sections])
+    written([LoggedSystem(name=f"{one.name}のシステム", department=one, valid_from=first) for one in sections])
     people = [
         Designation(
             department=one, work_name="測定", number=f"{one.pk}-{at}", name="見本", valid_from=first, token=token
@@ -67,12 +64,7 @@ def _add(plan: SafeguardPlan, places: range) -> None:
         for one in sections
         for at in range(A_SECTION)
     ]
-    _written(people)
+    written(people)
     for course in plan.courses.all():
         entry = partial(CourseAttendance, course=course, attended_on=first, token=token)
-        _written([entry(number=one.number, department=one.department) for at, one in enumerate(people) if at % 10])
-
-
-def _written(rows: list[Any]) -> list[Any]:
-    bulk.create_all_as(rows, SYSTEM, action=ACTION)
-    return rows
+        written([entry(number=one.number, department=one.department) for at, one in enumerate(people) if at % 10])

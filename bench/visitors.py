@@ -1,5 +1,7 @@
 """見る人: browsers of the run, one for each person, and one that knows only Django's own middleware."""
 
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from django.http import HttpResponse
@@ -27,6 +29,10 @@ class Visitor:
     def get(self, url: str) -> HttpResponse:
         """The page, 200."""
         return _expect(self.client.get(url, secure=True), 200)
+
+    def getter(self, url: str) -> Callable[[], HttpResponse]:
+        """`get` as a call to measure."""
+        return partial(self.get, url)
 
     def post(self, url: str, data: dict[str, Any], *, status: int = 200) -> HttpResponse:
         """What the server answers to a form; `status` 303 or 302 after a save."""

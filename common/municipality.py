@@ -42,6 +42,8 @@ class Municipality:
     it_office: str = IT_OFFICE
     review_board: str = REVIEW_BOARD
     number_format: str = NUMBER_FORMAT
+    modules_off: str = ""  # the codes of `organization.modules`, separated by spaces
+    has_one_officer: bool = False
 
     @property
     def head(self) -> str:

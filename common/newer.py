@@ -11,7 +11,7 @@ from django.db import connections
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-from common import database_encoding
+from common import database_encoding, upgrade_marker
 
 UNFINISHED_MOVE = "unfinished_database_move"  # the table that marks the target of operations.database_move
 REMOVED_APPS = frozenset({"import_export"})  # of earlier releases; add the label of an app that leaves INSTALLED_APPS
@@ -39,8 +39,8 @@ def is_migrated() -> bool:
     return _on_disk() <= MigrationRecorder(connections["default"]).applied_migrations().keys()
 
 
-def refusals(*, will_migrate: bool = False) -> list[str]:
-    """Why neither pages nor worker may start on these tables: not UTF8, half moved, later, or not migrated."""
+def refusals(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
+    """Why neither pages nor worker may start: tables not UTF8, half moved or upgraded, later, or not migrated."""
     manage = f"{settings.COMMAND_PREFIX}manage"
     if errors := database_encoding.check(["default"]):
         return [f"{error.msg}{error.hint}" for error in errors]
@@ -48,6 +48,8 @@ def refusals(*, will_migrate: bool = False) -> list[str]:
         return [f"データベースの移行が完了していません。移行元で {manage} move_database をもう一度実行してください。"]
     if errors := check(["default"]):
         return [f"{error.msg}{error.hint}" for error in errors]
+    if not will_upgrade and (unfinished := upgrade_marker.read()):
+        return [str(unfinished)]
     if will_migrate or is_migrated():
         return []
     return [f"データベースの表がないか、更新されていません。接続先を確認し、{manage} migrate を実行してください。"]

@@ -1,4 +1,4 @@
-"""文字の同一視: folding for search and for codes. What is stored is never changed; only keys are folded."""
+"""文字の同一視: folding for search and for codes, and the few characters that no stored text should hold."""
 
 import re
 import unicodedata
@@ -22,6 +22,14 @@ _VARIANT_SETS = """
 翠翆 梅楳 祢禰 蛍螢 覚覺 勲勳 薫薰 経經 継繼 戸戶 産產 証證 戦戰 壮壯 巣巢 帯帶 対對 沖冲 ケヶ カヵ
 """.split()  # noqa: SIM905 (as a list it would be a page long)
 _VARIANTS = str.maketrans({variant: group[0] for group in _VARIANT_SETS for variant in group[1:]})
+# Text copied from a PDF has the radical (部首) for the ideograph of the same shape. Unicode's own mapping leads to the
+# old forms 戶 and 黑, and has none for most of the second block.
+_RADICALS = {code: ord(unicodedata.normalize("NFKC", chr(code))) for code in range(0x2F00, 0x2FD6)}
+_RADICALS |= str.maketrans(
+    "⼾⿊⺎⺐⺒⺓⺛⺝⺞⺟⺠⺩⺽⻁⻄⻆⻑⻗⻘⻝⻡⻣⻤⻨⻩⻫⻭⻯⻲",
+    "戸黒兀尢巳幺旡月歹母民王臼虎西角長雨青食首骨鬼麦黄斉歯竜亀",
+)
+_RADICAL = re.compile("[\u2e80-\u2fd5]")
 # All foldings of single characters in one pass: a pass over a long text costs more than its normalisation.
 _FOLDED = str.maketrans(
     {
@@ -32,6 +40,8 @@ _FOLDED = str.maketrans(
         }
     }
 )
+# What NFKC may change, each with the character that it may join: one bracket makes NFKC slow over a whole text.
+_UNUSUAL = re.compile("(?s).?[^ -~、。ぁ-ゖァ-ー一-鿿]+")
 # Variation selectors choose a glyph (辻󠄀), never another character.
 _SELECTORS = re.compile("[\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 
@@ -49,6 +59,11 @@ _LONGEST_KEY = 18  # figures of the largest key that a column holds
 def without_marks(text: str) -> str:
     """向きを変える文字を除いた文: what is typed or comes in a file, without marks that nobody meant or could find."""
     return _MARKS.sub("", text)
+
+
+def without_radicals(text: str) -> str:
+    """With each radical that stands for an ideograph replaced by it: 区⺠部 is 区民部."""
+    return text.translate(_RADICALS) if _RADICAL.search(text) else text
 
 
 def control_fault(text: str) -> str:
@@ -86,8 +101,8 @@ def search_key(text: str) -> str:
     usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), no variation selectors, one dash, one tilde, one blank.
     Small kana stay distinct from large ones. Only for comparing: never shown, never printed.
     """
-    key = _SELECTORS.sub("", text)
-    key = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", key).casefold())
+    key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _SELECTORS.sub("", without_radicals(text)))
+    key = unicodedata.normalize("NFKC", key.casefold())
     return " ".join(unicodedata.normalize("NFKC", key.translate(_FOLDED)).split())
 
 

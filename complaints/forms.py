@@ -1,6 +1,5 @@
 """The forms of a complaint."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -11,13 +10,13 @@ from common.values.dates import Side
 from complaints.models import LONGEST, Channel, Complaint, Result, Topic
 from complaints.services import FACTS
 from organization.models import Department
-from web.forms import ECHO, CaseForm, area
+from web.forms import CaseForm, area, day_box, token_field
 
 _CHOOSE = ("", "選択してください")
 
 
 def _day(label: str) -> WholeDateField:
-    return WholeDateField(label=label, initial=timezone.localdate, side=Side.PAST, widget=forms.TextInput(attrs=ECHO))
+    return day_box(label, initial=timezone.localdate, side=Side.PAST)
 
 
 class _Person(CaseForm):
@@ -50,7 +49,7 @@ class _Facts(CaseForm):
 class ReceiveForm(_Person, _Facts):
     """苦情の受付."""
 
-    token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
+    token = token_field()
 
 
 class EditForm(_Facts):

@@ -2,9 +2,9 @@
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common import fiscal_year
+from common.pages import HasPage
 from history.casekeys import CaseKey
 from history.locking import CountedSaves
 from history.models import TrackedModel
@@ -58,7 +58,7 @@ class ComplaintStatus(models.TextChoices):
 _LOOKS = {"open": "waiting", "answered": "decided", "cancelled": "withdrawn", "erased": "ended"}
 
 
-class Complaint(CountedSaves, HoldsSealed, TrackedModel):
+class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
     """苦情. Its number, days and choices outlast the key."""
 
     fiscal_year = models.PositiveSmallIntegerField("受付年度", editable=False)
@@ -96,10 +96,6 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel):
 
     def __str__(self) -> str:
         return f"苦情 {self.number}"
-
-    def get_absolute_url(self) -> str:
-        """The complaint's own page."""
-        return reverse("view_complaint", args=[self.pk])
 
     @property
     def number(self) -> str:

@@ -43,7 +43,7 @@ def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor
     last = Complaint.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
     row = Complaint(**facts, fiscal_year=year, serial=last + 1, key=CaseKey.objects.create(), token=token)
     row.seal(**texts)
-    return _save(row, actor, "receive_complaint")
+    return row.store_as(actor, action="receive_complaint")
 
 
 @transaction.atomic
@@ -58,7 +58,7 @@ def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int
     for name in FACTS:
         setattr(row, name, values[name])
     row.seal(text=values["text"])
-    return _save(row, actor, "edit_complaint")
+    return row.store_as(actor, action="edit_complaint")
 
 
 @transaction.atomic
@@ -85,7 +85,7 @@ def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person:
     row = locked(complaint, actor, "edit_complainant", ["key"])
     row.check_lock(lock)
     row.seal(**{name: person[name] for name in PERSON})
-    return _save(row, actor, "edit_complainant")
+    return row.store_as(actor, action="edit_complainant")
 
 
 @transaction.atomic
@@ -122,7 +122,7 @@ def answer_complaint(
         raise ValidationError({"answer": "回答の内容を入力してください。"})
     row.status, row.closed_on, row.result = ComplaintStatus.ANSWERED, closed_on, result
     row.seal(answer=answer)
-    return _save(row, actor, "answer_complaint")
+    return row.store_as(actor, action="answer_complaint")
 
 
 @transaction.atomic
@@ -131,7 +131,7 @@ def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
     row = locked(complaint, actor, "cancel_complaint", ["key"])
     _note_reason(row, reason, on, actor, "cancel_complaint")
     row.status, row.closed_on = ComplaintStatus.CANCELLED, on
-    return _save(row, actor, "cancel_complaint", STAND_IN)
+    return row.store_as(actor, action="cancel_complaint", reason=STAND_IN)
 
 
 @transaction.atomic
@@ -142,19 +142,13 @@ def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
         _note(row, row.closed_on, row.opened("answer"), actor, "reopen_complaint", STAND_IN)
     row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
-    return _save(row, actor, "reopen_complaint", STAND_IN)
-
-
-def _save(row: Complaint, actor: Actor, action: str, reason: str = "") -> Complaint:
-    row.full_clean()
-    return row.save_as(actor, action=action, reason=reason)
+    return row.store_as(actor, action="reopen_complaint", reason=STAND_IN)
 
 
 def _note(row: Complaint, day: date, text: str, actor: Actor, action: str, reason: str = "") -> ComplaintNote:
     note = ComplaintNote(complaint=row, noted_on=day)
     note.seal(text=text)
-    note.full_clean()
-    return note.save_as(actor, action=action, reason=reason)
+    return note.store_as(actor, action=action, reason=reason)
 
 
 def _note_reason(row: Complaint, reason: str, on: date, actor: Actor, action: str) -> None:

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
-from django.urls import reverse
 
 from common.countdown import Countdown
 from common.wareki import format_date
@@ -42,10 +41,10 @@ class MeetingsAhead(TaskSource):
     """Also those that should have been opened, closed or cancelled."""
 
     code, title, order = "meetings", "開催予定の会議", 50
+    verb, button = "会議を準備する", "準備"
     actions, roles, counted_in = ("arrange_agenda",), [Role.SECRETARIAT], "meeting_list"
-    due, day_label, button = "held_on", "開催日", "準備"
+    due = "held_on"
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
-    when_empty = "開催予定の会議はありません。「会議を登録」から、次第、資料、出欠の準備を始められます。"
     related = ["body"]
     queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
 
@@ -84,7 +83,8 @@ class Candidates(Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
-    actions, roles, counted_in, button = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list", "確認"
+    verb, button = "案件を会議に付議する", "確認"
+    actions, roles, counted_in = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
 
 
@@ -93,8 +93,9 @@ class MinutesToWrite(TaskSource):
     """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
 
     code, title, order = "minutes", "会議要録", 52
+    verb, button = "会議要録を作成する", "編集"
     actions, roles, counted_in = ("begin_minutes",), [Role.SECRETARIAT], "meeting_list"
-    due, day_label, button = "held_on", "開催日", "編集"
+    due = "held_on"
     related, page = ["body", "minutes"], "meeting_minutes"
 
     def rows(self) -> QuerySet:
@@ -116,7 +117,8 @@ class MeetingsToCorrect(TaskSource):
     """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
 
     code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
-    actions, counted_in, button = ("undo_outcome",), "meeting_list", "確認"
+    verb, button, assumed_days = "会議の記録を訂正する", "確認", 7
+    actions, counted_in = ("undo_outcome",), "meeting_list"
     is_computed = True
 
     def rows(self) -> QuerySet:
@@ -141,8 +143,9 @@ class ProposalsToAccept(Proposals):
     """A proposal has no term of its own: its days are those until the papers of the next meeting are due."""
 
     code, title, order = "to_accept", "審査待ちの案件", 64
+    verb, button, form, assumed_days = "案件を審査する", "審査", "accept_proposal", 14
     actions, list_url = ("accept_proposal",), proposals_in(Status.SUBMITTED)
-    button, can_return = "審査", True
+    can_return = True
 
     def read(self, rows: QuerySet) -> QuerySet:
         meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=self.day)
@@ -150,11 +153,10 @@ class ProposalsToAccept(Proposals):
         return super().read(rows.annotate(papers_due_on=Subquery(first)))
 
     def task(self, row: Any) -> Task:
-        step_url = reverse("accept_proposal", args=[row.pk])
         if (due := row.papers_due_on) is None:
-            return self.line(row, step_url=step_url)
+            return self.line(row)
         detail = f"{row.department.full_name}　会議資料の期限 {format_date(due, 'short')}"
-        return self.line(row, detail=detail, day=due, countdown=Countdown.to(due, self.day), step_url=step_url)
+        return self.line(row, detail=detail, day=due, countdown=Countdown.to(due, self.day))
 
 
 @register

@@ -8,6 +8,7 @@ x-service: &service
   restart: unless-stopped
   init: true
   security_opt: ["no-new-privileges:true"]
+  logging: { driver: json-file, options: { max-size: 50m, max-file: "10" } }
 
 services:
   # Reached through its socket alone, which only the application and the backup are given.
@@ -57,8 +58,25 @@ services:
     depends_on:
       app: { condition: service_healthy }
 
+  # docker compose run --rm -T restore ward-….tar.gz.age <backup-key.txt
+  # The private key comes on standard input, so that it is never stored on the server.
+  restore:
+    <<: *service
+    profiles: [restore]
+    restart: "no"
+    entrypoint: [/srv/nerima-privacy/bin/restore, --identity, "-"]
+    working_dir: /var/backups/nerima-privacy
+    env_file: .env
+    volumes: *data
+    healthcheck: { disable: true }
+    depends_on:
+      database: { condition: service_healthy }
+
+# A restore needs empty volumes. Another GENERATION in .env gives them, and keeps the present ones for the way back.
 volumes:
   backups:
   data:
+    name: ${COMPOSE_PROJECT_NAME:-nerima-privacy}_data${GENERATION:-}
   database:
+    name: ${COMPOSE_PROJECT_NAME:-nerima-privacy}_database${GENERATION:-}
   socket:

@@ -10,6 +10,7 @@ from disclosures.models.requests import DISPOSAL_KIND
 from disposal import kinds
 from disposal.kinds import Finished
 from files import issued
+from history.casekeys import CaseKey
 from history.writing import Actor
 
 
@@ -25,6 +26,7 @@ def register_requests() -> None:
             erase=_erase,
             remains=lambda pk: Erasure.objects.get(case=pk).remains,
             erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),
+            key=lambda pk: CaseKey.objects.filter(pk__in=DisclosureRequest.objects.filter(pk=pk).values("key")).first(),
         )
     )
 

@@ -1,7 +1,7 @@
 """The masters of disclosure requests."""
 
 from administration.master_data.registry import Group, Master, register
-from disclosures.admin import excess_warning, lacking_terms
+from disclosures.admin import excess_warning
 from disclosures.deadlines.forms.policies import TermPolicyForm
 from disclosures.models import (
     ClosedDay,
@@ -27,7 +27,6 @@ register(
         ["kind", "regime", "days", "extension_days", "is_confirmed", Column("警告", excess_warning)],
         form=TermPolicyForm,
         filters=["regime"],
-        initial=lacking_terms,
     ),
     Master(
         "ordinance-holidays",
@@ -55,7 +54,7 @@ register(
         "copy-policies",
         CopyPolicy,
         Group.DISCLOSURES,
-        "墨塗りした写しを、作成者とは別の職員が確認するかどうかです。登録がないときは、確認が必要です。",
+        "墨塗りした写しを、作成者とは別の職員が確認するかどうかです。登録がないときは、担当者が1人の場合を除き、確認が必要です。",
         [Column("方針", str), "source_note"],
     ),
     Master(

@@ -9,11 +9,11 @@ from history.dependants import Relation
 from organization.strike_outs import StrikeOut
 
 _DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)
-_NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None).values("row")
-_ACTS = (models.RequestCorrection, models.ThirdParty, models.Execution, models.Appeal, models.RecipientNotice)
+_NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None, returns=[]).values("row")
 # Of these tables, only the rows that meet the condition go with the request; any other is an act towards somebody.
 _NOT_LEFT: dict[type[Model], Q] = {
-    **dict.fromkeys(_ACTS, Q(is_removed=True)),
+    **dict.fromkeys((models.Execution, models.Appeal, models.RecipientNotice), Q(is_removed=True)),
+    **dict.fromkeys((models.RequestCorrection, models.ThirdParty), Q(is_removed=True) | Q(is_notice_unsent=True)),
     models.Outcome: Q(is_removed=True) | Q(notified_on=None),
     models.Letter: ~Q(status=models.LetterStatus.ISSUED) | Q(pk__in=_NEVER_SENT),
 }
@@ -21,7 +21,8 @@ _WAY_OUT = "相手方に行った手続がある請求は残します。その�
 
 
 def _refusal(pk: int) -> str:
-    if models.DisclosureRequest.objects.filter(pk=pk, extended_on=None, mass_notified_on=None, fee_paid_on=None):
+    first_term = Q(extended_on=None, mass_notified_on=None) | Q(is_notice_unsent=True)
+    if models.DisclosureRequest.objects.filter(first_term, pk=pk, fee_paid_on=None):
         return ""
     return f"期限の延長、期限の特例または手数料の受領が登録されているため、取り消せません。{_WAY_OUT}"
 

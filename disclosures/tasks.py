@@ -1,6 +1,7 @@
 """What waits of 開示等請求. A request is named by its number alone."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date, timedelta
 from functools import cached_property
 from typing import Any
@@ -27,17 +28,50 @@ from disclosures.models import (
     DisclosureRequest,
     Document,
     Execution,
+    Handover,
     Letter,
+    LetterKind,
     Outcome,
     Referral,
     RequestStatus,
 )
 from disclosures.redaction.drafts import Draft
-from dispatches.models import Dispatch, Status
+from dispatches.models import Approval, Dispatch, Status
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import awaited, current
-from web.tasks import Calendar, Due, Place, Task, TaskSource, register
+from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks.sources import WEEK
+
+_VERBS = {
+    "決定": "決定を入力する",
+    "決定の通知": "決定を通知する",
+    "所管課への照会": "所管課に照会する",
+    "所管課の回答": "所管課の回答を確認する",
+    "所管課の実施": "所管課の実施を確認する",
+    "対象文書の特定": "対象文書を特定する",
+    "開示の実施": "開示を実施する",
+    "費用": "費用を受領する",
+    "終了": "請求を終了する",
+}
+
+
+def verb_of(step: str) -> str:
+    """The title of a step as a sentence."""
+    name = step.partition("（")[0]
+    return _VERBS.get(name, f"{name}を行う")
+
+
+def _paper_url(case: DisclosureRequest, step: str | None = None) -> str:
+    """Where the task of the step's letter, or else the decision's, leads: the home then has one row for both."""
+    for one in related_rows.every(case, "letters"):
+        if one.stage == Approval.APPROVED:
+            form, url = reverse("issue_letter", args=[case.pk, one.pk]), f"{case.get_absolute_url()}?letter={one.pk}"
+        else:
+            form = url = reverse("record_sending", args=[one.dispatch_key]) if one.stage == Status.ISSUED else ""
+        if url and (form == step if step else one.kind == LetterKind.DECISION):
+            return url
+    return ""
 
 
 class OnOfficeDays(TaskSource):
@@ -54,9 +88,9 @@ class RequestsToDecide(OnOfficeDays):
     code, title, order = "requests", "処理中の開示等請求", 20
     actions = ("notify_outcome",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
-    due, day_label, button, place = "due_on", "期限", "対応", Place.CLOCK
+    due, button, is_legal = "due_on", "対応", True
     calendar = Calendar("requests", "開示等請求の決定", 20)
-    related, memo = ["requester_kind"], code
+    related, assumed_days, memo = ["requester_kind"], WEEK, code
     ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
     queryset = DisclosureRequest.objects.filter(deadline_runs())
 
@@ -66,21 +100,22 @@ class RequestsToDecide(OnOfficeDays):
     def tasks(self, items: list[Any]) -> list[Task]:
         related_rows.prefetch(items)
         may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
-        return [self.line(case, detail=f"つぎの処理：{self._next_step(case, may)}") for case in items]
+        return [self._task(case, may) for case in items]
 
-    def _next_step(self, case: DisclosureRequest, may: set[str]) -> str:
+    def _task(self, case: DisclosureRequest, may: set[str]) -> Task:
+        term = f"期限は{STATUTORY_MAXIMUM}の日数で計算しています。" if case.due_on and case.is_statutory_maximum else ""
         if case.status != RequestStatus.OPEN:  # whose later steps would take queries of their own
-            return "決定の通知"
-        steps = steps_of(case, may, self.day)
-        if step := current(steps):
-            return step.title
-        if any(row.answered_on is None for row in related_rows.standing(case, "referrals")):
-            return "所管課の回答待ち"
-        return (awaited(steps) or steps[-1]).title
-
-    def note(self, items: list[Any]) -> str:
-        unconfirmed = any(case.due_on and case.is_statutory_maximum for case in items)
-        return f"条例の日数が未確認のため、{STATUTORY_MAXIMUM}の日数で計算した期限を含みます。" if unconfirmed else ""
+            return self.line(case, verb=verb_of("決定の通知"), detail=term, step_url=_paper_url(case))
+        steps = steps_of(case, may, self.day, compares=False)
+        owed = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
+        if current(steps) or not owed:
+            step = current(steps) or awaited(steps) or steps[-1]
+            form = {"button": step.button.label, "step_url": _paper_url(case, step.button.url)} if step.button else {}
+            return self.line(case, verb=verb_of(step.title), detail=f"{step.note}　{term}".strip(), **form)
+        # The law's deadline runs while a department is asked, so its last week is late too.
+        task = self.line(case, verb="所管課に回答を督促する", detail=f"所管課の回答待ち　{term}".strip())
+        is_late = any(row.due_on and row.due_on < self.day for row in owed)
+        return replace(task, is_awaited=not (is_late or (task.countdown and task.countdown.days <= WEEK)))
 
     def calendar_items(self) -> list[Any]:
         cases = list(super().calendar_items())
@@ -99,14 +134,15 @@ class RequestsToFinish(TaskSource):
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
     actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
+    assumed_days = WEEK
     ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
 
     def rows(self) -> QuerySet:
         papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
         under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
-        ended = DisclosureRequest.objects.exclude(status__in=(RequestStatus.OPEN, RequestStatus.CLOSED))
+        ended = DisclosureRequest.objects.exclude(status=RequestStatus.CLOSED)  # or open again, for a further decision
         # Former registers hold withdrawals that nobody closed.
-        ended = ended.filter(Q(status=RequestStatus.DECIDED) | Q(received_on__gte=self.day - timedelta(days=365)))
+        ended = ended.exclude(status=RequestStatus.WITHDRAWN, received_on__lt=self.day - timedelta(days=365))
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
         ended = ended.exclude(pk__in=DisclosureRequest.objects.filter(deadline_runs()))  # those are listed as due
         return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
@@ -114,26 +150,30 @@ class RequestsToFinish(TaskSource):
     def read(self, rows: QuerySet) -> QuerySet:
         shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, is_replaced=False)
         shown = shown.filter(case__authority_lost_on=None, case__death_known_on=None)
-        owed = shown.exclude(pk__in=Execution.objects.standing().values("outcome"))
+        handed = Handover.objects.standing().filter(execution__isnull=False)
+        left = Document.objects.standing().filter(outcome__in=handed.values("execution__outcome"))
+        left = left.exclude(pk__in=handed.values("document"))
+        owed = shown.filter(~Q(pk__in=Execution.objects.standing().values("outcome")) | Q(documents__in=left))
         return super().read(with_waits(rows).annotate(awaits_execution=Exists(owed)))
 
     def task(self, row: Any) -> Task:
         step = "開示の実施" if row.waits_for == DONE and row.awaits_execution else WAITS[row.waits_for]
-        return self.line(row, detail=f"つぎの処理：{step}")
+        return self.line(row, verb=verb_of(step))
 
 
 @register
 class AppealsUnderWay(TaskSource):
-    """Of a request that is still open, the appeal is among its own steps."""
+    """Of a request that is not decided yet, the appeal is among its own steps."""
 
     code, title, order = "appeals", "処理中の審査請求", 23
-    actions, counted_in, button = ("rule_appeal",), "request_list", "対応"
+    verb, button = "審査請求の手続を進める", "対応"
+    actions, counted_in = ("rule_appeal",), "request_list"
     name, detail = "{row}の審査請求", "審理、裁決または裁決後の通知が残っています。"
 
     def rows(self) -> QuerySet:
         waiting = Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out()).values("case")
         owed = AppealParty.objects.standing().filter(unserved()).values("case")
-        decided = DisclosureRequest.objects.filter(erased_on=None).exclude(status=RequestStatus.OPEN)
+        decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)
         return decided.filter(Q(pk__in=waiting) | Q(pk__in=owed))
 
     def task(self, row: DisclosureRequest) -> Task:
@@ -143,10 +183,10 @@ class AppealsUnderWay(TaskSource):
 @register
 class RequestsToErase(TaskSource):
     code, title, order = "requests_to_erase", "保存年限が経過した開示等請求", 21
+    verb, button, form = "請求の記録を消去する", "消去", "erase_request"
     actions = ("erase_request",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": KEPT_ENOUGH})
-    due, day_label, button, assumed_days = "due_on", "期限", "消去", 365
-    ordering, counts_down, memo = ["-fiscal_year", "-serial"], False, code
+    ordering, assumed_days, memo = ["-fiscal_year", "-serial"], 365, code
 
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)
@@ -155,9 +195,10 @@ class RequestsToErase(TaskSource):
 @register
 class CopiesToCheck(TaskSource):
     code, title, order = "copies", "確認待ちの写し", 22
+    verb, button = "墨塗りした写しを確認する", "確認"
     actions = ("approve_copy",)
     counted_in, case_field, is_computed = "request_list", "case", True
-    button, assumed_days, related = "確認", 7, ["case__key", "outcome"]
+    assumed_days, related = 7, ["case__key", "outcome"]
     queryset = Document.objects.standing().filter(
         pk__in=Copy.objects.filter(state=CopyState.WAITING).values("document")
     )
@@ -166,9 +207,6 @@ class CopiesToCheck(TaskSource):
         """Not a void copy, and not one's own."""
         return [row for row in super().read(rows) if Draft(row).may_approve(self.user)]
 
-    def key(self, item: Document) -> int:
-        return item.case_id
-
     def task(self, row: Document) -> Task:
         return Task(f"{row}の写し", reverse("view_copy", args=[row.pk]), state=("submitted", "確認待ち"))
 
@@ -176,17 +214,18 @@ class CopiesToCheck(TaskSource):
 @register
 class ReferralsToAnswer(OnOfficeDays):
     code, title, order = "referrals", "回答待ちの開示等請求の照会", 40
+    verb, button, form = "文書の有無を回答する", "回答", "answer_referral"
     actions = ("answer_referral",)
     counted_in, list_url = "referral_list", reverse_lazy("referral_list")
     name, detail = "{row.case}", "{row.department.name}　対象文書の有無を回答してください。{late}"
-    due, day_label, button = "due_on", "回答期限", "回答"
+    due = "due_on"
     calendar = Calendar("referrals", "開示等請求の照会", 70)
     related, can_return = ["case", "department__parent"], True
     queryset = Referral.objects.standing().filter(answered_on=None)
 
     def task(self, row: Referral) -> Task:
         state = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
-        return self.line(row, state=state, step_url=reverse("answer_referral", args=[row.pk]))
+        return self.line(row, state=state)
 
 
 register(RemediesToRecord)

@@ -100,8 +100,7 @@ def update_reference_data() -> None:
         for values in seeds[name][_RELEASED[name] :] if ever else ():
             if values[key] not in ever:
                 row = model(**values)
-                row.full_clean()
-                row.save_as(SYSTEM, action=ACTION, reason=REASON)
+                row.store_as(SYSTEM, action=ACTION, reason=REASON)
     running = Appeal.objects.standing().filter(ruled_on=None, parties=None, case__received_on__gte=ACT_BEGINS)
     for appeal in running.select_related("case__key"):
         list_parties(appeal, SYSTEM, "file_appeal")

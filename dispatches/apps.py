@@ -8,15 +8,18 @@ class DispatchesConfig(AppConfig):
     verbose_name = "決裁・発出"
 
     def ready(self) -> None:
+        from django.db.models import Exists
         from django.db.models.signals import post_migrate
 
+        from dispatches.models import Dispatch
         from dispatches.services import approvals, upgrade
         from dispatches.shares import register_shares
         from history import actions
-        from notices import hourly
+        from notices import auth, hourly
 
         actions.register(upgrade.ACTION, "発出簿への登載")
         actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
         hourly.register(approvals.lapse_changed, "決裁済みの書類の確認")
+        auth.ANNOTATIONS["has_papers_to_issue"] = Exists(Dispatch.objects.to_issue())
         register_shares()
         post_migrate.connect(upgrade.after_migrate, sender=self)

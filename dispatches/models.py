@@ -8,6 +8,7 @@ from django.conf import settings
 from django.db import models
 from django.db.models import Q
 
+from common import municipality
 from common.validators import reason_text
 from common.wareki import format_date
 from dispatches import kinds
@@ -46,7 +47,9 @@ class ApprovalPolicy(TrackedModel):
 
 
 def approval_mode() -> Mode:
-    """None until the municipality has chosen."""
+    """None until the municipality has chosen. The only officer has nobody to approve in the application."""
+    if municipality.last_read().has_one_officer:
+        return Mode.RECORDED
     return Mode(ApprovalPolicy.objects.values_list("mode", flat=True).first() or Mode.NONE)
 
 
@@ -89,6 +92,9 @@ OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
 # The stage of a paper that came back (返戻). Its status is ISSUED again, so it counts as unsent everywhere.
 UNDELIVERED = "undelivered"
 IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
+# The stage of a draft whose approval has ended because its addressee or content changed, until it is submitted again.
+LAPSED = "lapsed"
+HAS_LAPSED = Q(status=Status.DRAFT, approval="") & ~Q(digest="")
 
 
 class DispatchQuerySet(TrackedQuerySet):
@@ -97,6 +103,10 @@ class DispatchQuerySet(TrackedQuerySet):
     def of(self, kind: str, row: Any) -> Self:
         """The newest first: a 開催通知 and minutes can go out several times."""
         return self.filter(kind=kind, row=row).order_by("-pk")
+
+    def to_issue(self) -> Self:
+        """The approved drafts, but those of erased cases."""
+        return self.filter(status=Status.DRAFT, approval=Approval.APPROVED, key__erased_at=None)
 
     def to_approve(self) -> Self:
         """What waits for its approver, also a 速報 that went first."""
@@ -220,7 +230,9 @@ class Dispatch(DepartmentScoped, SealableRow):
 
     @property
     def stage(self) -> str:
-        """The approval of a draft, else the status, or UNDELIVERED."""
+        """The approval of a draft, else the status, or UNDELIVERED or LAPSED."""
+        if self.status == Status.DRAFT and self.digest and not self.approval:
+            return LAPSED
         if self.status == Status.ISSUED and self.returns:
             return UNDELIVERED
         return (self.approval or self.status) if self.status == Status.DRAFT else self.status

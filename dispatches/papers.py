@@ -7,11 +7,12 @@ from django.db import models
 from django.db.models import Case, F, OuterRef, Q, Subquery, Value, When
 from django.db.models.functions import Coalesce
 
-from dispatches.models import IS_UNDELIVERED, UNDELIVERED, Dispatch, Status
+from dispatches.models import HAS_LAPSED, IS_UNDELIVERED, LAPSED, UNDELIVERED, Dispatch, Status
 from history.models import TrackedQuerySet
 
 _STAGE = Case(
     When(Q(status=Status.DRAFT) & ~Q(approval=""), then=F("approval")),
+    When(HAS_LAPSED, then=Value(LAPSED)),
     When(IS_UNDELIVERED, then=Value(UNDELIVERED)),
     default=F("status"),
 )

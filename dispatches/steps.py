@@ -6,12 +6,12 @@ from typing import Any
 from django.urls import reverse
 
 from dispatches import kinds
-from dispatches.models import UNDELIVERED, Approval, Mode, Status, approval_mode
-from dispatches.services.approvals import LAPSED, present_stage
+from dispatches.models import LAPSED, UNDELIVERED, Approval, Mode, Status, approval_mode
+from dispatches.services.approvals import present_stage
 from dispatches.services.rows import of_draft
 from web.steps import Button, Link, Step
 
-UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, Status.ISSUED, UNDELIVERED)
+UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, LAPSED, Status.ISSUED, UNDELIVERED)
 SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
 AS_OFFERED = "as_offered"  # its value away from the page of issue: the paper as that page would open
 

@@ -5,14 +5,22 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 
-from dispatches.models import IN_FORCE, Approval, ApprovalPolicy, Dispatch, Status
+from dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
 from dispatches.register import marks_of
 from organization.models import Role
 from web.tasks import Task, TaskSource, register
 
+_VERBS = {
+    "確認": "書類を見直す",
+    "発出": "書類を発出する",
+    "再送": "返戻された書類を再送する",
+    "送付を登録": "書類を送付する",
+    "決裁を記録": "事後の決裁を記録する",
+}
+
 
 class Dispatches(TaskSource):
-    counted_in, assumed_days, limit, can_return = "dispatch_list", 1, None, True
+    counted_in, assumed_days, can_return = "dispatch_list", 1, True
 
     def tasks(self, items: list[Any]) -> list[Task]:
         marks = marks_of(items)
@@ -25,7 +33,8 @@ class Dispatches(TaskSource):
 @register
 class PapersToApprove(Dispatches):
     code, title, order = "papers_to_approve", "決裁待ちの書類", 5
-    actions, related, button = ("approve_dispatch",), ["requested_by"], "決裁"
+    verb, button = "書類を決裁する", "決裁"
+    actions, related = ("approve_dispatch",), ["requested_by"]
     queryset = Dispatch.objects.to_approve()
 
     def own_rows(self) -> QuerySet:
@@ -45,7 +54,7 @@ class PapersToSend(Dispatches):
         Q(status=Status.DRAFT, approval=Approval.APPROVED)
         | Q(status__in=(Status.DRAFT, *IN_FORCE), approval__in=(Approval.RETURNED, Approval.OWED))
         | Q(status=Status.ISSUED)
-        | Q(status=Status.DRAFT, approval="") & ~Q(digest="")  # its approval has lapsed
+        | HAS_LAPSED
     )
 
     def own_rows(self) -> QuerySet:
@@ -64,19 +73,19 @@ class PapersToSend(Dispatches):
             state, button, url = ("waiting", "未送付"), "送付を登録", reverse("record_sending", args=[row.pk])
         else:
             state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
-        if mark or row.stage == Status.DRAFT:
+        if mark or row.stage == LAPSED:
             state, button, url = ("returned", "要確認" if mark else "決裁無効"), "確認", row.get_absolute_url()
-        return Task(row.title, url, mark, state, button=button)
+            mark = mark or "宛先または内容が変わったため、決裁は無効です。"
+        return Task(row.title, url, mark, state, button=button, verb=_VERBS[button])
 
 
 @register
 class PolicyToChoose(TaskSource):
     code, title, order = "approval_policy", "決裁の方法の設定", 200
-    actions, roles, counted_in, button = ("edit_reference",), [Role.OFFICE], "master_list", "設定"
+    verb, button, assumed_days = "決裁の方法を選択する", "設定", 7
+    actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
     queryset = ApprovalPolicy.objects.filter(mode="")
 
     def task(self, row: ApprovalPolicy) -> Task:
         url = reverse("create_master", args=["approval-policy"])
-        return Task(
-            "決裁の方法を選択してください", url, "選択するまで、書類は決裁なしで発出されます。", ("waiting", "未選択")
-        )
+        return Task("決裁の方法", url, "選択するまで、書類は決裁なしで発出されます。", ("waiting", "未選択"))

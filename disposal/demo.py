@@ -15,5 +15,4 @@ def load_retention(ward: DemoWard) -> None:
             period=RetentionPeriod.objects.get(name=item["period"]),
             source_note=f"{SAMPLE}：保存年限の例",
         )
-        row.full_clean()
-        row.save_as(SYSTEM, action="edit_reference")
+        row.store_as(SYSTEM, action="edit_reference")

@@ -10,6 +10,7 @@ from datetime import date
 from django.db.models import Model, QuerySet
 
 from files.models import StoredFile
+from history.casekeys import CaseKey
 from history.writing import Actor
 
 
@@ -49,6 +50,7 @@ class Kind:
     erase          (document, day, actor) → how many encrypted texts became unreadable; None where there are none
     erased_files   (document) → the files that `erase` is going to destroy with them
     remains        (document) → after `erase`, for the record: what is personal in it and stays in clear; "" for nothing
+    key            (document) → what encrypts the reasons typed about it; None leaves them in clear
     """
 
     code: str
@@ -60,6 +62,7 @@ class Kind:
     erase: Callable[[int, date, Actor], int] | None = None
     erased_files: Callable[[int], QuerySet[StoredFile]] | None = None
     remains: Callable[[int], str] | None = None
+    key: Callable[[int], CaseKey | None] = lambda document: None
 
     @property
     def page(self) -> str:

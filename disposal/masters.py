@@ -8,7 +8,7 @@ register(
         "kind-retentions",
         KindRetention,
         Group.REGISTERS,
-        "事故、監査などの記録に適用する保存年限です。",
+        "記録の種類ごとに適用する保存年限です。",
         ["kind", "period"],
     ),
 )

@@ -8,8 +8,11 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from common import fiscal_year
+from common.pages import HasPage
 from common.validators import reason_text
 from disposal import kinds
+from history.casekeys import CaseKey
+from history.keyed_texts import KeyedTextField
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
@@ -43,7 +46,7 @@ class DisposalStatus(models.TextChoices):
 NOTHING_DESTROYED = "保存終了（廃棄なし）"
 
 
-class Disposal(DepartmentScoped, TrackedModel):
+class Disposal(DepartmentScoped, TrackedModel, HasPage):
     """廃棄予定一覧 of one 年度: drawn up by the office, looked through by the departments, decided once."""
 
     fiscal_year = models.PositiveSmallIntegerField("年度", unique=True)
@@ -72,10 +75,6 @@ class Disposal(DepartmentScoped, TrackedModel):
     def year_label(self) -> str:
         """「令和8年度」."""
         return fiscal_year.label(self.fiscal_year)
-
-    def get_absolute_url(self) -> str:
-        """The list's own page."""
-        return reverse("view_disposal", args=[self.pk])
 
 
 class ItemStatus(models.TextChoices):
@@ -121,7 +120,7 @@ class DisposalItem(DepartmentScoped, TrackedModel):
     years = models.PositiveSmallIntegerField("保存年限", null=True, blank=True)
     status = models.CharField("状態", max_length=8, choices=ItemStatus, default=ItemStatus.DUE)
     again_in = models.PositiveSmallIntegerField("延長後の廃棄予定の年度", null=True, blank=True)
-    reason = models.TextField("延長の理由", blank=True, validators=[reason_text])
+    reason = KeyedTextField("延長の理由", blank=True, validators=[reason_text])
     texts = models.PositiveIntegerField("消去した内容の数", default=0)
     files = models.PositiveIntegerField("廃棄したファイルの数", default=0)
     # What went and what stayed, by kind: {"添付資料": 2}. Never a file's name, which may be a person's.
@@ -159,6 +158,11 @@ class DisposalItem(DepartmentScoped, TrackedModel):
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """The office whose list it is sees the documents of all."""
         return Q(disposal__department__in=departments)
+
+    @property
+    def text_key(self) -> CaseKey | None:
+        """That of its document."""
+        return kinds.get(self.kind).key(self.document)
 
     @property
     def kind_label(self) -> str:

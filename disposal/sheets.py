@@ -12,6 +12,7 @@ from common.municipality import current
 from common.wareki import format_date
 from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from files import issued
+from organization.paper_approvals import SKIPPED
 from printing.sheets import Sheet, register
 
 CODE = "disposal"
@@ -22,6 +23,7 @@ _COLUMNS = ("place", "kind", "number", "title", "department", "finished", "years
 def values(disposal: Disposal) -> Mapping[str, Any]:
     """ward, year, decided, by, count, each as it prints; items: [{name: text}], a name for each column."""
     written = disposal.history.filter(action="decide_disposal").latest()
+    reason = written.history_change_reason or ""
     items = disposal.items.filter(status=ItemStatus.DISPOSED).select_related("department__parent")
     emptied = sum(item.is_emptied for item in items)
     total = f"{emptied}件の文書について、「廃棄したもの」の欄のとおり" if emptied else "なし"
@@ -30,7 +32,7 @@ def values(disposal: Disposal) -> Mapping[str, Any]:
         "ward": current().name,
         "year": disposal.year_label,
         "decided": format_date(disposal.decided_on),
-        "by": "　".join(filter(None, (written.actor_department, written.actor_name))),
+        "by": reason if SKIPPED in reason else "　".join(filter(None, (written.actor_department, written.actor_name))),
         "count": f"{len(rows)}件",
         "total": total,
         "is_nothing_destroyed": not emptied,

@@ -49,6 +49,7 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     try:
         books = _books(run)
         reading["signature"], options = matchings.recall(register, books, options)
+        reading["offered"] = matchings.last_constants(register.code, reading["signature"])
         found = importing.interpret(register, books, options)
         reading |= report.as_json(found) | {"lasting": matchings.lasting(found)}
         resource, checked = importing.check(register, found, options=options, today=today, step=step)
@@ -141,13 +142,6 @@ def locked(run: ImportRun) -> ImportRun:
     return ImportRun.objects.select_for_update(of=("self",)).select_related("owner", "job", "file").get(pk=run.pk)
 
 
-def next_page(run: ImportRun) -> str:
-    """The route of the first step that has a question after a check."""
-    reading = report_of(run)
-    asks = reading.get("missing") or any(column["suggestion"] for column in reading.get("columns", ()))
-    return "import_columns" if asks and run.can_be_checked else "view_import"
-
-
 def report_of(run: ImportRun) -> dict[str, Any]:
     """What the reader made of its files; empty before a check, and where they could not be opened."""
     return ImportReading.objects.filter(run=run).values_list("report", flat=True).first() or {}
@@ -156,7 +150,7 @@ def report_of(run: ImportRun) -> dict[str, Any]:
 def work_check(job: Job, progress: Progress, *, run: int) -> None:
     """背景での確認."""
     found = check_run(ImportRun.objects.get(pk=run), actor=job.owner, today=timezone.localdate(), step=progress.step)
-    job.message, job.result_url = found.summary, reverse(next_page(found), args=[run])
+    job.message, job.result_url = found.summary, reverse("view_import", args=[run])
 
 
 def work_apply(job: Job, progress: Progress, *, run: int) -> None:
@@ -205,9 +199,8 @@ def _refuse(
     fates = found and Fates(found, ())
     with transaction.atomic():
         run = _open(run)
-        _keep_reading(
-            run, options, reading | (open_cells.as_json(found, (), fates, options) if fates else {}), fates, actor
-        )
+        asked = open_cells.as_json(found, (), fates, options, reading["missing"]) if fates else {}
+        _keep_reading(run, options, reading | asked, fates, actor)
         run.notes = []
         run.found.all().delete()
         run.status, run.message, run.digest = RunState.REFUSED, message, ""

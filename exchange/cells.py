@@ -9,14 +9,15 @@ import unicodedata
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from functools import lru_cache
-from typing import Any
+from typing import Any, Self
 
 from django.core.exceptions import ValidationError
 from import_export.widgets import Widget
 
 from common.fields import MAX_TYPED, refusal_of
+from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
-from common.text import name_key, search_key
+from common.text import name_key, search_key, without_radicals
 from common.values import Read, T, counts, dates, listed, without_note
 from common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
 from exchange.drafts import Remark
@@ -55,6 +56,7 @@ class Text(Widget):
     """文字列. `encoding` is that of the file that is read: what it cannot hold is no change (〓 for 𠮷)."""
 
     encoding = ""
+    kind = Kind.TEXT  # of value, for the check of plausibility
     label = ""  # of its column
     today = date.max
     is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
@@ -63,6 +65,11 @@ class Text(Widget):
     reads_blanks = False  # it takes an empty cell for the one above, so merged cells and 同上 reach it empty
     pattern: re.Pattern[str] | None = None  # of values that tell their column without a heading
     is_said_once = False  # a table may give it for the first of several entries only
+
+    def of(self, kind: Kind) -> Self:
+        """For a column whose values are of another kind than the widget's usual one."""
+        self.kind = kind
+        return self
 
     def options(self) -> list[str]:
         """What a person can choose for the cell, once the rows are read; none for a free text."""
@@ -102,6 +109,8 @@ class Text(Widget):
 class Name(Text):
     """名称: one line; another width, other spaces or line breaks make no other name."""
 
+    kind = Kind.NAME
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
         """Without the line breaks that fit it into a narrow column."""
         return "".join(line.strip() for line in plain(value).split("\n"))
@@ -113,11 +122,13 @@ class Name(Text):
 
 def spelling_key(name: Any) -> str:
     """A name without regard to width, spaces and line breaks; 髙 and 高 stay apart."""
-    return "".join(unicodedata.normalize("NFKC", plain(name)).split())
+    return "".join(unicodedata.normalize("NFKC", without_radicals(plain(name))).split())
 
 
 class Day(Text):
     """年月日: any spelling of a whole day, written as 2022-04-01."""
+
+    kind = Kind.DATE
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> date | None:
         """A day, or None for an empty cell."""
@@ -151,7 +162,7 @@ class Days(Day):
 class PartialDay(Text):
     """部分日付: kept as typed; the cell holds the text. `attribute` is the one of its column."""
 
-    attribute = ""
+    attribute, kind = "", Kind.DATE
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> PartialDate:
         """What the text means. ValidationError as `common.fields.typed_date`, and for a year without its era.
@@ -177,6 +188,7 @@ class PartialDay(Text):
 class Answer(Text):
     """二つの答え: true, false or (where it may be) nothing, in the register's own words."""
 
+    kind = Kind.CHOICE
     YES = (
         "あり",
         "有",
@@ -252,6 +264,8 @@ class Answer(Text):
 
 class Choice(Text):
     """選択肢: one of the register's words; `also` are other spellings of a code."""
+
+    kind = Kind.CHOICE
 
     def __init__(self, labels: Mapping[Any, str], also: Mapping[str, Any] | None = None) -> None:
         super().__init__()

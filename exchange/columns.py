@@ -8,9 +8,14 @@ from django.core.exceptions import ValidationError
 from import_export.fields import Field
 
 from common.limits import MAX_TEXT
+from common.plausibility.kinds import Kind
 from common.text import control_fault
-from exchange.cells import PartialDay, Text, UnknownValueError, plain
+from exchange.cells import Answer, Choice, Day, PartialDay, Text, UnknownValueError, plain
 from exchange.drafts import Draft, Unknown
+
+# Fields of several registers that are stored as any text.
+_KINDS = dict.fromkeys(("items", "published_items", "provided_items", "received_items", "data_items"), Kind.ITEMS)
+_KINDS |= dict.fromkeys(("persons", "volume"), Kind.COUNT)
 
 
 class Column(Field):
@@ -47,6 +52,7 @@ class Column(Field):
         self.label = self.widget.label = label
         self.required, self.note, self.also, self.exported = required, note, also, exported
         self.counterpart = counterpart
+        self.kind = _KINDS.get(attribute, self.widget.kind) if self.widget.kind is not Kind.COUNT else Kind.COUNT
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:
         """Read the cell of `row` into the draft's values. ValueError says what is wrong with it."""
@@ -67,6 +73,14 @@ class Column(Field):
         text = instance.values[self.attribute]
         if isinstance(text, str) and len(text) > MAX_TEXT and not self.same(instance.state.get(self.attribute), text):
             raise ValueError(f"{MAX_TEXT:,}文字以内にしてください（現在{len(text):,}文字です）。")
+
+    def check_constant(self, text: str) -> None:
+        """A day or a choice for all rows that cannot be read is told once, as a ValidationError."""
+        try:
+            if isinstance(self.widget, Day | Answer | Choice):
+                self.widget.clean(text)
+        except ValueError as error:
+            raise ValidationError(str(error)) from error
 
     def _keeps_standing(self, draft: Draft) -> bool:
         """Against a value given for all rows; and a stored 「同上」 or 「－」 that comes back is no change."""

@@ -9,9 +9,11 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from tablib import Dataset
 
+from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
 from exchange import department_chart as chart
 from exchange import department_offices as offices
+from exchange import doubts
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
 from exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
@@ -36,6 +38,8 @@ FIELDS = ("kind", "parent", "name", "head_title", "valid_from", "valid_to", "is_
 
 class ParentName(Text):
     """上位の組織: of the register, or of another row of the file."""
+
+    kind = Kind.NAME
 
     def __init__(self) -> None:
         super().__init__()
@@ -67,6 +71,7 @@ class LevelName(Text):
     """A level of a chart; `department_chart` says what an empty cell means."""
 
     reads_blanks = reads_merges = True
+    kind = Kind.NAME
 
 
 def _level(attribute: str, label: str, *also: str) -> Column:
@@ -92,7 +97,7 @@ class DepartmentResource(RegisterResource):
         also=("上位組織", "親組織"),
         note="実施機関以外は必須です。同じファイルの組織でも構いません。",
     )
-    name = model_column(Department, "name", Name(), required=True, also=("組織名", "組織の名称"))
+    name = model_column(Department, "name", Name().of(Kind.ORGANISATION), required=True, also=("組織名", "組織の名称"))
     head_title = model_column(Department, "head_title")
     valid_from = model_column(Department, "valid_from", Day())
     valid_to = model_column(Department, "valid_to", Day())
@@ -227,6 +232,11 @@ class DepartmentResource(RegisterResource):
         key = found.pk if found else (key_of(plain(row.get("名称"))), key_of(plain(row.get("上位の組織"))))
         other = self.taken.setdefault(key, draft.line)
         return {"": [f"{other}行目と同じ組織です。"]} if other != draft.line else {}
+
+    def twins_asked(self) -> doubts.Asked:
+        """Among the departments that have not ended."""
+        names = [row.name for row in self.book.rows.values() if row.valid_to is None or row.valid_to > self.today]
+        return doubts.of_twins(self.drafts, self.fields["name"], names)
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name."""

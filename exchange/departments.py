@@ -11,6 +11,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 
+from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
 from common.text import name_key
 from common.wareki import format_date
@@ -184,6 +185,7 @@ class DepartmentName(Text):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
     takes_parts = is_said_once = True
+    kind = Kind.ORGANISATION
 
     def __init__(self) -> None:
         super().__init__()

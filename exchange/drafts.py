@@ -38,11 +38,15 @@ class Change:
 
 @dataclass(frozen=True)
 class Remark:
-    """読み取りの注記: how a cell was understood where that is not what it says; `facts` tell a machine the same."""
+    """読み取りの注記: how a cell was understood where that is not what it says; `facts` tell a machine the same.
+
+    One that `is_guess` is asked about.
+    """
 
     column: str
     message: str
     facts: Mapping[str, Any] = field(default_factory=dict)
+    is_guess: bool = False
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from common.tables.limits import MAX_BYTES, MAX_FILES, MEGABYTE, check_files
 from common.tables.reading import ACCEPTED
 from common.tables.shapes import TableError
 from common.text import name_key
-from exchange.cells import Answer, Choice, Day
+from exchange.cells import Day
 from exchange.columns import Column
 from exchange.importing.books import BESIDE
 from exchange.importing.headings import GUESSED, VERDICTS, looks_sensitive
@@ -161,11 +161,10 @@ class ColumnsForm(WardForm):
     def clean(self) -> None:
         """A day or a choice that cannot be read is told once here, and not in every row."""
         for name, column in self.absent.items():
-            if isinstance(column.widget, Day | Answer | Choice) and (text := self.cleaned_data.get(name)):
-                try:
-                    column.widget.clean(text)
-                except (ValueError, ValidationError) as error:
-                    self.add_error(name, error if isinstance(error, ValidationError) else str(error))
+            try:
+                column.check_constant(self.cleaned_data.get(name, ""))
+            except ValidationError as error:
+                self.add_error(name, error)
 
     def arguments(self) -> dict[str, Any]:
         """The fields of Options that this page says."""

@@ -7,8 +7,10 @@ it copy what it says now, and their note says so. The same path corrects, change
 
 import itertools
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -125,8 +127,13 @@ class LifeWriter:
     def _sample(self, life: Life) -> Any:
         """The version that would stand, not saved."""
         if life.entry is None:
-            return self._fill(self.version(**{self.link: self.sample_identity}), life)
+            return self._fill(copy(self._blank), life)
         return self._fill(self._copy(life.entry.standing), life)
+
+    @cached_property
+    def _blank(self) -> Any:
+        """Copying it is quicker than computing every default again for each row."""
+        return self.version(**{self.link: self.sample_identity})
 
     def _period_faults(self, life: Life) -> Faults:
         found: Faults = {}
@@ -218,9 +225,9 @@ class LifeWriter:
         """A version not saved that says what `version` says."""
         own = {"id", "replaces", "valid_from", "valid_to", "lock", "moved", "registered_on"}
         fields = [each for each in version._meta.concrete_fields if each.name not in own]
-        copy = self.version(**{each.attname: getattr(version, each.attname) for each in fields})
-        setattr(copy, self.link, getattr(version, self.link))
-        return copy
+        new = self.version(**{each.attname: getattr(version, each.attname) for each in fields})
+        setattr(new, self.link, getattr(version, self.link))
+        return new
 
     def _fill(self, version: Any, life: Life, *, ends: bool = True) -> Any:
         for name, value in life.values.items():

@@ -146,6 +146,8 @@ class ImportMatching(TrackedModel):
     columns = models.JSONField("列の対応", default=dict, blank=True)
     values = models.JSONField("値の対応", default=dict, blank=True)
     operations = models.JSONField("表の操作", default=list, blank=True)  # exchange.importing.operations
+    accepted = models.JSONField("確認事項への回答", default=list, blank=True)  # Options.lasting
+    constants = models.JSONField("全行に設定した値", default=dict, blank=True)
 
     class Meta:
         verbose_name = "取込みの対応"

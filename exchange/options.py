@@ -39,6 +39,7 @@ class Options:
     operations   the clerk's, in their order (exchange.importing.operations)
     corrections  new texts for cells (exchange.rows.correct); the file alone keeps the old ones
     accepted     the questions whose guess is right, by key or by column
+    lasting      those of them that hold for the next file of this shape too (`Question.lasting_key`)
     is_unattended  nobody answers, so only a risky question holds the import back
     is_remembered  whether `columns`, `values` and `operations` come from an earlier file
     is_complete    whether they are all that holds, so that nothing is to be recalled
@@ -57,14 +58,13 @@ class Options:
     corrections: list[dict[str, Any]] = field(default_factory=list)
     accepted: list[str] = field(default_factory=list)
     is_unattended: bool = False
+    lasting: list[str] = field(default_factory=list)
 
     def accepts(self, question: Question) -> bool:
         """Whether it is answered; one with choices has no guess to accept."""
-        return (
-            bool(self.accepted)
-            and not question.choices
-            and not {question.key, question.column}.isdisjoint(self.accepted)
-        )
+        if question.choices or not (self.accepted or self.lasting):
+            return False
+        return question.lasting_key in self.lasting or not {question.key, question.column}.isdisjoint(self.accepted)
 
     def plus(self, **added: Any) -> Self:
         """With more items in some of its lists and mappings."""

@@ -45,6 +45,7 @@ def open_registers(user: User) -> list[Register]:
 def run_page(request: HttpRequest, run: ImportRun, report: dict[str, Any]) -> dict[str, Any]:
     """取込みの内容: how it stands, and what may be done."""
     waits = is_at_work(run)
+    is_asking = run.status == RunState.REFUSED and bool(report.get("missing") and report.get("questions"))
     return {
         **reading_page(report),
         "question": () if run.status == RunState.READY else _question(report),
@@ -52,11 +53,13 @@ def run_page(request: HttpRequest, run: ImportRun, report: dict[str, Any]) -> di
         "warnings": [words for words in run.notes if SENSITIVE in words],
         "notes": [words for words in run.notes if SENSITIVE not in words],
         "run": run,
-        "state": look_of(run),
+        "state": (RunState.ASKING.label, *LOOKS[RunState.ASKING]) if is_asking else look_of(run),
+        "is_asking": is_asking,
         "broken_off": broken_off_words(run) if is_broken_off(run) else "",
         "encoding": LABELS.get(run.encoding, ""),
         "may": rules.allowed(request.user, ACTIONS, run),
         "can_check": run.can_be_checked or is_broken_off(run),
+        "register": registers.get(run.register),
         "list_url": reverse(registers.get(run.register).list_url),
         "waits": waits,
         "may_watch": waits and "view_job" in rules.allowed(request.user, ["view_job"], run.job),
@@ -65,7 +68,7 @@ def run_page(request: HttpRequest, run: ImportRun, report: dict[str, Any]) -> di
 
 def _question(report: dict[str, Any]) -> tuple[str, ...]:
     """The route and the button of the step that can clear up what is wrong."""
-    if report.get("missing") or report.get("doubts_ids"):
+    if report.get("doubts_ids"):
         return ("import_columns", "列の対応へ進む")
     return ("import_values", "値の対応へ進む") if report.get("unknown") else ()
 

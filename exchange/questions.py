@@ -1,11 +1,14 @@
 """What an import cannot know and asks: the same for the registers and for minutes."""
 
 import hashlib
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from common.released import as_released
+
+_PARTICULARS = re.compile(r"「[^」]*」|\d+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,8 +18,10 @@ class Question:
     column     the register's heading, else the file's; empty for a whole row
     is_risky   whether the guess could store a wrong value: then its row is wrong. The others pass a command with
                their note, unless it is `--strict`
-    topic      what alike questions share, so that they are answered together; the message unless given
+    topic      what alike questions share, so that they are answered together; unless given, the message, and of a
+               harmless one only its `wording`
     value      the text that is asked about, and `choices` what it may mean: the answer is a matching of values
+    is_lasting whether the answer holds for all its like in the next file of the same shape
     """
 
     column: str
@@ -25,15 +30,29 @@ class Question:
     topic: str = ""
     value: str = ""
     choices: Sequence[str] = ()
+    is_lasting: bool = False
 
     @property
     def key(self) -> str:
         """Names it and its like in a form and in the stored answers, without quoting the file."""
-        return digest(self.column, self.topic or self.message)
+        return digest(self.column, self.topic or (self.message if self.is_risky else wording(self.message)))
+
+    @property
+    def lasting_key(self) -> str:
+        """Under which its answer is remembered. Another file is asked again, unless its text is the same."""
+        if self.is_lasting:
+            return self.key
+        is_quoting = "「" in self.message.replace(f"「{self.column}」", "")
+        return digest(self.column, self.message) if self.column and is_quoting else ""
 
     def as_json(self, row: int) -> dict[str, Any]:
         """An item of a command's `questions`, which `notes` repeats; row 0 is the whole file."""
         return {"row": row, "column": self.column, "message": as_released(self.message)}
+
+
+def wording(message: str) -> str:
+    """Without its quotations and figures."""
+    return _PARTICULARS.sub("", message)
 
 
 def digest(*texts: str) -> str:

@@ -19,6 +19,9 @@ class Register:
     resource  its columns, how its rows are read, compared and written
     list_url  the URL name of the page that lists it
     also      a line of the permission table that who imports must have beside `import_register`; empty for none
+    is_exported  whether its list's rows go out as this table
+    is_final  false where what one import has entered can be cancelled together
+    same_label  what a row that writes nothing is called; empty for 同じ
     """
 
     code: str
@@ -26,6 +29,9 @@ class Register:
     resource: "type[RegisterResource]"
     list_url: str
     also: str = ""
+    is_exported: bool = True
+    is_final: bool = True
+    same_label: str = ""
 
 
 _REGISTERS: dict[str, Register] = {}
@@ -34,7 +40,8 @@ _REGISTERS: dict[str, Register] = {}
 def register(entry: Register) -> None:
     """Make a register known, and offer all its items on its list; called while the applications start."""
     _REGISTERS[entry.code] = entry
-    offer_all_items(entry.list_url, lambda rows: whole(entry.resource, rows))
+    if entry.is_exported:
+        offer_all_items(entry.list_url, lambda rows: whole(entry.resource, rows))
 
 
 def get(code: str) -> Register:

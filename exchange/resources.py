@@ -7,12 +7,14 @@ of something that lives on, so each register writes its drafts by a service of i
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from itertools import chain
 from typing import Any
 
 from import_export.resources import Resource
 from tablib import Dataset
 
 from common.tables.characters import GETA, cp932_form
+from exchange import doubts
 from exchange.cells import Answer, Choice, Day
 from exchange.columns import Column
 from exchange.departments import DepartmentName
@@ -126,6 +128,7 @@ class RegisterResource(Resource):
                 step(at + 1, len(lines))
         step(len(lines), len(lines))
         self.check_together()
+        self._doubt(read)
         known = {column.label for column in self.columns}
         return Checked(
             drafts=self.drafts,
@@ -164,8 +167,12 @@ class RegisterResource(Resource):
         return any(one.choices or (one.is_risky and not one.column) for one in draft.questions)
 
     def _ask(self, draft: Draft) -> None:
-        """A part of a cell that is dropped is open too. A risky question makes its row wrong."""
-        dropped = [Question(one.column, one.message) for one in draft.remarks if "unused" in one.facts]
+        """A guess, or a part of a cell that is dropped, is open too. A risky question makes its row wrong."""
+        dropped = [
+            Question(one.column, one.message, is_lasting=not one.is_guess)
+            for one in draft.remarks
+            if one.is_guess or "unused" in one.facts
+        ]
         if dropped or draft.questions:
             asked = dict.fromkeys([*draft.questions, *dropped])
             draft.questions = [question for question in asked if not self.options.accepts(question)]
@@ -174,6 +181,14 @@ class RegisterResource(Resource):
                 draft.refuse(question)
             if question.choices:
                 draft.unknown = [*draft.unknown, Unknown(question.column, question.value, question.choices)]
+
+    def _doubt(self, columns: Sequence[Column]) -> None:
+        """What does not look like its kind holds its row, until the clerk corrects or accepts it."""
+        asked = (doubts.of_values(self.drafts, column) for column in columns if not column.readonly)
+        for draft, question in chain(*asked, self.twins_asked()):
+            if not self.options.accepts(question):
+                draft.questions.append(question)
+                draft.refuse(question)
 
     def get_export_fields(self, selected_fields: Any = None) -> list[Column]:
         """Without the columns that are only read."""
@@ -250,6 +265,10 @@ class RegisterResource(Resource):
 
     def check_together(self) -> None:
         """Add to the drafts what is wrong with all rows together."""
+
+    def twins_asked(self) -> doubts.Asked:
+        """The questions about rows that are nearly something that the register has."""
+        return iter(())
 
     def settle(self, draft: Draft) -> None:
         """What an empty cell means where it does not mean nothing; `values` are read, `state` is known."""

@@ -25,7 +25,7 @@ from files.models import StoredFile
 from files.services import content_of, require_acceptable, store
 from history.writing import Actor
 from notices import jobs
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 
 CHECK, APPLY = "check_import", "apply_import"
@@ -138,7 +138,8 @@ def _change_options(
         run.options, run.status, run.digest = options.as_json(), RunState.UPLOADED, ""
         run.save_as(actor, action=ACTION, reason="：".join(filter(None, (run.file_name, note))))
         if key := reading.report.get("signature"):
-            remember(run.register, key, options, actor=actor, reason=run.file_name)
+            operations: list[Any] | None = None if options.operations else []  # else the check says how they last
+            remember(run.register, key, options, actor=actor, reason=run.file_name, operations=operations)
     return look(run, actor=actor)
 
 
@@ -150,7 +151,8 @@ def may_read(user: User, stored: StoredFile) -> bool:
 
 def may_import(user: Actor, register: Register) -> bool:
     """Whether the person may bring files into `register`."""
-    return rules.may(user, ACTION) and (not register.also or rules.may(user, register.also))
+    is_allowed = rules.may(user, ACTION) and (not register.also or rules.may(user, register.also))
+    return is_allowed and modules.is_on(register.list_url)
 
 
 def look(run: ImportRun, *, actor: User) -> ImportRun:

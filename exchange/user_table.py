@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from common.municipality import localize, localize_lazy
+from common.plausibility.kinds import Kind
 from exchange.cells import Answer, Choice, Day, Text, plain
 from exchange.columns import Column, model_column
 from exchange.departments import HEADINGS, DepartmentName
@@ -96,7 +97,7 @@ class UserResource(RegisterResource):
     username = model_column(
         User, "username", SignInName(), required=True, also=("ユーザー名", "ユーザーID", "ログインID", "アカウント")
     )
-    name = model_column(User, "name", required=True, also=("氏名", "職員名", "表示名"))
+    name = model_column(User, "name", Text().of(Kind.NAME), required=True, also=("氏名", "職員名", "表示名"))
     email = model_column(User, "email", also=("メール", "Eメール", "e-mail"))
     is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は変更なし")
     department = model_column(

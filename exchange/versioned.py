@@ -15,6 +15,7 @@ from django.core.exceptions import ValidationError
 from tablib import Dataset
 
 from common.wareki import format_date
+from exchange import doubts
 from exchange.cells import plain, spelling_key
 from exchange.drafts import Draft, Remark
 from exchange.lives import Entry, Faults, Life, LifeWriter
@@ -177,6 +178,11 @@ class VersionedResource(VersionStates):
                 draft.values["valid_from"] = registered_on
             else:
                 del draft.values["valid_from"]
+
+    def twins_asked(self) -> doubts.Asked:
+        """Names that are nearly those of their department's entries; one statement."""
+        known = self.get_queryset().values_list("department", "name")
+        return doubts.of_twins_within("department", self.drafts, self.fields["name"], known, spelling_key)
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name in the file, else the one in the register."""

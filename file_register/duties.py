@@ -187,10 +187,9 @@ def _register_wanted(day: date, law: regime.FileRules) -> Case:
 
     Every fact is named as seldom as can be: the database reads it anew at each place.
     """
-    is_kept_out = _outside(day) | ~Q(exclusions=[]) | Q(is_withheld=True)
     is_small = Q(highest__lt=law.minimum_persons)
     return Case(
-        When(is_kept_out, then=Value("")),
+        When(_kept_out(day), then=Value("")),
         When(lowest__gte=law.minimum_persons, then=Value(PublicRegister.ACT)),
         When(is_small & Q(publishes_small=True), then=Value(PublicRegister.ORDINANCE)),
         When(is_small, then=Value("")),
@@ -207,6 +206,15 @@ def waiting(day: date) -> Q:
     return (in_force & open_duty(day)) | held_no_more
 
 
-def _outside(day: date) -> Q:
-    """The rows of bodies of which the law asks nothing on `day`."""
-    return Q(body__in=[body.value for body in regime.Body if not regime.on(day, body).chapter5])
+def of_unknown_size(versions: QuerySet, day: date) -> QuerySet:
+    """Those in force on `day` of which `decide` cannot say whether they must be published."""
+    if (law := regime.files_on(day)) is None:
+        return versions.none()
+    least, rows = law.minimum_persons, with_facts(versions.as_of(day), day).exclude(_kept_out(day))
+    return rows.filter(Q(lowest=None) | Q(lowest__lt=least), Q(highest=None) | Q(highest__gte=least))
+
+
+def _kept_out(day: date) -> Q:
+    """The rows that are published at no size, as those of bodies of which the law asks nothing on `day`."""
+    outside = [body.value for body in regime.Body if not regime.on(day, body).chapter5]
+    return Q(body__in=outside) | ~Q(exclusions=[]) | Q(is_withheld=True)

@@ -1,6 +1,5 @@
 """個人情報ファイルの入力らん, in the order of the 単票 (domain §3.2)."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -14,9 +13,10 @@ from file_register.models import PersonalFileVersion
 from file_register.services.drafting import EDITABLE
 from file_register.services.steps import required_on
 from organization import rules
-from organization.models import Department, User
+from organization.models import Department, Role, User
 from registry.models import Activity
-from web.forms import ECHO, area
+from registry.procedure.forms import answer_field
+from web.forms import ECHO, area, token_field
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]
@@ -41,19 +41,6 @@ SECTIONS: list[tuple[str, list[str]]] = [
 ]
 
 
-def _choice(label: str, choices: list[tuple[str, str]], help_text: str = "") -> forms.TypedChoiceField:
-    """Two answers and 未記入."""
-    return forms.TypedChoiceField(
-        label=label,
-        choices=[("", "未記入"), *choices],
-        coerce=lambda value: value == "True",
-        empty_value=None,
-        widget=forms.RadioSelect,
-        required=False,
-        help_text=help_text,
-    )
-
-
 def _ticks(label: str, choices: list[tuple[str, str]], help_text: str = "") -> forms.MultipleChoiceField:
     return forms.MultipleChoiceField(
         label=label,
@@ -74,8 +61,8 @@ class PersonalFileForm(WardModelForm):
     }
 
     activities = ActivityLinesField()
-    has_sensitive = _choice("要配慮個人情報", _YES_NO, "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
-    has_manual_twin = _choice(
+    has_sensitive = answer_field("要配慮個人情報", _YES_NO, "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
+    has_manual_twin = answer_field(
         "令第21条第7項に該当するファイル",
         _HAS,
         "利用目的と記録範囲が、この電算処理ファイルの範囲内の紙のファイルがあるか",
@@ -167,7 +154,7 @@ class CreatePersonalFileForm(PersonalFileForm):
     """個人情報ファイルの起案: the ordinance's four items; the rest follows on the page of the draft."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
 
     field_order = ["name", "department", "activities", "purpose", "items", "scope"]
 
@@ -177,4 +164,4 @@ class CreatePersonalFileForm(PersonalFileForm):
             del self.fields[name]
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         self.fields["department"].queryset = rules.permitted(sections, actor, "create_personal_file")
-        self.fields["token"].initial = uuid.uuid4
+        self.fields["department"].empty_label = "選択してください" if Role.OFFICE in actor.roles_today else None

@@ -8,7 +8,6 @@ from django.urls import reverse
 from django.utils.safestring import SafeString
 
 from common import regime
-from common.municipality import localize
 from file_register import duties, sheets
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry
@@ -20,20 +19,10 @@ from files.scanning import Panel
 from history.conflicts import Difference
 from organization import rules
 from organization.models import User
-from printing import sheets as printing
 from registry.models import ActivityStatus, ActivityVersion
+from registry.presenting import Button, label_of
 from registry.procedure import menu
-
-
-@dataclass(frozen=True)
-class Button:
-    """A step that is open to this person now."""
-
-    label: str
-    url: str
-    look: str
-    icon: str
-
+from web.sheets import sheet_html
 
 _VERSION_BUTTONS = {
     "edit_personal_file": ("編集", "btn-n", "pen"),
@@ -60,7 +49,7 @@ _FILE_ACTIONS = [*_PUBLIC_BUTTONS, "count_personal_file", "correct_entry_days"]
 def version_buttons(version: PersonalFileVersion, actions: list[str], open_now: set[str]) -> list[Button]:
     """Those of `actions` on `version` that are `open_now`."""
     return [
-        Button(localize(label), reverse(action, args=[version.pk]), look, icon)
+        Button(label_of(label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
         for label, look, icon in [_VERSION_BUTTONS[action]]
         if action in open_now
@@ -158,7 +147,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         file=file,
         shown=version,
         state=state_of(version, day, file),
-        fragment=fragment(version, today) if _prints(version, day) else None,
+        fragment=sheet_html(sheets.CODE, version) if _prints(version, day) else None,
         withheld=withheld_lines(version),
         old_lines=old_lines(version),
         beside=lines_beside(version),
@@ -192,12 +181,6 @@ def _counts(file: PersonalFile, day: date, today: date) -> list[FileCount]:
 def _prints(version: PersonalFileVersion, day: date) -> bool:
     """The 単票 of the law is shown on days since it exists; before, the ordinance's four items."""
     return regime.files_on(day) is not None and sheets.has_sheet(version)
-
-
-def fragment(version: PersonalFileVersion, today: date) -> SafeString:
-    """The 単票 as HTML."""
-    sheet = printing.get(sheets.CODE)
-    return printing.render_fragment(sheet, sheet.values(version), printing.layout_for(sheet, version, today=today))
 
 
 def _business_links(version: PersonalFileVersion) -> list[tuple[int, str]]:

@@ -8,6 +8,7 @@ from typing import Any
 from tablib import Dataset
 
 from common.business_number import BusinessNumberError, parse
+from common.plausibility.kinds import Kind
 from common.wareki import format_date
 from exchange import registers
 from exchange.cells import (
@@ -92,7 +93,7 @@ class Businesses(Text):
 class Counts(Lines):
     """本人の数: a line for each day on which somebody counted."""
 
-    is_dated = True
+    is_dated, kind = True, Kind.COUNT
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The lines, days as ISO text. ValueError for one that the register would refuse."""

@@ -25,7 +25,7 @@ from file_register.step_forms import (
     RemoveEntryForm,
     RenameSectionForm,
 )
-from file_register.views import version_rows
+from file_register.views import VERSION_ROWS
 from registry import impact_paper
 from registry.procedure import views as steps
 from web.editing import ServiceFormView
@@ -35,7 +35,7 @@ class VersionStepView(ServiceFormView):
     """A step of one version, beside what is registered; `shows_impact`: and beside what it touches."""
 
     template_name = "file_register/step.html"
-    queryset = version_rows()
+    queryset = VERSION_ROWS
     shows_impact = False
 
     def get_back_url(self) -> str:
@@ -65,6 +65,7 @@ class FileStepView(VersionStepView):
 
 class SubmitPersonalFileView(steps.SubmitView, VersionStepView):
     service = services.submit_personal_file
+    register_route = "register_personal_file"
 
 
 class ReturnPersonalFileView(steps.ReturnView, VersionStepView):

@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from django.db.models import QuerySet
-from django.urls import reverse_lazy
+from django.urls import reverse, reverse_lazy
 
 from common.municipality import localize
 from file_register import duties
 from file_register.duties import Duty
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
+from file_register.publication import Outcome
 from organization import rules
 from organization.models import Role
 from web.tasks import Drafts, Task, TaskSource, register
@@ -35,7 +36,8 @@ class FileDuties(Files):
     """Those that the user can do."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
-    actions, button = ("revise_personal_file",), "確認"
+    verb, button, assumed_days = "ファイル簿を更新する", "確認", 7
+    actions = ("revise_personal_file",)
     is_computed, memo = True, code
     list_url: Any = reverse_lazy("personal_file_list", query={"duty": 1})
 
@@ -43,16 +45,15 @@ class FileDuties(Files):
         versions = super().read(duties.with_facts(rows, self.day).filter(duties.waiting(self.day)))
         return [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
 
-    def key(self, item: Owed) -> int:
-        return item[0].file_id
-
     def is_pressing(self, item: Owed) -> bool:
         return rules.may(self.user, item[1].kind.value)
 
     def task(self, row: Owed) -> Task:
         version, duty = row
         detail = f"{version.department.full_name}　{duty.words}"
-        return self.line(version, detail=detail, state=("submitted", duty.kind.label))
+        label, pk = duty.kind.label, version.pk if duty.kind == duties.DutyKind.RENAME else version.file_id
+        step = {"verb": f"ファイル簿の{label}を行う", "button": label, "step_url": reverse(duty.kind.value, args=[pk])}
+        return self.line(version, detail=detail, state=("submitted", label), **step)
 
 
 @register
@@ -72,14 +73,34 @@ class FileDutiesOfTheOffice(FileDuties):
 
 
 @register
+class FilesToCount(Files):
+    """Without a number of persons, nobody knows whether a file must be published."""
+
+    code, title, order = "uncounted_files", "本人の数が不明の個人情報ファイル", 91
+    verb, button = "本人の数を入力する", "人数を入力"
+    actions, memo, ordering = ("count_personal_file",), code, ["pk"]
+    list_url = reverse_lazy("personal_file_list", query={"f.掲載の要否": Outcome.UNDECIDED.label})
+
+    def rows(self) -> QuerySet:
+        return duties.of_unknown_size(self.queryset, self.day)
+
+    def task(self, row: PersonalFileVersion) -> Task:
+        detail = f"{row.department.full_name}　本人の数が分からないため、公表の要否を判断できません。"
+        url = reverse("count_personal_file", args=[row.file_id])
+        return self.line(row, detail=detail, state=("waiting", "要否不明"), step_url=url)
+
+
+@register
 class FilesToRegister(Files):
     code, title, order = "files_to_register", "審査待ちの個人情報ファイル", 92
-    actions, button, can_return = ("register_personal_file",), "審査", True
+    verb, button, assumed_days = "ファイルを審査する", "審査", 14
+    actions, can_return = ("register_personal_file",), True
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.SUBMITTED})
 
 
 @register
 class FileDrafts(Files, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
+    verb, button, form = "ファイルを作成して提出する", "編集", "edit_personal_file"
     actions = ("submit_personal_file",)
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.DRAFT})

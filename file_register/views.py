@@ -38,8 +38,12 @@ from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.editing import ServiceFormView
 from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
+from web.sheets import sheet_html
 from web.versions import found_by_old, state_chips, state_text
 from web.word import sheet_word
+
+# With what every page of a version names.
+VERSION_ROWS = PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")
 
 
 def _count_cell(row: listing.Row) -> SafeString:
@@ -189,9 +193,7 @@ class EditPersonalFileView(ServiceFormView):
     template_name = "file_register/edit_personal_file.html"
     context_object_name = "version"
     success_message = "個人情報ファイルを保存しました。"
-
-    def get_object(self) -> Any:
-        return self.find(version_rows())
+    queryset = VERSION_ROWS
 
     def get_back_url(self) -> str:
         return reverse("view_personalfile", args=[self.object.file_id])
@@ -208,12 +210,12 @@ class EditPersonalFileView(ServiceFormView):
         return reading.conflicts(form, conflict.current)
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"fragment": presenting.fragment(self.object, self.today)}
+        return {"fragment": sheet_html(sheets.CODE, self.object)}
 
 
 def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     """単票の印刷: the official sheet as PDF; characters without a shape are asked about first."""
-    version = rules.find(version_rows(), request.user, "print_file_entry", pk=pk)
+    version = rules.find(VERSION_ROWS, request.user, "print_file_entry", pk=pk)
 
     def printed(allow_missing: bool) -> bytes:
         if not sheets.has_sheet(version):
@@ -228,7 +230,7 @@ def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
 
 def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     """単票の出力（Word）: a file that the import reads again."""
-    version = rules.find(version_rows(), request.user, "export_file_entry", pk=pk)
+    version = rules.find(VERSION_ROWS, request.user, "export_file_entry", pk=pk)
     if not sheets.has_sheet(version):
         raise NoSheetYet
     name = f"{sheets.TITLE}_{version.name[:60]}"
@@ -238,10 +240,4 @@ def export_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
 class NoSheetYet(DomainError):
     """単票のない登録: it ended before the law's register began."""
 
-    def __init__(self) -> None:
-        super().__init__("この登録は令和5年3月31日までに終わっているため、単票はありません。")
-
-
-def version_rows() -> QuerySet:
-    """Versions with what every page of them names."""
-    return PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")
+    default_message = "この登録は令和5年3月31日までに終わっているため、単票はありません。"

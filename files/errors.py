@@ -116,8 +116,7 @@ class StoreAway(DomainError):
 
     is_passing = True
 
-    def __init__(self) -> None:
-        super().__init__("現在、ファイルの保管場所に接続できません。しばらくしてから、もう一度操作してください。")
+    default_message = "現在、ファイルの保管場所に接続できません。しばらくしてから、もう一度操作してください。"
 
 
 class Discarded(DomainError):

@@ -68,8 +68,7 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     The sheet's label of the row stands in the trail, in clear. A later `keep` of the same row takes the place of this.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=sheets.get(code).label(row)[:_TITLE_LENGTH], key=key)
-    paper.full_clean()
-    paper.save_as(actor, action=ACTION)
+    paper.store_as(actor, action=ACTION)
     if _prints_at_commit.get():
         transaction.on_commit(lambda: _print_owed(paper), robust=True)
     return paper
@@ -197,9 +196,7 @@ def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool, sealed_for: s
     content, purpose = (sealing.seal(pdf, paper.key), sealed_for) if paper.key else (pdf, PLAIN)
     name = services.plain_name(f"{paper.title.replace('/', '／')}.pdf")
     paper.file = services.put(name, content, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=purpose)
-    paper.digest, paper.has_substitutes = _digest(pdf, paper.key), has_substitutes
-    paper.full_clean()
-    return paper.save_as(SYSTEM, action=ACTION)
+    return paper.store_as(SYSTEM, action=ACTION, digest=_digest(pdf, paper.key), has_substitutes=has_substitutes)
 
 
 def _digest(pdf: bytes, key: CaseKey | None) -> str:

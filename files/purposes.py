@@ -4,7 +4,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from django.db.models import Model
+
 from files.kinds import FileType
+from organization import rules
 
 if TYPE_CHECKING:
     from files.models import StoredFile
@@ -35,6 +38,16 @@ class Purpose:
     shown: bool = True
     is_uploaded: bool = True
     opens: Callable[["StoredFile"], bytes] | None = None
+
+
+def readers_of(model: type[Model], path: str) -> Callable[["User", "StoredFile"], bool]:
+    """For `may_read`: whoever may see a row of `model` from which `path` leads to the file."""
+
+    def may_read(user: "User", stored: "StoredFile") -> bool:
+        rows = model._default_manager.filter(**{path: stored})
+        return rules.permitted(rows, user, f"view_{model._meta.model_name}").exists()
+
+    return may_read
 
 
 _PURPOSES: dict[str, Purpose] = {}

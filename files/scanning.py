@@ -103,8 +103,7 @@ def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str,
     rules.require(actor, scans.attach, version)
     stored = services.store(name, content, actor=actor, purpose=scans.purpose)
     scan = scans.model(version=version, file=stored, title=title.strip() or stored.name[:100])
-    scan.full_clean()
-    return scan.save_as(actor, action=scans.attach)
+    return scan.store_as(actor, action=scans.attach)
 
 
 @transaction.atomic
@@ -112,9 +111,7 @@ def remove(scans: Scans, scan: Scan, *, reason: str, actor: Actor) -> Scan:
     """写しの取りはずし: the scan is no longer shown; row and file stay. Raises NotPermitted, ReasonRequired."""
     scan = scans.model.objects.select_for_update(of=("self",)).get(pk=scan.pk)
     rules.require(actor, scans.remove, _locked(scan.version))
-    scan.is_removed = True
-    scan.full_clean()
-    return scan.save_as(actor, action=scans.remove, reason=reason)
+    return scan.store_as(actor, action=scans.remove, reason=reason, is_removed=True)
 
 
 def _locked(version: Any) -> Any:

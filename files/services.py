@@ -52,8 +52,7 @@ def put(name: str, content: bytes, *, kind: FileType, is_active: bool, actor: Ac
         owner=actor if isinstance(actor, User) else None,
         stored_at=timezone.now(),
     )
-    stored.full_clean()
-    return stored.save_as(actor, action="store_file")
+    return stored.store_as(actor, action="store_file")
 
 
 def require_acceptable(name: str, content: bytes, *, purpose: str) -> None:
@@ -111,9 +110,7 @@ def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datet
     """ファイルの廃棄: the contents go with the caller's transaction, who has asked for `action`; the rows stay."""
     gone = list(files.select_for_update(of=("self",)).order_by("pk"))
     for stored in gone:
-        stored.discarded_at = at
-        stored.full_clean()
-        stored.save_as(actor, action=action)
+        stored.store_as(actor, action=action, discarded_at=at)
     _remove_later(gone)
     return gone
 

@@ -5,6 +5,7 @@ here too: an actor, a reason, one history row for each row, all or nothing.
 """
 
 from collections.abc import Sequence
+from itertools import groupby
 from typing import Any
 
 from django.db import connection, models, transaction
@@ -27,7 +28,8 @@ def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str
     """
     if rows:
         write = Write(actor, action, actions.reason_or_label(action, reason))
-        models.QuerySet(type(rows[0])).bulk_create(rows, batch_size=BATCH)
+        with writing(write):
+            models.QuerySet(type(rows[0])).bulk_create(rows, batch_size=BATCH)
         _leave_trail(rows, write, "+")
 
 
@@ -39,9 +41,10 @@ def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str =
         key = rows[0]._meta.pk.name
         fields = [field.name for field in rows[0]._meta.concrete_fields if not field.primary_key]
         # INSERT … ON CONFLICT, because bulk_update builds a CASE for every field of every row: some fifty times slower.
-        models.QuerySet(type(rows[0])).bulk_create(
-            rows, batch_size=BATCH, update_conflicts=True, unique_fields=[key], update_fields=fields
-        )
+        with writing(write):
+            models.QuerySet(type(rows[0])).bulk_create(
+                rows, batch_size=BATCH, update_conflicts=True, unique_fields=[key], update_fields=fields
+            )
         _leave_trail(rows, write, "~")
 
 
@@ -55,10 +58,19 @@ def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, re
 
 
 def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
+    """A strike-out destroys the key at once, so its reason stays in clear: nothing else says why the rows are gone."""
+    is_keyed = kind != "-" and write.reason != actions.label(write.action)
+    for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
+        _copy(list(group), write, kind, is_keyed=key is not None)
+    with writing(write):
+        rows_written.send(type(rows[0]), rows=rows)
+
+
+def _copy(rows: Sequence[Any], write: Write, kind: str, *, is_keyed: bool) -> None:
     """One history row for each, copied within the database: it has all the values already."""
     model: Any = rows[0].history.model
     entry = model(history_date=timezone.now(), history_type=kind, history_user_id=write.actor.pk)
-    describe(entry, write)
+    describe(entry, write, rows[0] if is_keyed else None)
     copied = [field.column for field in model.tracked_fields]
     own = [one for one in model._meta.concrete_fields if not one.primary_key and one.column not in copied]
     said = [one.get_db_prep_save(getattr(entry, one.attname), connection) for one in own]
@@ -73,5 +85,3 @@ def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
         with connection.cursor() as cursor:
             cursor.execute(statement, [*said, *batch])
             await_link(model, [key for (key,) in cursor.fetchall()])
-    with writing(write):
-        rows_written.send(type(rows[0]), rows=rows)

@@ -12,6 +12,7 @@ from common import fiscal_year
 from common.templatetags.ui import moment_text
 from common.wareki import format_date
 from history import actions, deleted
+from history.keyed_texts import Decrypted
 
 
 @dataclass(frozen=True)
@@ -142,6 +143,9 @@ def _changes(before: Any, after: Any, names: "_Names") -> list[Change]:
     is_deleted = after.history_type == "-"  # such a row repeats the last values
     for field in after.tracked_fields:
         old, new = getattr(before, field.attname, None), getattr(after, field.attname)
+        if states := after.instance_type.PROPOSED_IN.get(field.name):  # shown with the step that settles it
+            old = None if getattr(before, "status", None) in states else old
+            new = old if after.status in states else new
         if is_deleted:
             old, new = new, None
         if old != new and field.name not in UNREAD_FIELDS and not field.primary_key:
@@ -159,6 +163,13 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
         for name, field in fields.items()
         if name in before and name in after and before[name] != after[name]
     ]
+
+
+def _plain(value: object) -> str:
+    """Named lists, such as the answers to choices, one a line."""
+    if isinstance(value, dict) and all(isinstance(one, list) for one in value.values()):
+        return "\n".join(f"{name}：{'、'.join(map(str, one))}" for name, one in value.items())
+    return str(value)
 
 
 class _Names:
@@ -203,7 +214,7 @@ class _Names:
                 " ".join(map(str, item.values())) if isinstance(item, dict) else str(texts.get(item, item))
                 for item in value
             )
-        return str(value)
+        return value if isinstance(value, Decrypted) else _plain(value)
 
     def _related(self, model: Any, pk: Any) -> str:
         key = (model, pk)

@@ -10,6 +10,10 @@ class DomainError(Exception):
     """業務上の誤り: base of every error that a person caused and can mend; its text is Japanese and fit to be shown."""
 
     is_passing = False  # whether the same may succeed soon, without anybody mending anything
+    default_message = ""  # of an error that is raised without arguments
+
+    def __init__(self, *args: object) -> None:
+        super().__init__(*(args or filter(None, [self.default_message])))
 
 
 class WriteWithoutActor(RuntimeError):

@@ -21,7 +21,7 @@ from history.errors import DomainError
 
 Snapshot = dict[str, list[str]]  # by name: the label, and the value or its digest
 REFRESH = "最新の内容を反映"  # the label of the button that takes the new facts
-_MOST_NAMED = 8
+_MOST_NAMED, _WAY_OUT = 8, f"「{REFRESH}」を押してください。"
 
 
 @dataclass(frozen=True)
@@ -47,8 +47,8 @@ class FactsChanged(DomainError):
 
     found: Sequence[ChangedFact] = ()
 
-    def __init__(self, found: Iterable[ChangedFact], way_out: str = f"「{REFRESH}」を押してください。") -> None:
-        self.found = list(found)
+    def __init__(self, found: Iterable[ChangedFact], way_out: str = _WAY_OUT, refresh_url: str = "") -> None:
+        self.found, self.refresh_url = list(found), refresh_url
         super().__init__(f"{summary(self.found)}{way_out}")
 
 

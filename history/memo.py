@@ -5,7 +5,7 @@ is never stale, on any host, and nobody has to invalidate it.
 """
 
 import re
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
 from typing import Any, Generic, NamedTuple, TypeVar
 
@@ -45,7 +45,9 @@ class Memo(Generic[T]):
     A result that is computed from other kept results has their tables too.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, ignoring: Collection[str] = ()) -> None:
+        """`ignoring`: untracked tables whose changes cannot change a result."""
+        self._ignoring = set(ignoring)
         self._kept: dict[Hashable, _Kept] = {}
 
     def get(self, key: Hashable, compute: Callable[[], T], trail: dict[int, Any] | None = None) -> T:
@@ -58,7 +60,7 @@ class Memo(Generic[T]):
         token = _READ.set(set())
         try:
             kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
-            kept = kept or _computed(compute, last)
+            kept = kept or _computed(compute, last, self._ignoring)
         finally:
             _READ.reset(token)
         _READ.get(set()).update(kept.read)
@@ -86,7 +88,7 @@ def _links() -> QuerySet:
     return Link.objects.order_by("-sequence").values_list(*_Position._fields)
 
 
-def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
+def _computed(compute: Callable[[], Any], last: _Position | None, ignoring: set[str]) -> _Kept:
     """`last` was read before: a write in between costs one more computation, never a stale result."""
     read = _READ.get()
     read.clear()  # of the trail, which an enclosing computation has noted
@@ -101,5 +103,5 @@ def _computed(compute: Callable[[], Any], last: _Position | None) -> _Kept:
     trails = {
         one._meta.db_table: table for table, model in chain.tables().items() for one in (model, model.instance_type)
     }
-    position = last if read - CONSTANT_TABLES <= trails.keys() else None
+    position = last if read - CONSTANT_TABLES - ignoring <= trails.keys() else None
     return _Kept(position, {trails.get(table, "") for table in read}, result, read)

@@ -11,6 +11,7 @@ from simple_history.models import HistoricalRecords
 from history import actions, constraints
 from history.casekeys import CaseKey
 from history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
+from history.keyed_texts import KeyedTextField
 from history.links import Link
 from history.signals import rows_written
 from history.writing import Actor, Write, current_write, writing
@@ -79,6 +80,9 @@ class TrackedQuerySet(models.QuerySet):
 class _Records(HistoricalRecords):
     """simple-history's records, with a column object of its own for each table: it would share the option's one."""
 
+    def _get_history_change_reason_field(self) -> models.Field:
+        return KeyedTextField(null=True)
+
     def _get_history_user_fields(self) -> dict[str, Any]:
         fields = super()._get_history_user_fields()
         return fields | {"history_user_id": fields["history_user_id"].clone()}
@@ -102,6 +106,8 @@ class TrackedWrites(models.Model):
 
     # Fields that hold a list of codes: field → {code: what a reader of the trail shall see}.
     CODE_LISTS: ClassVar[Mapping[str, Mapping[str, str]]] = {}
+    # Fields that the program only proposes while the row's `status` is one of these: field → those states.
+    PROPOSED_IN: ClassVar[Mapping[str, Collection[str]]] = {}
 
     objects = TrackedQuerySet.as_manager()
 
@@ -141,6 +147,18 @@ class TrackedWrites(models.Model):
             self.save()
             rows_written.send(type(self), rows=[self])
         return self
+
+    def store_as(self, actor: Actor, *, action: str, reason: str = "", **values: object) -> Self:
+        """Set the fields named in `values`, validate the whole row, and `save_as`. Raises ValidationError too."""
+        for name, value in values.items():
+            setattr(self, name, value)
+        self.full_clean()
+        return self.save_as(actor, action=action, reason=reason)
+
+    @property
+    def text_key(self) -> CaseKey | None:
+        """What encrypts the reasons for writing this row, and its KeyedTextFields; None leaves them in clear."""
+        return None
 
     @property
     def trail_subject(self) -> str:

@@ -14,6 +14,7 @@ from django.views.decorators.csrf import requires_csrf_token
 from signin.keeping import sent_fields
 
 RETRY_AFTER = 60  # seconds
+_UNSEEN = ("token", "lock", "version", "then", "buffered_as")  # how the names of hidden fields end
 
 
 @requires_csrf_token
@@ -35,7 +36,9 @@ def permission_denied(request: HttpRequest, exception: Exception | None = None) 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """404, the same for what does not exist and for what one may not see; under the public pages in their look."""
     is_public = request.path.startswith(reverse("public_front"))
-    return HttpResponse(render_to_string("public/not_found.html" if is_public else "404.html"), status=404)
+    sent = sent_fields(request) if request.resolver_match else []  # only a route has checked the CSRF token
+    context = {"typed": [text for name, text in sent if text.strip() and not name.endswith(_UNSEEN)]}
+    return HttpResponse(render_to_string("public/not_found.html" if is_public else "404.html", context), status=404)
 
 
 def server_error(request: HttpRequest) -> HttpResponse:

@@ -18,6 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_GET
 
 from common.municipality import localize
+from organization import modules
 from web.menu import PAGES, entries_of
 
 _TASK = re.compile(r"^## (?P<title>[^\n]+)\n<!-- (?P<pages>[a-z_ ]+) -->\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
@@ -54,6 +55,11 @@ class Task:
     def is_day(self) -> bool:
         """Whether it is the page of a role."""
         return self.slug.endswith("-day")
+
+    @property
+    def is_on(self) -> bool:
+        """Whether one of its pages is in use."""
+        return any(map(modules.is_on, self.pages))
 
     @property
     def html(self) -> SafeString:
@@ -103,11 +109,11 @@ def manual(request: HttpRequest) -> HttpResponse:
     if task is not None:
         return redirect("manual_task", slug=task.slug)
     mine = {f"{role}-day" for role in request.user.roles_today}
-    days = [task for task in tasks().values() if task.is_day]
+    days = [task for task in tasks().values() if task.is_day and task.is_on]
     context = {
         "days": sorted(days, key=lambda day: day.slug not in mine),
         "mine": mine,
-        "tasks": [task for task in tasks().values() if not task.is_day],
+        "tasks": [task for task in tasks().values() if task.is_on and not task.is_day],
     }
     return render(request, "home/manual.html", context)
 
@@ -115,7 +121,7 @@ def manual(request: HttpRequest) -> HttpResponse:
 @require_GET
 def manual_task(request: HttpRequest, slug: str) -> HttpResponse:
     """手引きの一項, between the one before and the one after."""
-    every = list(tasks().values())
+    every = [task for task in tasks().values() if task.is_on or slug.replace("-", "_") in task.pages]
     place = next((place for place, task in enumerate(every) if task.slug == slug), None)
     if place is None:
         # A task that was merged into another keeps its URL.

@@ -8,7 +8,7 @@ from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 
-from common.text import without_marks
+from common.text import without_marks, without_radicals
 from history.errors import DomainError
 from home.errors import unavailable
 from organization.rules import NotPermitted
@@ -54,10 +54,11 @@ class TypedTextMiddleware:
 
 
 def _readable(sent: Any) -> Any:
-    """The fields as typed, but for the marks. Raises BadRequest."""
+    """The fields as typed, but for the marks and for radicals in place of ideographs. Raises BadRequest."""
     fields = QueryDict(mutable=True)
     for name, values in sent.lists():
         if any("\0" in text for text in (name, *values)):
             raise BadRequest("NUL")
-        fields.setlist(name, [without_marks(value) for value in values])
+        texts = map(without_marks, values)
+        fields.setlist(name, list(texts if "password" in name else map(without_radicals, texts)))
     return fields

@@ -1,4 +1,4 @@
-"""検索の画面: one box over every register that says what of it can be found (search.documents)."""
+"""検索の画面: one box over the product itself (home.finder) and every register (search.documents)."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.cache import patch_vary_headers
 
 from common.views import url_with
+from home import finder
 from organization import rules
 from organization.models import User
 from search import documents, marking, queries
@@ -39,7 +40,12 @@ def search(request: HttpRequest) -> HttpResponse:
     seen = [kind for kind in documents.kinds() if rules.may(request.user, kind.view)]
     kinds = [kind.code for kind in seen if kind.code == chosen] or [kind.code for kind in seen]
     found = queries.find(text, actor=request.user, kinds=kinds, start=(page - 1) * PER_PAGE, size=PER_PAGE)
+    matches = finder.find(text, request.user, timezone.localdate()) if page == 1 and not chosen else []
+    best = matches[0] if matches and matches[0].buttons else None
     context = {
+        "matches": matches,
+        "best": best,
+        "others": matches[1:] if best else matches,
         "text": text,
         "longest": LONGEST_QUERY,
         "most_words": MOST_PHRASES,

@@ -16,7 +16,7 @@ from audits.standard_items import standard_items
 from common.municipality import localize
 from common.views import go_to
 from disclosures.demo.demo import read
-from disclosures.models import Ground, ProofKind, RequesterKind
+from disclosures.models import Ground, ProofKind, RequesterKind, TermPolicy
 from incidents.models import CauseCode, IncidentKind
 from organization import rules
 from organization.models import User
@@ -31,6 +31,7 @@ def lacking() -> dict[Any, list[Mapping[str, Any]]]:
     act, incidents = read("disclosures"), read("nerima-incidents")
     rows = {
         RequesterKind: act["requester_kinds"],
+        TermPolicy: [terms | {"source_note": ""} for terms in act["act_terms"]],
         ProofKind: act["proof_kinds"],
         Ground: [ground | {"words": localize(ground["words"])} for ground in act["grounds"]],
         IncidentKind: _in_order(incidents["kinds"]),

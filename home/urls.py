@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from home import administration, first_steps, manual, outlook, searching, starting, trail, views
+from home import blank_forms, first_steps, manual, searching, starting, views
 from home.due import views as due
 from web.menu import in_menu
 
@@ -10,13 +10,14 @@ urlpatterns = [
     path("", views.home, name="home"),
     path("menu-counts/", views.menu_counts, name="menu_counts"),
     path("date-echo/", views.date_echo, name="date_echo"),
-    path("trail-state/", trail.trail_state, name="trail_state"),
-    path("stopped-parts/", administration.stopped_parts, name="stopped_parts"),
-    path("year-so-far/", outlook.year_so_far, name="year_so_far"),
-    path("next-meeting/", outlook.next_meeting, name="next_meeting"),
+    path("trail-state/", views.FormerPanel.as_view(pattern_name="trail_check_list"), name="trail_state"),
+    path("stopped-parts/", views.FormerPanel.as_view(pattern_name="system_state"), name="stopped_parts"),
+    path("year-so-far/", views.FormerPanel.as_view(pattern_name="annual_report"), name="year_so_far"),
+    path("next-meeting/", views.FormerPanel.as_view(pattern_name="meeting_list"), name="next_meeting"),
     path("manual/", manual.manual, name="manual"),
     path("manual/<slug:slug>/", manual.manual_task, name="manual_task"),
     path("search/", searching.search, name="search"),
+    path("blank-forms/<slug:code>/", blank_forms.print_blank_form, name="print_blank_form"),
     *in_menu(
         "due_calendar",
         path("calendar/", due.due_calendar, name="due_calendar"),
@@ -25,6 +26,7 @@ urlpatterns = [
     *in_menu(
         "first_steps",
         path("first-steps/", first_steps.first_steps, name="first_steps"),
+        path("first-steps/answers/", first_steps.answer_first_questions, name="answer_first_questions"),
         path("first-steps/choices/", starting.starting_choices, name="starting_choices"),
     ),
 ]

@@ -1,55 +1,45 @@
-"""The dashboard (ホーム), and what every page fetches: the menu's counts and the reading of a date."""
+"""The home (ホーム), and what every page fetches: the menu's count and the reading of a date."""
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
+from django.views.generic import RedirectView
 
 from common.fields import PartialDateFormField
 from common.values.dates import Side
-from home import administration, arrivals, dashboard, first_steps, newest, shortcuts
+from home import shortcuts
+from home.first_run.services import ACTION, is_started
+from home.inbox import ROWS, inbox_of, sections
 from organization import rules
-from organization.models import Role
+from organization.http import SignedInRequest
 from web.menu_counts import remember
-from web.tasks import Place, queries
+
+LONG = 500  # rows after さらに表示
 
 
-def home(request: HttpRequest) -> HttpResponse:
-    """ホーム: what waits for this person, and the ways to start, by role."""
-    user = request.user
-    has_tasks, today = bool(user.roles_today & {Role.CLERK, Role.HEAD, Role.OFFICE}), timezone.localdate()
-    sources = queries.offered(user, today)
-    found = queries.find(sources)
-    groups = dashboard.groups(found, arrivals.note_visit(request, found) if sources else {})
-    empty = [source for source in sources if source.when_empty and all(one.source is not source for one in found)]
-    remember(request, queries.counts(found))
+def home(request: SignedInRequest) -> HttpResponse:
+    """ホーム: what this person must do, and the ways to start."""
+    user, today, is_long = request.user, timezone.localdate(), "more" in request.GET
+    inbox = inbox_of(user, today, LONG if is_long else ROWS)
+    remember(request, inbox.counts())
+    # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
+    is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
     context = {
+        "inbox": inbox,
+        "sections": sections(inbox.own.rows, today),
+        "more_url": "" if is_long else "?more=1",
         "buttons": shortcuts.buttons(user, today),
-        "tiles": shortcuts.tiles(user),
-        "groups": [group for group in groups if group.source.place is Place.TABLE],
-        "to_do": dashboard.to_do(groups),
-        "under_way": dashboard.under_way(groups),
-        "clocks": [group for group in groups if group.source.place is Place.CLOCK],
-        "watched": [group for group in groups if group.source.place is Place.FOLDED],
-        "empty": empty,
-        # Only where nothing waits but the first backup: a ward that works needs no guide, and no statement for it.
-        "first_steps": 0 if any(group.code != "problems" for group in groups) else first_steps.left_for(user),
-        "has_tasks": has_tasks,
-        "administration": administration.figures(user, today),
-        "newest": [] if has_tasks else newest.records(user, today),
-        "may_see_year": rules.may(user, "year_so_far"),
-        # Where no meeting is ahead, the secretariat has read that already.
-        "may_see_meeting": rules.may(user, "next_meeting") and all(one.counted_in != "meeting_list" for one in empty),
-        "may_search_changes": rules.may(user, "change_list"),
+        "starts": shortcuts.starts(user),
+        "first_steps": not is_at_work and rules.may(user, ACTION) and not is_started(),
     }
     return render(request, "home/home.html", context)
 
 
 @require_GET
-def menu_counts(request: HttpRequest) -> HttpResponse:
-    """The numbers of the menu, by list, for a page that has no recent ones (static/js/counts.js)."""
-    sources = queries.offered(request.user, timezone.localdate())
-    counts = queries.counts(queries.find(source for source in sources if source.counted_in))
+def menu_counts(request: SignedInRequest) -> HttpResponse:
+    """The menu's count, for a page that has no recent one (static/js/counts.js)."""
+    counts = inbox_of(request.user, timezone.localdate()).counts()
     remember(request, counts)
     return JsonResponse(counts)
 
@@ -58,3 +48,9 @@ def date_echo(request: HttpRequest) -> HttpResponse:
     """日付の読み取り: what was understood of `?text=`, as a fragment beside the box; nothing for an empty box."""
     side = next((one for one in Side if one == request.GET.get("side")), Side.EITHER)
     return render(request, "ui/_date_echo.html", PartialDateFormField(side=side).echo(request.GET.get("text", "")))
+
+
+class FormerPanel(RedirectView):
+    """A released fragment of the home, whose subject has a page of its own."""
+
+    http_method_names = ["get", "head"]

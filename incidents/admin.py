@@ -15,27 +15,6 @@ from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
 from web.register_admin import RegisterAdminMixin
 
 
-@admin.register(IncidentKind)
-class IncidentKindAdmin(ReferenceAdmin):
-    """事故の種別."""
-
-    list_display = ["name", "position", "valid_from", "valid_to"]
-
-
-@admin.register(CauseCode)
-class CauseCodeAdmin(ReferenceAdmin):
-    """原因の分類."""
-
-    list_display = ["name", "position", "valid_from", "valid_to"]
-
-
-@admin.register(LeakPolicy)
-class LeakPolicyAdmin(ReferenceAdmin):
-    """漏えい等報告の方針."""
-
-    list_display = ["basis", "names_ordinance_care", "valid_from", "valid_to"]
-
-
 class PublicationPolicyForm(forms.ModelForm):
     """公表の基準: the heads of the law are ticked by their words."""
 
@@ -53,14 +32,6 @@ class PublicationPolicyForm(forms.ModelForm):
     def clean_at_once_heads(self) -> str:
         """As the column holds them."""
         return ",".join(self.cleaned_data["at_once_heads"])
-
-
-@admin.register(PublicationPolicy)
-class PublicationPolicyAdmin(ReferenceAdmin):
-    """公表の基準."""
-
-    form = PublicationPolicyForm
-    list_display = ["basis", "batch_months", "by_decision", "valid_from", "valid_to"]
 
 
 @admin.register(Incident)
@@ -84,3 +55,16 @@ class IncidentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
         """An incident has several."""
         label = f"{row.get_kind_display()}（{row.get_status_display()}）を印刷"
         return label, reverse(self.print_route, args=[row.incident_id, row.pk])
+
+
+admin.site.register(IncidentKind, ReferenceAdmin, list_display=["name", "position", "valid_from", "valid_to"])
+admin.site.register(CauseCode, ReferenceAdmin, list_display=["name", "position", "valid_from", "valid_to"])
+admin.site.register(
+    LeakPolicy, ReferenceAdmin, list_display=["basis", "names_ordinance_care", "valid_from", "valid_to"]
+)
+admin.site.register(
+    PublicationPolicy,
+    ReferenceAdmin,
+    form=PublicationPolicyForm,
+    list_display=["basis", "batch_months", "by_decision", "valid_from", "valid_to"],
+)

@@ -32,9 +32,9 @@ class ReportsOwed(TaskSource):
     """Incidents in which a report, a judgement or a notice is owed."""
 
     code, title, order = "incident_clocks", "報告の期限がある事故", 10
+    button, is_legal, assumed_days = "対応", True, 0
     actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
-    day_label, button = "期限", "対応"
     calendar = Calendar("incidents", "事故の報告", 10)
     related, is_computed = ["department__parent"], True
     queryset = may_owe(Incident.objects.all())
@@ -45,12 +45,10 @@ class ReportsOwed(TaskSource):
         found = owing(cases, self.day) if cases else []
         return sorted(found, key=lambda item: (not item[1].lacks_the_day, _next_day(item[1]) or date.max))
 
-    def key(self, item: Owing) -> int:
-        return item[0].pk
-
     def task(self, row: Owing) -> Task:
         case, duties = row
-        return self.line(case, detail="　".join([*department_names(case), *_owed_words(duties)]), day=_next_day(duties))
+        detail = "　".join([*department_names(case), *_owed_words(duties)])
+        return self.line(case, detail=detail, day=_next_day(duties), **_step(case, duties))
 
     def dates(self, row: Owing) -> Iterator[Due]:
         """Also while it is not yet judged whether the reports are owed."""
@@ -62,6 +60,18 @@ class ReportsOwed(TaskSource):
 
 def _next_day(duties: Duties) -> date | None:
     return min((deadline.last for deadline in duties.awaited), default=None)
+
+
+def _step(case: Incident, duties: Duties) -> dict[str, str]:
+    if case.status == IncidentStatus.REPORTED:
+        return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
+    if not duties.is_known or duties.lacks_the_day:
+        return {"verb": "発覚日を入力して対応する"}
+    if duties.unsettled or duties.strays:
+        form = "" if case.status == IncidentStatus.CLOSED else reverse("answer_duties", args=[case.pk])
+        return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
+    is_reported = not (duties.running or duties.follow_ups or duties.lacks_guideline_report)
+    return {"verb": "本人に通知する" if is_reported and duties.notice.is_open else "個人情報保護委員会に報告する"}
 
 
 def _owed_words(duties: Duties) -> list[str]:
@@ -81,6 +91,7 @@ def _owed_words(duties: Duties) -> list[str]:
 @register
 class IncidentsToAccept(Incidents):
     code, title, order = "incidents_to_accept", "受付待ちの事故", 11
+    verb, button = "事故の報告を受け付ける", "確認"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
 
@@ -88,6 +99,7 @@ class IncidentsToAccept(Incidents):
 @register
 class OwnIncidents(Incidents):
     code, title, order = "own_incidents", "対応中の事故", 12
+    verb, button, assumed_days = "事故の経緯と対策を入力する", "確認", 7
     actions, except_roles = ("edit_timeline",), [Role.OFFICE]
     list_url = reverse_lazy("incident_list", query={"todo": TO_FINISH})
 
@@ -97,7 +109,8 @@ class OutdatedTables(TaskSource):
     """Settled by correcting the table."""
 
     code, title, order = "yearly_tables", "現在の記録と異なる年度別一覧", 123
-    actions, counted_in, button = ("edit_yearly_table",), "incident_list", "確認"
+    verb, button = "公表した一覧を訂正する", "確認"
+    actions, counted_in = ("edit_yearly_table",), "incident_list"
     is_computed, memo = True, code
 
     def rows(self) -> QuerySet:
@@ -120,10 +133,11 @@ class OutdatedTables(TaskSource):
 @register
 class SpreadsToAnswer(TaskSource):
     code, title, order = "spreads", "回答待ちの横展開の照会", 100
+    verb, button, form = "同様の事故の有無を回答する", "回答", "answer_spread"
     actions = ("answer_spread",)
     counted_in, list_url = "spread_answer_list", reverse_lazy("spread_answer_list")
     name, detail = "{row.spread.title}", "{row.name}{late}"
-    due, day_label, button = "spread__due_on", "回答期限", "回答"
+    due = "spread__due_on"
     calendar, related = _SPREADS, ["spread", "department__parent"]
     queryset = SpreadAnswer.objects.waiting()
 
@@ -131,10 +145,11 @@ class SpreadsToAnswer(TaskSource):
 @register
 class SpreadsUnderWay(TaskSource):
     code, title, order = "spreads_under_way", "実施中の横展開", 101
+    late_verb, late_button = "横展開の回答を督促する", "督促"
     actions = ("close_spread",)
     counted_in, list_url = None, reverse_lazy("spread_list", query={"status": SpreadStatus.OPEN})
     name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件{late}", "{name}の締切り"
-    due, day_label, calendar, counts_down = "due_on", "回答期限", _SPREADS, False
+    due, calendar = "due_on", _SPREADS
     queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -142,4 +157,6 @@ class SpreadsUnderWay(TaskSource):
         return super().read(counted)
 
     def task(self, row: Any) -> Task:
-        return self.line(row) if row.waiting else self.line(row, detail=f"未回答 0／{row.asked}件")
+        form = reverse("remind_spread" if row.waiting else "close_spread", args=[row.incident_id, row.pk])
+        done = {"detail": f"未回答 0／{row.asked}件", "verb": "横展開を締め切る", "button": "締切り"}
+        return self.line(row, step_url=form, **{} if row.waiting else done)

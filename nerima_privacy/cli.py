@@ -64,9 +64,17 @@ def serve(option: str = "") -> None:
         os.environ["DJANGO_SETTINGS_MODULE"] = "nerima_privacy.settings.production"
     os.environ["PORT"] = os.environ.get("PORT") or "8000"
     _require_free_port(os.environ["PORT"])
+    _ignore_current_folder()
     from nerima_privacy.serve import run
 
     run(is_new_ward=option == "--new-ward")
+
+
+def _ignore_current_folder() -> None:
+    """For the interpreters that this one starts (large prints), which hold the keys too."""
+    os.environ["PYTHONSAFEPATH"] = "1"
+    if not paths.IS_INSTALLED:
+        os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(paths.BASE_DIR), os.environ.get("PYTHONPATH")]))
 
 
 def _use_utf8() -> None:
@@ -83,6 +91,7 @@ def manage(argv: list[str]) -> None:
     if argv[1:] == ["version"] or "--version" in argv[1:3]:  # Django would print its own
         print(paths.NAME, version())
         return
+    _ignore_current_folder()
     _use_utf8()
     if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
         attempts.begin(paths.var_dir() / attempts.BACKUP)  # before settings and arguments, which may be the fault

@@ -29,6 +29,9 @@ class ServedApplication(WSGIApplication):
 
     worker = WorkerBeside()
 
+    def chdir(self) -> None:
+        """Nothing: gunicorn would put the current folder first on the import path."""
+
     def load_config(self) -> None:
         """The file's settings and that hook."""
         super().load_config()
@@ -57,14 +60,23 @@ def make_administrator() -> None:
         try:
             call_command("create_admin", "kanri", "管理者")
         except CommandError as refusal:
+            if isinstance(refusal.__cause__, EOFError | KeyboardInterrupt):  # nobody is there to ask again
+                sys.exit(str(refusal))
             print(refusal, flush=True)
 
 
 def _migrate() -> None:
     """Migrate when something is to be applied: an idle run would build every model of the history for nothing."""
     checks.refuse_wrong_database()
-    if not newer.is_migrated():
-        call_command("migrate", interactive=False, verbosity=0)
+    # The trail's triggers and the reference data follow the last migration, and a start may be ended in between.
+    unfinished = paths.var_dir() / "migrate-unfinished"
+    if unfinished.exists():
+        print("前回の表の更新が完了していないため、続きを実行します。", flush=True)
+    if unfinished.exists() or not newer.is_migrated():
+        unfinished.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        unfinished.touch()
+        call_command("migrate", interactive=False, verbosity=0, progress=lambda line: print(f"  {line}", flush=True))
+        unfinished.unlink(missing_ok=True)
 
 
 def announcement(port: str, *, is_new_ward: bool) -> str:

@@ -5,10 +5,9 @@ from django.urls import reverse_lazy
 from django.utils import timezone
 
 from operations.health import notifications
-from operations.health.problems import CODES, Problem, problems
+from operations.health.problems import Problem, problems
 from organization.models import User
 from web.tasks import Task, TaskSource, register
-from web.tasks.sources import WEEK
 
 
 @register
@@ -16,10 +15,10 @@ class Problems(TaskSource):
     """They are no rows: `read` finds them."""
 
     code, title, order = "problems", "稼働状況", 5
+    verb, button, assumed_days = "稼働上の問題に対処する", "確認", 1
     actions, roles = ("system_state",), notifications.ROLES
     counted_in, list_url = "system_state", reverse_lazy("system_state")
-    button, is_computed = "確認", True
-    assumed_days = WEEK + 1  # after the legal terms that are about to end
+    is_computed = is_live = True
     queryset = User.objects.none()
 
     def own_rows(self) -> QuerySet:
@@ -30,9 +29,6 @@ class Problems(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Problem]:
         return problems(timezone.now())
-
-    def key(self, item: Problem) -> int:
-        return CODES.index(item.code)
 
     def task(self, row: Problem) -> Task:
         return Task(row.fact.removesuffix("。"), notifications.url_of(row), row.remedy, ("found", row.state))

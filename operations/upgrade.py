@@ -2,7 +2,6 @@
 
 import os
 import shlex
-import tempfile
 from collections.abc import Callable, Iterator
 from functools import partial
 from io import StringIO
@@ -12,9 +11,14 @@ from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db import connection
 
-from common import database_encoding
+from common import database_encoding, municipality, upgrade_marker
 from history.anchors import Anchor
+from history.links import Link
+from history.verifying import verify
 from operations.backups import databases
+from search import writing
+
+Progress = Callable[[str], None]
 
 
 def usual_folder() -> Path:
@@ -37,29 +41,30 @@ def own_recipient() -> str:
     return databases.run(["age-keygen", "-y", str(own_identity())]).strip()
 
 
-def steps(before: Anchor) -> Iterator[tuple[str, Callable[[], object]]]:
+def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
     """The name and the work of each; all may be done twice. The trail must still reach `before`."""
-    quietly = partial(partial, call_command, stdout=StringIO())
-    yield "データベースの表の更新", quietly("migrate", interactive=False)
-    yield "様式の更新", quietly("seed_layouts")
-    yield "検索用の索引の再作成", quietly("rebuild_search")
-    yield "変更履歴の索引の更新", quietly("index_changes")
-    yield "静的ファイルの配置", quietly("collectstatic", interactive=False)
+    quietly = partial(call_command, stdout=StringIO())
+    yield "データベースの表の更新", lambda progress: quietly("migrate", interactive=False, progress=progress)
+    yield "様式の更新", lambda _: quietly("seed_layouts")
+    yield "検索用の索引の再作成", _rebuild_search
+    yield "変更履歴の索引の更新", lambda _: quietly("index_changes")
+    yield "静的ファイルの配置", lambda _: quietly("collectstatic", interactive=False)
     yield "履歴の検証", partial(_verify, before)
 
 
-def _verify(anchor: Anchor) -> None:
-    said = StringIO()
-    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
-        file.write(anchor.signed)
-        file.flush()
-        try:
-            call_command("verify_history", anchor=Path(file.name), stdout=said)
-        except SystemExit:
-            total = said.getvalue().splitlines()[-1]
-            raise CommandError(
-                f"{total}。内容は {settings.COMMAND_PREFIX}manage verify_history で確認できます"
-            ) from None
+def _rebuild_search(progress: Progress) -> None:
+    with municipality.holding(reads_on_demand=True):
+        writing.rebuild(progress)
+
+
+def _verify(anchor: Anchor, progress: Progress) -> None:
+    total = Link.objects.count()
+    faults = sum(1 for _ in verify(anchor, tell=lambda count: progress(f"{count:,}/{total:,}件")))
+    if faults:
+        upgrade_marker.remove()  # no second run would mend the trail, and the ward must be able to start
+        raise CommandError(
+            f"履歴{total:,}件：{faults:,}件の異常。内容は {settings.COMMAND_PREFIX}manage verify_history で確認できます"
+        )
 
 
 def way_back(backup: Path, *, has_own_key: bool) -> str:

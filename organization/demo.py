@@ -42,8 +42,18 @@ def read_ward(ward: str) -> dict[str, Any]:
 
 def read_samples(ward: str) -> dict[str, Any]:
     """What is made from word lists to fill the registers of a demo ward; empty where there is nothing of the kind."""
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward}-samples.json"
+    return read_fixture(f"{ward}-samples")
+
+
+def read_fixture(name: str) -> dict[str, Any]:
+    """The data of that name in fixtures/demo/; empty where there is none."""
+    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{name}.json"
     return json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
+
+
+def write(row: Any) -> Any:
+    """Validate and save a row of the demo."""
+    return row.store_as(SYSTEM, action="load_demo")
 
 
 def source_note(item: Mapping[str, Any], sources: Mapping[str, str], labels: Mapping[str, str]) -> str:

@@ -5,9 +5,10 @@ from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured, PermissionDenied
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 
 from common import municipality
-from organization import rules
+from organization import modules, rules
 from organization.permissions import PUBLIC_PAGES
 
 
@@ -21,15 +22,22 @@ class PermissionTableMiddleware:
         with municipality.holding():
             return self.get_response(request)
 
-    def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> None:
-        """Raise PermissionDenied when no charge of the person has the page's action."""
+    def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
+        """Raise PermissionDenied when no charge of the person has the page's action; say so where its module is off."""
         action = page_action(request)
         if action in PUBLIC_PAGES:
-            return
+            return None
         if action not in rules.RULES:
             raise ImproperlyConfigured(f"the page {action!r} has no line in organization.permissions")
-        if request.user.is_authenticated and not rules.may(request.user, action):
+        if not request.user.is_authenticated:
+            return None
+        if not rules.is_granted(request.user, action):
             raise PermissionDenied(str(rules.NotPermitted(action)))
+        # A route that serves several modules has the code of a master or a record kind in its URL.
+        names = [action, *(str(getattr(value, "code", value)) for value in kwargs.values())]
+        if modules.is_on(*names):
+            return None
+        return render(request, "organization/module_off.html", {"modules": modules.owners(names)}, status=403)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> None:
         """A refusal that a view let through is 403 with the message of the table."""

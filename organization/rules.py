@@ -14,6 +14,7 @@ from django.shortcuts import get_object_or_404
 from common.municipality import localize
 from history.errors import DomainError
 from history.writing import Actor, SystemActor
+from organization import modules
 from organization.models.users import Assignment, Role, User
 from organization.permissions import ANY, RULES, Grant, Rule, Scope
 
@@ -27,6 +28,7 @@ __all__ = [
     "allowed",
     "charges",
     "find",
+    "is_granted",
     "is_refused_by_state",
     "may",
     "may_in_state",
@@ -63,7 +65,12 @@ def charges(actor: Actor, action: str) -> list[Assignment]:
 
 
 def may(actor: Actor, action: str) -> bool:
-    """Whether `actor` has `action` at all, on some row or page. A misspelt action is a KeyError."""
+    """Whether `actor` has `action` at all, on some row or page, and its module is on. A misspelt one is a KeyError."""
+    return is_granted(actor, action) and (isinstance(actor, SystemActor) or modules.is_on(action))
+
+
+def is_granted(actor: Actor, action: str) -> bool:
+    """As `may`, by the table alone: a step in one module may write rows of another that is off."""
     if isinstance(actor, SystemActor):
         return Role.SYSTEM in RULES[action].grants
     return bool(charges(actor, action))
@@ -96,7 +103,11 @@ def may_in_state(user: User, action: str, state: str) -> bool:
 
 def may_on(actor: Actor, action: str, row: Model) -> bool:
     """Whether `actor` may do `action` on `row` in its present state."""
-    if not may(actor, action):
+    return may(actor, action) and _is_granted_on(actor, action, row)
+
+
+def _is_granted_on(actor: Actor, action: str, row: Model) -> bool:
+    if not is_granted(actor, action):
         return False
     if isinstance(actor, User) and not row._state.adding and may_on_all(actor, action):
         return True
@@ -123,7 +134,7 @@ def allowed(actor: Actor, actions: Iterable[str], row: Model) -> set[str]:
 
 def require_action(actor: Actor, action: str) -> None:
     """Raise NotPermitted unless `actor` has `action` at all; for rows that do not exist yet."""
-    if not may(actor, action):
+    if not is_granted(actor, action):
         raise NotPermitted(action)
 
 
@@ -138,7 +149,7 @@ def require(actor: Actor, action: str, row: Model) -> None:
         actor.charges_used[action] = able = _fitting(actor, action, able, row)
         allowed = bool(able)
     else:
-        allowed = may_on(actor, action, row)
+        allowed = _is_granted_on(actor, action, row)
     if not allowed:
         raise NotPermitted(action)
 

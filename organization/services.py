@@ -1,13 +1,15 @@
 """組織の手続: every write of departments, users and charges."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 
 from django.db import transaction
+from django.utils import timezone
 
+from history.errors import DomainError
 from history.writing import Actor
-from organization import municipality, renaming, rules
-from organization.models import Assignment, Department, Role, Succession, User, Ward
+from organization import modules, municipality, renaming, rules
+from organization.models import Assignment, Department, DepartmentKind, Role, Succession, User, Ward
 
 
 @transaction.atomic
@@ -30,12 +32,54 @@ def save_ward(ward: Ward, *, actor: Actor, reason: str = "") -> Ward:
 
 
 @transaction.atomic
+def choose_modules(*, used: Collection[str], actor: Actor) -> list[modules.Module]:
+    """使用する機能: all others are switched off, and returned if they were on. Refuses while one has an open case."""
+    rules.require_action(actor, "choose_modules")
+    ward, every = Ward.objects.select_for_update().first(), modules.all_modules()
+    if ward is None:
+        raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
+    off = every.keys() - set(used)
+    if lacking := sorted(modules.with_dependants(off) - off, key=list(every).index):
+        label, needed = (
+            every[lacking[0]].label,
+            "」または「".join(every[code].label for code in every[lacking[0]].needs),
+        )
+        raise DomainError(f"「{label}」には、「{needed}」が必要です。両方を選択するか、両方を外してください。")
+    leaving = [module for code, module in every.items() if code in off and code not in ward.modules_off.split()]
+    for module in leaving:
+        if count := sum(rows.count() for rows in module.open_cases()):
+            raise DomainError(
+                f"「{module.label}」には、処理中の事項が{count:,}件あります。完了してから外してください。"
+            )
+    ward.modules_off = " ".join(code for code in every if code in off)
+    ward.save_as(actor, action="choose_modules")
+    return leaving
+
+
+@transaction.atomic
 def add_department(*, actor: Actor, **values: object) -> Department:
     """組織の追加; `values` are the fields of Department. Raises ValidationError."""
     rules.require_action(actor, "edit_organization")
     department = Department(**values)
     department.full_clean()
     return department.save_as(actor, action="edit_organization")
+
+
+def head_organ(*, actor: Actor) -> Department:
+    """The 実施機関 of the municipality's head; added where the chart has none."""
+    ours = municipality.read()
+    organs = Department.objects.as_of(timezone.localdate()).filter(kind=DepartmentKind.ORGAN)
+    found = organs.filter(name__in=[ours.head, f"{ours.head}部局", ours.qualified(ours.head)]).first()
+    return found or add_department(kind=DepartmentKind.ORGAN, name=ours.head, actor=actor)
+
+
+def section_named(name: str, *, actor: Actor) -> Department:
+    """The 課 of this name; added below the head where the chart has none. Raises DomainError for several."""
+    found = Department.objects.sections().as_of(timezone.localdate()).filter(name=name)
+    if len(found) > 1:
+        raise DomainError(f"「{name}」という課が複数あります。「組織」で確認してください。")
+    values = {"kind": DepartmentKind.SECTION, "name": name, "head_title": f"{name}長"}
+    return found[0] if found else add_department(parent=head_organ(actor=actor), actor=actor, **values)
 
 
 @transaction.atomic

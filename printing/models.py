@@ -2,24 +2,17 @@
 
 from collections.abc import Mapping
 from datetime import date, timedelta
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Max, Q
 
 from common.wareki import format_date
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from printing.faults import dropped, faults_of, in_words
 from printing.part_names import name_of
-
-
-class SheetLayoutQuerySet(TrackedQuerySet):
-    """Reads of the layouts."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the layouts in use on `day`; at most one of each sheet while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class SheetLayout(TrackedModel):
@@ -37,18 +30,14 @@ class SheetLayout(TrackedModel):
     revised_at = models.DateTimeField("文言の変更日時", null=True, blank=True, editable=False)
     seed_digest = models.CharField("元にした初期値", max_length=64, blank=True, default="", editable=False)
 
-    objects: ClassVar[models.Manager["SheetLayout"]] = SheetLayoutQuerySet.as_manager()
+    objects: ClassVar[models.Manager["SheetLayout"]] = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "様式の版"
         verbose_name_plural = "様式の版"
         ordering = ["code", F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="sheet_layout_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="使用終了日は使用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("sheet_layout", "使用終了日は使用開始日より後の日にしてください。"),
             models.UniqueConstraint(
                 name="sheet_layout_one_per_start",
                 fields=["code", "valid_from"],
@@ -74,9 +63,7 @@ class SheetLayout(TrackedModel):
 
     def clean(self) -> None:
         """Periods of one sheet must not overlap, and the wording must be complete (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if SheetLayout.objects.filter(later, earlier, code=self.code).exclude(pk=self.pk).exists():
+        if SheetLayout.objects.overlapping(self).filter(code=self.code).exists():
             raise ValidationError({"valid_from": "この様式の他の版と、使用する期間が重なっています。"})
         layout = self.as_mapping()
         if problems := in_words(layout, faults_of(layout)):

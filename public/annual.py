@@ -14,7 +14,7 @@ from django.shortcuts import get_object_or_404
 from files import issued
 from printing import caching, catalog, imprint, output
 from public.fields import REPORT_KEYS
-from public.framing import for_everybody, show, today
+from public.framing import for_everybody, inline_pdf, show, today
 from public.setting import Setting
 from reports import errata, sheets
 from reports.models import AnnualReport, Erratum
@@ -62,9 +62,7 @@ def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
             content = caching.once(texts, lambda: sheets.printed(found, known.today, True, said))
     if request.GET.get("as_issued") != "1":
         content = errata.appended(content, found, allow_missing=True)
-    answer = HttpResponse(content, content_type="application/pdf")
-    answer.headers["Content-Disposition"] = f'inline; filename="annual-report-{year}.pdf"'
-    return answer
+    return inline_pdf(content, f"annual-report-{year}")
 
 
 def find_report(year: int, known: Setting) -> AnnualReport:

@@ -14,7 +14,7 @@ from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
 from printing import caching, imprint, output, pdf, sheets
-from public.framing import for_everybody, show, today
+from public.framing import for_everybody, inline_pdf, show, today
 
 
 def published_minutes() -> QuerySet[Minutes]:
@@ -57,9 +57,7 @@ def minutes_pdf(request: HttpRequest, key: UUID) -> HttpResponse:
     (checked,) = output.checked([fragment], allow_missing=True)
     with imprint.using(day=found.corrected_on or found.published_on):
         content = caching.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
-    answer = HttpResponse(content, content_type="application/pdf")
-    answer.headers["Content-Disposition"] = f'inline; filename="minutes-{key}.pdf"'
-    return answer
+    return inline_pdf(content, f"minutes-{key}")
 
 
 def _find(key: UUID) -> Any:

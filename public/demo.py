@@ -12,5 +12,4 @@ def load_policies(ward: DemoWard) -> None:
     for item in ward.data.get("public_policies", []):
         starts = date.fromisoformat(item["valid_from"]) if item["valid_from"] else None
         policy = PublicPolicy(**item | {"valid_from": starts})
-        policy.full_clean()
-        policy.save_as(SYSTEM, action="edit_reference")
+        policy.store_as(SYSTEM, action="edit_reference")

@@ -44,6 +44,12 @@ def answer_json(content: dict[str, Any], content_type: str = "application/json")
     return answer
 
 
+def inline_pdf(content: bytes, name: str) -> HttpResponse:
+    """A PDF called `name`, which opens in the browser."""
+    headers = {"Content-Disposition": f'inline; filename="{name}.pdf"'}
+    return HttpResponse(content, content_type="application/pdf", headers=headers)
+
+
 def answer_csv(content: bytes, name: str) -> HttpResponse:
     """Open data as a CSV file called `name`."""
     answer = HttpResponse(content, content_type="text/csv; charset=utf-8")

@@ -1,23 +1,19 @@
 """公表の方針: what the ward has decided to show to everybody, in force for a period (docs/decisions/0005)."""
 
-from datetime import date
 from typing import Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F
 
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from public import synonyms
 from public.fields import ACTIVITY_CHOICES
 
 
-class PublicPolicyQuerySet(TrackedQuerySet):
+class PublicPolicyQuerySet(PeriodQuerySet):
     """Reads of the policies."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the policy in force on `day`; at most one while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
     def publishing_activities(self) -> Self:
         """The policies under which the 業務登録簿 is open."""
@@ -82,11 +78,7 @@ class PublicPolicy(TrackedModel):
         verbose_name_plural = "公表の方針"
         ordering = [F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="publicpolicy_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("publicpolicy"),
             models.UniqueConstraint(
                 name="publicpolicy_one_per_start",
                 fields=["valid_from"],
@@ -99,9 +91,7 @@ class PublicPolicy(TrackedModel):
 
     def clean(self) -> None:
         """Periods must not overlap, the items must be known and hold the name (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if PublicPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
+        if PublicPolicy.objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "他の方針と適用期間が重複しています。"})
         if unknown := set(self.activity_fields) - set(dict(ACTIVITY_CHOICES)):
             raise ValidationError({"activity_fields": f"公表できない項目です：{'、'.join(sorted(unknown))}"})

@@ -22,7 +22,7 @@ from reports import errata
 from reports.facts import STOCKS
 from reports.models import AnnualReport
 from reports.pictures import total_picture, with_marks
-from reports.provenance import CARRIED_OVER, MARK_KEYS, detail_mark, mark_in, marked
+from reports.provenance import CARRIED_OVER, MARK_KEYS, detail_mark, mark_in, marked, section_of
 from reports.trends import FIGURES
 
 
@@ -33,8 +33,9 @@ def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
 
 
 def _stocks(said: Mapping[str, Any]) -> Picture:
-    lines = [Line(FIGURES[code][0], [Cell(said["figures"].get(code))]) for code in STOCKS]
-    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: mark_in(said, code) for code in STOCKS})
+    codes = [code for code in STOCKS if section_of(code) not in said.get("omitted", ())]
+    lines = [Line(FIGURES[code][0], [Cell(said["figures"].get(code))]) for code in codes]
+    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: mark_in(said, code) for code in codes})
     return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 

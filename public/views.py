@@ -9,7 +9,7 @@ from common.paging import page_of
 from public import feeds, incidents, listing, open_data, papers, searching
 from public.annual import issued_reports
 from public.entries import Page
-from public.framing import answer_csv, answer_json, for_everybody, show, today
+from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, show, today
 from public.registers import KINDS, REGISTERS, Register, newest, open_today
 from public.setting import Setting
 from public.yearly import issued_tables
@@ -81,9 +81,7 @@ def entry_pdf(request: HttpRequest, kind: str, key: UUID) -> HttpResponse:
         raise Http404
     if found.entry is None:
         return _show_entry(request, found, known, status=410)
-    answer = HttpResponse(papers.printed(found, known), content_type="application/pdf")
-    answer.headers["Content-Disposition"] = f'inline; filename="{kind}-{key}.pdf"'
-    return answer
+    return inline_pdf(papers.printed(found, known), f"{kind}-{key}")
 
 
 def _show_entry(request: HttpRequest, page: Page, known: Setting, status: int = 200) -> HttpResponse:

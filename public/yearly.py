@@ -12,7 +12,7 @@ from common.tables.writing import csv_bytes
 from incidents.models import YearlyTable
 from incidents.publication import sheets as sheet
 from printing import output, sheets
-from public.framing import answer_csv, answer_json, for_everybody, show, today
+from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, show, today
 from public.open_data import licence
 
 COLUMNS = {  # released
@@ -45,9 +45,7 @@ def incident_year(request: HttpRequest, year: int) -> HttpResponse:
 def incident_year_pdf(request: HttpRequest, year: int) -> HttpResponse:
     """年度の表の印刷."""
     content = output.print_one(sheets.get(sheet.CODE), _find(year), timezone.localdate(), True)
-    answer = HttpResponse(content, content_type="application/pdf")
-    answer.headers["Content-Disposition"] = f'inline; filename="incidents-{year}.pdf"'
-    return answer
+    return inline_pdf(content, f"incidents-{year}")
 
 
 @for_everybody

@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.utils.text import Truncator
 
 from common.wareki import format_date
-from organization import rules
+from organization import modules, rules
 from organization.models import Department, Role
 from organization.models.departments import heir_for
 from records import models
@@ -28,7 +28,7 @@ from records.register.services.endings import ending, reminder_days
 from records.review.inquiring import questions
 from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.states import Status
-from web.tasks import Calendar, Drafts, Due, Place, Task, TaskSource, register
+from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
 
 AHEAD = 366  # days for which the calendar has the ends of periods
@@ -45,15 +45,16 @@ class Proposals(TaskSource):
 
     counted_in: str | None = "proposal_list"
     detail, related = "{row.owner.full_name}", ["department__parent", "transferred_to__parent"]
-    due, day_label, counts_down = "form_date", "提出日", False
+    due, counts_down = "form_date", False
     queryset: QuerySet = Proposal.objects.all()
 
 
 @register
 class ProvisionsToConfirm(TaskSource):
     code, title, order = "confirmations", "提供課としての確認", 60
+    verb, button, form, assumed_days = "情報の提供を確認する", "確認", "confirm_provision", 7
     actions, counted_in = ("confirm_provision",), "proposal_list"
-    due, day_label, button = "proposal__form_date", "提出日", "確認"
+    due = "proposal__form_date"
     name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
     detail = "{row.providing_department_name} → {row.department_name}　{row.activity_name}"
     related, can_return = ["proposal"], True
@@ -66,8 +67,9 @@ class ProvisionsToConfirm(TaskSource):
 @register
 class InquiriesToAnswer(TaskSource):
     code, title, order = "inquiries", "照会への回答待ち", 61
+    verb, button, form, assumed_days = "照会に回答する", "回答", "answer_inquiry", 7
     actions, counted_in = ("answer_inquiry",), "proposal_list"
-    name, day_label, button, counts_down = "{row.proposal.title}", "照会日", "回答", False
+    name, counts_down = "{row.proposal.title}", False
     related, can_return = ["proposal__department__parent"], True
     queryset = Inquiry.objects.exclude(proposal__status=Status.WITHDRAWN)
 
@@ -83,8 +85,9 @@ class InquiriesToAnswer(TaskSource):
 @register
 class RequestedPapers(Proposals):
     code, title, order = "requested_papers", "資料の提出を依頼されている案件", 62
+    verb, button = "資料を提出する", "提出"
     actions = ("submit_papers",)
-    due, day_label, button, counts_down = "paper_due_on", "提出期限", "提出", True
+    due, counts_down = "paper_due_on", True
     calendar = Calendar("papers", "資料の提出依頼", 50, actions=("supplement_paper",))
     queryset = Proposal.objects.exclude(paper_due_on=None)
 
@@ -95,11 +98,9 @@ class RequestedPapers(Proposals):
 @register
 class ProposalsToApprove(Proposals):
     code, title, order = "to_approve", "承認待ちの案件", 63
+    verb, button, form, assumed_days = "案件を承認する", "確認", "approve_proposal", 3
     actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
-    day_label, button, ordering, can_return = "", "確認", ["pk"], True
-
-    def task(self, row: Proposal) -> Task:
-        return self.line(row, step_url=reverse("approve_proposal", args=[row.pk]))
+    ordering, can_return = ["pk"], True
 
 
 @register
@@ -113,6 +114,7 @@ class ScheduledProposals(Proposals):
 @register
 class UnregisteredProposals(Proposals):
     code, title, order = "unregistered", "業務登録が必要な案件", 67
+    verb, button, form = "業務を登録する", "起案", "start_registration"
     actions, roles, ordering = ("start_registration",), [Role.CLERK], RETURNED_FIRST
 
     def rows(self) -> QuerySet:
@@ -130,7 +132,10 @@ class AcceptedProposals(Proposals):
 @register
 class ProposalDrafts(Proposals, Drafts):
     code, title, order = "drafts", "作成中の案件", 71
-    actions, list_url, day_label = ("request_approval",), proposals_in(Status.DRAFT), ""
+    # A week, so that a filing that was just broken off stands in the home's first screen, and before its 提出期限.
+    verb, button, assumed_days = "案件を作成して提出する", "再開", 7
+    actions, list_url = ("request_approval",), proposals_in(Status.DRAFT)
+    form = "resume_proposal"
 
 
 @register
@@ -148,9 +153,10 @@ class IncompleteRecords(Proposals):
     """The office may complete any migrated record, but none waits for it."""
 
     code, title, order = "incomplete_records", "未記入の項目がある記録票（移行）", 130
+    verb, button = "未記入の項目を入力する", "追加入力"
     actions, roles = ("complete_record",), [Role.CLERK, Role.HEAD]
     list_url = reverse_lazy("incomplete_record_list")
-    due, day_label, button, assumed_days = "", "", "追加入力", 365
+    due, assumed_days = "", 365
 
     def probe(self) -> QuerySet:
         return Proposal.objects.filter(Proposal.owned_by(self.user.department_ids_today), status=Status.MIGRATED)
@@ -164,11 +170,11 @@ class Endings(TaskSource):
 
     kind: RecordKind
     code, order = "ending", 150
+    verb, button = "事業の継続を回答する", "回答"
     actions, roles, except_roles = ("answer_ending", "correct_record"), [Role.CLERK], [Role.OFFICE]
-    name, day_label, button = "{row.activity_name}", "期限まで", "回答"
+    name = "{row.activity_name}"
     calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
     related, ordering = ["proposal__department__parent", "transferred_to__parent"], ["valid_to", "pk"]
-    limit: int | None = None
 
     @property
     def title(self) -> str:  # type: ignore[override]
@@ -176,6 +182,9 @@ class Endings(TaskSource):
 
     def _within(self) -> int:
         return self.shared("reminder_days", lambda: max(reminder_days(self.day)))
+
+    def is_on(self) -> bool:
+        return modules.is_on(self.kind.code)
 
     def probe(self) -> QuerySet:
         last = self.day + timedelta(days=self._within() + 1)
@@ -214,7 +223,7 @@ class WatchedEndings(Endings):
     """The office sees those of all departments, and only watches them."""
 
     code, roles, except_roles, counted_in = "watched_ending", [Role.OFFICE], [], None
-    place, limit, calendar = Place.FOLDED, 10, None
+    calendar = None
 
 
 for _kind in KINDS.values():
@@ -243,8 +252,9 @@ class ContractsToRenew(TaskSource):
     """One task for each department, however many contracts it has."""
 
     code, title, order = "renewals", "期間が満了する契約", 149
+    verb, button = "契約の更新を入力する", "入力"
     actions, counted_in = ("renew_contracts",), "outsourcing_list"
-    name, due, day_label, button = "年度更新（{row.department.name}）", "last_day", "期限", "入力"
+    name, due = "年度更新（{row.department.name}）", "last_day"
     is_computed, calendar = True, Calendar("renewals", "契約の年度更新", 139)
 
     def rows(self) -> QuerySet:
@@ -260,9 +270,6 @@ class ContractsToRenew(TaskSource):
         items = [DueContracts(one, its, yearly_contracts.open_batch(one, self.day)) for one, its in found.items()]
         return [item for item in items if not item.batch or item.batch.status == BatchStatus.DRAFT]
 
-    def key(self, item: DueContracts) -> int:
-        return item.contracts[0].record.pk
-
     def task(self, row: DueContracts) -> Task:
         state = row.batch.shown_state if row.batch else ("waiting", "未入力")
         detail = f"外部委託{len(row.contracts)}件　{format_date(row.last_day)}まで"
@@ -272,8 +279,9 @@ class ContractsToRenew(TaskSource):
 @register
 class RenewalsToApprove(TaskSource):
     code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
+    verb, button, assumed_days = "年度更新を承認する", "確認", 3
     actions, counted_in = ("approve_renewal",), "outsourcing_list"
-    detail, button, related, can_return = "{row.department.full_name}", "確認", ["department__parent"], True
+    detail, related, can_return = "{row.department.full_name}", ["department__parent"], True
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
 
 
@@ -282,19 +290,17 @@ class Inspections(TaskSource):
     """In the calendar from the start, and a task once it is overdue."""
 
     code, title, order = "inspections", "実地検査の期限を過ぎた外部委託", 120
+    verb, button = "委託先を検査する", "記録"
     actions = ("add_supervision",)
     counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
     name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"
-    due, day_label, button = "due_on", "期限", "記録"
+    due = "due_on"
     calendar = Calendar("inspections", "委託先の実地検査", 130)
     is_computed, memo = True, code
     queryset = models.OutsourcingVersion.objects.all()
 
     def read(self, rows: QuerySet) -> list[Inspection]:
         return next_inspections(rows, self.day)
-
-    def key(self, item: Inspection) -> int:
-        return item.record
 
     def is_pressing(self, item: Inspection) -> bool:
         return item.due_on < self.day
@@ -312,11 +318,12 @@ class Inspections(TaskSource):
 @register
 class SheetsToAnswer(TaskSource):
     code, title, order = "surveys", "回答待ちの状況調査", 95
+    verb, button, form = "状況調査に回答する", "入力", "answer_survey"
     actions = ("answer_survey",)
     counted_in, list_url = "survey_sheet_list", reverse_lazy("survey_sheet_list")
     name, calendar_name = "{row.survey.year_label}の状況調査", "{name}の回答"
     detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み{late}"
-    due, day_label, button = "survey__due_on", "回答期限", "入力"
+    due = "survey__due_on"
     calendar, related, can_return = _SURVEYS, ["survey", "department__parent"], True
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
 
@@ -329,10 +336,11 @@ class SheetsToAnswer(TaskSource):
 @register
 class SurveysUnderWay(TaskSource):
     code, title, order = "surveys_under_way", "実施中の状況調査", 96
+    late_verb, late_button, form = "状況調査の回答を督促する", "督促", "remind_survey"
     actions = ("close_survey",)
     counted_in, list_url = None, reverse_lazy("survey_list")
     detail, calendar_name = "提出 {row.submitted}／{row.asked}課", "{name}の締切り"
-    due, day_label, calendar = "due_on", "回答期限", _SURVEYS
+    due, calendar = "due_on", _SURVEYS
     queryset = Survey.objects.filter(status=SurveyStatus.OPEN)
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -340,4 +348,7 @@ class SurveysUnderWay(TaskSource):
         return super().read(rows.annotate(asked=Count("sheets"), submitted=submitted))
 
     def task(self, row: Any) -> Task:
-        return self.line(row, state=("in_force", row.get_status_display()), countdown=None)
+        done = {"verb": "状況調査を締め切る", "button": "締切り", "step_url": reverse("close_survey", args=[row.pk])}
+        return self.line(
+            row, state=("in_force", row.get_status_display()), **done if row.submitted == row.asked else {}
+        )

@@ -5,8 +5,9 @@ from django.urls import URLPattern, path, register_converter
 from records.contracts.services.partners import PARTNER
 from records.contracts.views import contracts, partners, renewals, successions, supervision, supervision_files
 from records.importing import views as migration
+from records.interview import views as interview
 from records.papers.views import clauses, paper_parts, papers, supplements
-from records.planning.views import procedures, registrations
+from records.planning.views import registrations
 from records.proposals.views import criteria, filing, late_reasons, lists, proposals, reviews, steps
 from records.register.views import endings, flows, record_ends, records, reversals
 from records.review.views import checks, comments, inquiries
@@ -52,7 +53,11 @@ urlpatterns = [
         "proposal_list",
         path("proposals/", lists.ProposalListView.as_view(), name="proposal_list"),
         path("proposals/new/", proposals.CreateProposalView.as_view(), name="create_proposal"),
-        path("proposals/find/", procedures.find_procedures, name="find_procedures"),
+        path("proposals/find/", interview.find_procedures, name="find_procedures"),
+        path("proposals/<int:pk>/resume/", interview.resume_proposal, name="resume_proposal"),
+        path(
+            "records/<kind:kind>/<int:pk>/questions/<slug:slug>/", interview.answer_questions, name="answer_questions"
+        ),
         path("proposals/<int:pk>/", proposals.view_proposal, name="view_proposal"),
         path("proposals/<int:pk>/history/", proposals.proposal_history, name="proposal_history"),
         path("proposals/<int:pk>/checks/", checks.proposal_checks, name="proposal_checks"),

@@ -27,7 +27,8 @@ class RegistryConfig(AppConfig):
         from registry.scans import SCANS
         from registry.search import register_documents
         from registry.sheets import register_sheets
-        from registry.transfers.services import complete_due_transfers
+        from registry.signals import activity_revived
+        from registry.transfers.services import complete_due_transfers, complete_passed_transfers
 
         register_shares()
         cancellations.register(move_back)
@@ -37,6 +38,7 @@ class RegistryConfig(AppConfig):
         register_documents()
         SCANS.register()
         ward_validating.connect(require_numbers_fit)
+        activity_revived.connect(complete_passed_transfers)
         effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
         auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])

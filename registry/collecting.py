@@ -10,15 +10,14 @@ from django.db import transaction
 
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from registry.models import ActivityVersion, CollectingForm
 
 
 class UnknownForm(DomainError):
     """別の業務の帳票: a line that is not of this version, or was taken out."""
 
-    def __init__(self) -> None:
-        super().__init__("この業務登録にない帳票が含まれています。画面を再読込みしてください。")
+    default_message = "この業務登録にない帳票が含まれています。画面を再読込みしてください。"
 
 
 @dataclass(frozen=True)
@@ -42,8 +41,7 @@ def edit_collecting_forms(
     `lock` is the count of saves that the page was opened at. Raises StaleEdit when somebody saved in between,
     UnknownForm, ValidationError for a line without a name.
     """
-    version = ActivityVersion.objects.select_for_update(of=("self",)).get(pk=version.pk)
-    rules.require(actor, "edit_collecting_forms", version)
+    version = locked(version, actor, "edit_collecting_forms")
     version.check_lock(lock)
     version.save_as(actor, action="edit_collecting_forms")
     standing = {form.pk: form for form in version.collecting_forms.in_use()}
@@ -67,8 +65,7 @@ def _write(form: CollectingForm, entry: FormEntry, position: int, actor: Actor) 
         form.is_removed = True  # what stood there stays readable
     else:
         form.position, form.name, form.edition, form.items, form.notice, _ = after
-    form.full_clean()
-    form.save_as(actor, action="edit_collecting_forms")
+    form.store_as(actor, action="edit_collecting_forms")
 
 
 def copy_forms(version: ActivityVersion, draft: ActivityVersion, *, actor: Actor) -> None:
@@ -77,9 +74,7 @@ def copy_forms(version: ActivityVersion, draft: ActivityVersion, *, actor: Actor
         copy = CollectingForm(
             version=draft, position=form.position, name=form.name, edition=form.edition, items=form.items
         )
-        copy.notice = form.notice
-        copy.full_clean()
-        copy.save_as(actor, action="edit_collecting_forms")
+        copy.store_as(actor, action="edit_collecting_forms", notice=form.notice)
 
 
 def take_out_forms(version: ActivityVersion, *, actor: Actor, reason: str) -> None:

@@ -88,8 +88,7 @@ def withdraw(versions: Sequence[ActivityVersion], *, on: date, what: str, actor:
         version.status = ActivityStatus.WITHDRAWN
         version.valid_from = version.valid_to = version.abolished_on = None
         version.abolition_reason = ""
-        version.full_clean()
-        version.save_as(actor, action=ACTION, reason=f"{format_date(on)}の{what}により、効力を生じない")
+        version.store_as(actor, action=ACTION, reason=f"{format_date(on)}の{what}により、効力を生じない")
 
 
 def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, actor: Actor) -> None:
@@ -105,9 +104,7 @@ def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, 
         own = {"responsible"} if transfers.filter(on__lte=version.valid_from).exists() else set()
         for name in set(CARRIED) - own:
             setattr(version, name, getattr(change, name))
-        version.replaces, version.activity = before, change.activity
-        version.full_clean()
-        version.save_as(actor, action=ACTION, reason=reason)
+        version.store_as(actor, action=ACTION, reason=reason, replaces=before, activity=change.activity)
         collecting.take_out_forms(version, actor=actor, reason=reason)
         collecting.copy_forms(change, version, actor=actor)
         before = version

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
@@ -18,6 +19,7 @@ from registry.procedure import corrections, withdrawals
 from registry.procedure.effects import Effect
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
+from registry.signals import activity_revived
 
 
 class Activities(Register):
@@ -69,7 +71,9 @@ class Activities(Register):
     def before_new_end(self, last: Any, on: date, write: Write) -> Any:
         """A move from that day on never comes about, unless a transfer has taken other rows along already."""
         completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
-        while last.moved and on <= last.valid_from and not completed.filter(on=last.valid_from).exists():
+        while last.moved and on <= last.valid_from:
+            if completed.filter(on=last.valid_from).exists():
+                raise ValidationError({"on": "実施済みの移管の日より後の日にするか、先に移管を取り消してください。"})
             corrections.drop_move(last, write)
             last = self.last(last)
         return last
@@ -141,7 +145,9 @@ def correct_activity_abolition(
 ) -> ActivityVersion:
     """業務の廃止の訂正."""
     write = Write(actor, ACTIVITIES.correct_abolition, reason)
-    return corrections.correct_abolition(ACTIVITIES, version, write, on=on, abolition_reason=abolition_reason)
+    last = corrections.correct_abolition(ACTIVITIES, version, write, on=on, abolition_reason=abolition_reason)
+    activity_revived.send(None, activity=last.activity_id, write=write)
+    return last
 
 
 @transaction.atomic
@@ -149,7 +155,10 @@ def undo_activity_abolition(
     version: ActivityVersion, *, reason: str, actor: Actor, alone: bool = False
 ) -> ActivityVersion:
     """業務の廃止の取消し; unless `alone`, also of the 終了 that were filed in bulk for it."""
-    return corrections.undo_abolition(ACTIVITIES, version, Write(actor, ACTIVITIES.undo_abolition, reason), alone=alone)
+    write = Write(actor, ACTIVITIES.undo_abolition, reason)
+    last = corrections.undo_abolition(ACTIVITIES, version, write, alone=alone)
+    activity_revived.send(None, activity=last.activity_id, write=write)
+    return last
 
 
 @transaction.atomic

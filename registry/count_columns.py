@@ -28,7 +28,7 @@ def count_columns(user: User, day: date) -> list[Column]:
         found = rows(day).filter(**{path: OuterRef("activity")})
         return CountOf(rules.permitted(found, user, permission) if permission else found)
 
-    counts = {kind.label: partial(count, kind.rows, kind.path) for kind in links.kinds()}
+    counts = {kind.label: partial(count, kind.rows, kind.path) for kind in links.kinds_in_use(day)}
     for label, (rows, permission) in sorted(_RESTRICTED.items()):
         if rules.may(user, permission):
             counts[label] = partial(count, rows, "activity", permission)

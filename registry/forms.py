@@ -11,32 +11,21 @@ from common.business_number import validate_business_number, with_example_lazy
 from common.forms import WardForm, WardModelForm
 from common.municipality import localize_lazy
 from organization import rules
-from organization.models import Department, User
+from organization.models import Department, Role, User
+from organization.models.departments import successors_on
 from registry.collecting import FormEntry
 from registry.coming import course_of
 from registry.kinds import ItemKind
 from registry.models import ActivityVersion, Collection
-from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, day_field
+from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, answer_field, day_field
 from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
 from registry.purpose_notices.forms import NoticeFields
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
 from web.forms import ECHO, area
 
 NUMBER = {"class": "num-in"}
-NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。記録票の効力が生じるまでに必要です。")
-YES_NO = [("", "未記入"), ("True", "あり"), ("False", "なし")]
-
-
-def _yes_no(label: str, help_text: str) -> forms.TypedChoiceField:
-    return forms.TypedChoiceField(
-        label=label,
-        choices=YES_NO,
-        coerce=lambda value: value == "True",
-        empty_value=None,
-        widget=forms.RadioSelect,
-        required=False,
-        help_text=help_text,
-    )
+NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。")
+YES_NO = [("True", "あり"), ("False", "なし")]
 
 
 def _number_as_typed(text: str) -> str:
@@ -65,8 +54,10 @@ class ActivityForm(WardModelForm):
     collected_from = forms.MultipleChoiceField(
         label="収集の方法", choices=Collection.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
-    has_sensitive = _yes_no("要配慮個人情報", "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
-    has_deceased = _yes_no("死者に関する情報", "令和5年4月1日から、死者に関する情報は法の個人情報に含まれません。")
+    has_sensitive = answer_field("要配慮個人情報", YES_NO, "病歴、犯罪の経歴など、法第2条第3項の情報を含むかどうか")
+    has_deceased = answer_field(
+        "死者に関する情報", YES_NO, "令和5年4月1日から、死者に関する情報は法の個人情報に含まれません。"
+    )
 
     class Meta:
         model = ActivityVersion
@@ -121,7 +112,7 @@ class CreateActivityForm(ActivityForm):
     """業務登録の起案: with the department, and the token that makes a double click create one business."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
 
     field_order = [*EDITABLE[:3], "department"]
 
@@ -129,7 +120,7 @@ class CreateActivityForm(ActivityForm):
         super().__init__(*args, **kwargs)
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         self.fields["department"].queryset = rules.permitted(sections, actor, "create_activity")
-        self.fields["token"].initial = uuid.uuid4
+        self.fields["department"].empty_label = "選択してください" if Role.OFFICE in actor.roles_today else None
 
 
 class _InCourse(DatedForm):
@@ -151,6 +142,7 @@ class RegisterActivityForm(_InCourse, RegistrationForm):
         help_text=NUMBER_HELP,
         strip=False,
     )
+    heir = forms.ModelChoiceField(None, label="引き継ぐ課", help_text="起案した課は、組織改正による分割の対象です。")
     reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
     field_order = ["number"]
@@ -160,6 +152,10 @@ class RegisterActivityForm(_InCourse, RegistrationForm):
         super().__init__(*args, version=version, **kwargs)
         if version.number_as_printed or version.activity.number:
             del self.fields["number"]
+        heirs = [] if version.replaces_id else successors_on(version.department, date.max)
+        self.fields["heir"].queryset = Department.objects.filter(pk__in=[one.pk for one in heirs])
+        if len(heirs) < 2:
+            del self.fields["heir"]
 
     def clean_number(self) -> str:
         """Any of the four spellings."""

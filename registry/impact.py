@@ -16,7 +16,7 @@ from django.http import Http404
 from common import progress
 from common.wareki import format_date
 from history.versions import VersionModel
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 
 ACTION = "view_impact"
@@ -182,9 +182,10 @@ def report(user: User, asked: Subject, day: date) -> Report:
     groups: list[Group] = []
     for source in _SOURCES.values():
         wanted = [group for group in source.groups if asked.kind in group.subjects]
-        groups += wanted
         if wanted:
             _collect(found, user, source, asked, day)
+        # What is in force still counts while its module is off.
+        groups += [group for group in wanted if group.code in found or modules.is_on(source.view)]
     sections = [
         Section(group, seen, len(hidden), group.label.format(label=asked.label))
         for group in sorted(groups, key=lambda group: (group.order, group.code))

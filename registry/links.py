@@ -12,6 +12,7 @@ from django.db.models import CharField, Count, F, QuerySet, Value
 from django.urls import reverse
 
 from common.wareki import format_date
+from organization import modules
 
 # The rows that are in force on a day; `path` of the kind leads from each to its business.
 Rows = Callable[[date], QuerySet]
@@ -65,12 +66,17 @@ def kinds() -> list[LinkKind]:
     return sorted(_KINDS.values(), key=lambda kind: (kind.order, kind.code))
 
 
+def kinds_in_use(day: date) -> list[LinkKind]:
+    """Those whose module is on."""
+    return [kind for kind in kinds() if modules.is_on(f"view_{kind.rows(day).model._meta.model_name}")]
+
+
 def counts(activities: Iterable[int], day: date) -> dict[int, list[LinkCount]]:
     """The links of each business on `day`, zeros included; one statement, however many businesses and kinds."""
     wanted = list(activities)
-    found = _numbers(wanted, day)
+    found, shown = _numbers(wanted, day), kinds_in_use(day)
     return {
-        pk: [LinkCount(kind.label, found.get((kind.code, pk), 0), _address(kind, pk, day)) for kind in kinds()]
+        pk: [LinkCount(kind.label, found.get((kind.code, pk), 0), _address(kind, pk, day)) for kind in shown]
         for pk in wanted
     }
 

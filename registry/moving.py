@@ -8,7 +8,8 @@ from django.db.models import Q, QuerySet
 from exchange.states import by_number
 from history.writing import Actor
 from organization import reassignment
-from organization.models import Department
+from organization.models import Department, Succession
+from organization.models.walking import reached
 from organization.reassignment import Share, Transferring, Way, WithActivity
 from registry import collecting
 from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
@@ -41,9 +42,7 @@ def register_shares() -> None:
             view="view_activityversion",
             text=_text,
             needs_successor=True,
-            with_activity=WithActivity(
-                lambda activity, *when: _undecided(*when).filter(activity=activity), _move_draft
-            ),
+            with_activity=WithActivity(_drafts_of, _move_draft),
         ),
     )
     for side in ("source", "target"):
@@ -70,9 +69,7 @@ def move_activity(
         return None
     version = ActivityVersion.objects.select_for_update(of=("self",)).get(pk=version.pk)
     if version.valid_from is not None and version.valid_from >= on:
-        version.department = successor
-        version.full_clean()
-        return version.save_as(actor, action=action, reason=reason)
+        return version.store_as(actor, action=action, reason=reason, department=successor)
     values = {field.name: getattr(version, field.name) for field in version._meta.concrete_fields}
     values["responsible"] = responsible or version.responsible
     moved = ActivityVersion(
@@ -85,17 +82,18 @@ def move_activity(
     )
     followers = list(version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN))
     # An abolition already entered for a later day goes over with the rest.
-    version.valid_to, version.abolished_on, version.abolition_reason = on, None, ""
-    version.full_clean()
-    version.save_as(actor, action=action, reason=reason)
-    moved.full_clean()
-    moved.save_as(actor, action=action, reason=reason)
+    version.store_as(actor, action=action, reason=reason, valid_to=on, abolished_on=None, abolition_reason="")
+    moved.store_as(actor, action=action, reason=reason)
     collecting.copy_forms(version, moved, actor=actor)
     for follower in followers:
-        follower.replaces = moved
-        follower.full_clean()
-        follower.save_as(actor, action=action, reason=reason)
+        follower.store_as(actor, action=action, reason=reason, replaces=moved)
     return moved
+
+
+def _drafts_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
+    """Also a change that a coming successor has begun: it will not get the business now."""
+    line = reached(departments, Succession.objects.values_list("before_id", "after_id"))
+    return _undecided(line, on).filter(activity=activity)
 
 
 def _move_draft(version: ActivityVersion, transferring: Transferring) -> None:

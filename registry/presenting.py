@@ -7,12 +7,11 @@ from typing import Any
 from django.db.models import Exists, F, QuerySet
 from django.urls import reverse
 
-from common import regime
-from common.municipality import localize_lazy
+from common import municipality, regime
 from common.wareki import format_date
 from files.scanning import Panel
 from history.conflicts import Difference
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 from registry import links
 from registry.coming import through
@@ -92,10 +91,16 @@ class Button:
     icon: str
 
 
+def label_of(label: str) -> str:
+    """A button's words in this municipality; an only officer hands nothing to their own office."""
+    is_own = label == "情報公開課へ提出" and municipality.last_read().has_one_officer
+    return "内容を確定" if is_own else municipality.localize(label)
+
+
 _BUTTONS = {
     "edit_activity": ("編集", "btn-n", "pen"),
     "withdraw_activity": ("取下げ", "btn-n", "dash"),
-    "submit_activity": (localize_lazy("情報公開課へ提出"), "btn-p", "chev"),
+    "submit_activity": ("情報公開課へ提出", "btn-p", "chev"),
     "return_activity": ("差戻し", "btn-d", "back"),
     "register_activity": ("登録", "btn-p", "check"),
     "revise_activity": ("変更を起案", "btn-n", "pen"),
@@ -114,7 +119,7 @@ def buttons(user: User, version: ActivityVersion, actions: list[str]) -> list[Bu
     """Those of `actions` that `user` may take on `version`; one statement."""
     open_now = rules.allowed(user, actions, version)
     return [
-        Button(label, reverse(action, args=[version.pk]), look, icon)
+        Button(label_of(label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
         for label, look, icon in [_BUTTONS[action]]
         if action in open_now
@@ -142,6 +147,7 @@ class ActivityPage:
     transfers: list[ActivityTransfer]
     last_transfer: ActivityTransfer | None  # the one that this user may undo
     is_transfer_due: bool
+    takes_records: bool
 
 
 def activity_page(user: User, activity: Activity, day: date, today: date) -> ActivityPage:
@@ -177,6 +183,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         scans=SCANS.panel(versions),
         corrections=corrections + menu.undo_of_withdrawal(ACTIVITIES, user, versions),
         may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,
+        takes_records=modules.is_on("proposal_list"),
         transfers=transfers,
         last_transfer=last,
         is_transfer_due=last is not None and ActivityTransfer.objects.due(today).filter(pk=last.pk).exists(),

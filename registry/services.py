@@ -15,8 +15,8 @@ from history import actions
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
-from organization.models.departments import successors_on
 from organization.services import one_at_a_time
 from registry import collecting, coming, departments
 from registry.coming import Course, course_of
@@ -49,22 +49,19 @@ class NumberTaken(DomainError):
 class ChangeUnderWay(DomainError):
     """手続中の変更: at most one undecided version at a time."""
 
-    def __init__(self) -> None:
-        super().__init__("この業務には手続中の変更があります。")
+    default_message = "この業務には手続中の変更があります。"
 
 
 class AlreadyChanged(DomainError):
     """変更済みの版: a change or an abolition starts from the newest registered version."""
 
-    def __init__(self) -> None:
-        super().__init__("この内容は、既に変更されています。最新の内容から操作してください。")
+    default_message = "この内容は、既に変更されています。最新の内容から操作してください。"
 
 
 class AlreadyAbolished(DomainError):
     """廃止済みの業務: it is neither changed nor abolished again."""
 
-    def __init__(self) -> None:
-        super().__init__("この業務は、既に廃止されています。")
+    default_message = "この業務は、既に廃止されています。"
 
 
 @transaction.atomic
@@ -78,8 +75,7 @@ def create_activity(
     if existing is not None:
         return existing
     activity = Activity(token=token)
-    activity.full_clean()
-    activity.save_as(actor, action="create_activity")
+    activity.store_as(actor, action="create_activity")
     version = ActivityVersion(activity=activity, department=department, source_note=source_note)
     fill(version, values)
     return version.save_as(actor, action="create_activity")
@@ -88,8 +84,7 @@ def create_activity(
 @transaction.atomic
 def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int, actor: Actor) -> ActivityVersion:
     """業務登録の編集: save what was typed into a draft. Raises StaleEdit when somebody saved in between."""
-    version = _locked(version)
-    rules.require(actor, "edit_activity", version)
+    version = locked(version, actor, "edit_activity", ["activity"])
     version.check_lock(lock)
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
@@ -98,16 +93,14 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
 @transaction.atomic
 def submit_activity(version: ActivityVersion, *, actor: Actor) -> ActivityVersion:
     """業務登録の提出: to the disclosure office. Raises ActivityIncomplete."""
-    version = _locked(version)
-    rules.require(actor, "submit_activity", version)
+    version = locked(version, actor, "submit_activity", ["activity"])
     return steps.submit(version, Write(actor, "submit_activity", ""), REQUIRED_TO_SUBMIT, ActivityIncomplete)
 
 
 @transaction.atomic
 def return_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
     """業務登録の差戻し: back to a draft, with the reason for the department."""
-    version = _locked(version)
-    rules.require(actor, "return_activity", version)
+    version = locked(version, actor, "return_activity", ["activity"])
     return steps.send_back(version, Write(actor, "return_activity", reason))
 
 
@@ -117,8 +110,7 @@ def withdraw_activity(version: ActivityVersion, *, reason: str, actor: Actor) ->
 
     A first draft leaves a business that never was. Raises NotPermitted, ReasonRequired.
     """
-    version = _locked(version)
-    rules.require(actor, "withdraw_activity", version)
+    version = locked(version, actor, "withdraw_activity", ["activity"])
     return steps.withdraw(version, Write(actor, "withdraw_activity", reason))
 
 
@@ -131,6 +123,7 @@ def register_activity(
     reason: str = "",
     registered_on: date | None = None,
     number: str = "",
+    heir: Department | None = None,
 ) -> ActivityVersion:
     """業務の登録: put a submitted version into force from `on`, and end the one that it replaces.
 
@@ -138,22 +131,25 @@ def register_activity(
     new department (`registry.coming`).
 
     `number` is the 業務登録番号 that the office gives, in any spelling, where the department left it empty. Gives the
-    business its number when the version carries one. Raises NumberTaken, ValidationError.
+    business its number when the version carries one. A first draft follows the reorganisations of its department;
+    `heir` says where it goes after a split. Raises NumberTaken, DomainError, ValidationError.
     """
-    version = _locked(version)
-    rules.require(actor, "register_activity", version)
+    version = locked(version, actor, "register_activity", ["activity"])
     later: list[ActivityVersion] = []
     if version.replaces is not None:
         course = course_of(version.replaces, today=timezone.localdate(), locking=True)
         later = _take_place(version, course, on, actor)
-    version.department = _keeper(version, on)
     version.number_as_printed = version.number_as_printed or number
     write = Write(actor, "register_activity", reason)
     give_number(version, write)
     steps.register(version, write, on=on, registered_on=registered_on)
-    if version.replaces is None and version.replaced_by.exists():
-        # Registered again after an undo, which took the versions of later reorganisations with it.
-        departments.realign(version.activity_id, on, write)
+    if version.replaces is None and (version.department.valid_to or version.replaced_by.exists()):
+        departments.realign(version.activity_id, date.min, write, heir)
+        if departments.outlasts_department(version.activity_id, on):
+            raise DomainError(
+                f"{version.department.full_name}は、組織改正で分割または廃止されています。"
+                "引き継ぐ課を選択してください。引き継ぐ課がない場合は、取り下げてください。"
+            )
         version.refresh_from_db()
     coming.carry_over(version, later, actor=actor)
     activity_registered.send(ActivityVersion, version=version, actor=actor)
@@ -167,8 +163,7 @@ def revise_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> A
     The same person with the same reason again (a double click) gets the first draft back. Raises ChangeUnderWay,
     AlreadyAbolished, AlreadyChanged: two versions that replace the same one would be in force at the same time.
     """
-    version = _locked(version)
-    rules.require(actor, "revise_activity", version)
+    version = locked(version, actor, "revise_activity", ["activity"])
     under_way = version.activity.versions.filter(status__in=UNDECIDED).first()
     if under_way is not None:
         if steps.is_second_click(under_way, version, actor=actor, action="revise_activity", reason=reason):
@@ -190,8 +185,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     force. Raises ReasonRequired, ChangeUnderWay (register the change or end it
     first), AlreadyChanged, AlreadyAbolished, ValidationError when `on` is not after the day the version took effect.
     """
-    version = _locked(version)
-    rules.require(actor, "abolish_activity", version)
+    version = locked(version, actor, "abolish_activity", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise ChangeUnderWay
     course = _require_newest(version)
@@ -199,8 +193,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     version = course.until(on)
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
-    version.full_clean()
-    version.save_as(actor, action="abolish_activity", reason=reason)
+    version.store_as(actor, action="abolish_activity", reason=reason)
     text = (
         f"業務「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
         "この業務に関係する記録票などがある場合は、終了または変更が必要です。"
@@ -247,18 +240,6 @@ def give_number(version: ActivityVersion, write: Write) -> None:
     if Activity.objects.filter(number=number).exclude(pk=version.activity_id).exists():
         raise NumberTaken(number)
     steps.store(version.activity, write, number=number)
-
-
-def _keeper(version: ActivityVersion, on: date) -> Department:
-    """所管課: if a first draft's own was reorganised meanwhile, its one successor; a change knows its own by now."""
-    if version.replaces is not None:
-        return version.department
-    successors = successors_on(version.department, on)
-    return successors[0] if len(successors) == 1 else version.department
-
-
-def _locked(version: ActivityVersion) -> ActivityVersion:
-    return ActivityVersion.objects.select_for_update(of=("self",)).select_related("activity").get(pk=version.pk)
 
 
 def fill(version: ActivityVersion, values: dict[str, Any]) -> None:

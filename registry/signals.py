@@ -6,4 +6,5 @@ activity_registered = Signal()  # version, actor; sent inside the registration's
 # transfer, heirs (`transfers.holders.heirs`), write; sent when a transfer is completed, or undone after that.
 # A receiver returns the rows that it has written.
 activity_moved = Signal()
+activity_revived = Signal()  # activity (its key), write; sent when its abolition is undone or corrected
 row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row

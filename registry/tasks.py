@@ -22,13 +22,15 @@ class Activities(TaskSource):
 @register
 class ActivitiesToRegister(Activities):
     code, title, order = "to_register", "審査待ちの業務登録", 66
-    actions, button = ("register_activity",), "審査"
+    verb, button, assumed_days = "業務登録を審査する", "審査", 14
+    actions = ("register_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.SUBMITTED})
 
 
 @register
 class ActivityDrafts(Activities, Drafts):
     code, title, order = "activity_drafts", "作成中の業務登録", 73
+    verb, button, form = "業務登録を作成して提出する", "編集", "edit_activity"
     actions = ("submit_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
 

@@ -115,6 +115,7 @@ class ActivityStepView(VersionFormView):
 
 class SubmitActivityView(steps.SubmitView, ActivityStepView):
     service = services.submit_activity
+    register_route = "register_activity"
 
 
 class ReturnActivityView(steps.ReturnView, ActivityStepView):

@@ -10,6 +10,7 @@ from disclosures.statistics.tables import Figures
 from reports import incident_table
 from reports.facts import Facts
 from reports.models import CARRIED_FIGURES
+from reports.provenance import section_of
 from reports.texts import FIGURES
 
 REFUSALS = (
@@ -72,10 +73,14 @@ def _refused(requests: Figures) -> int:
 
 def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:
     """What the report calls 不明."""
-    names = [name for name, (code, _) in FIGURES.items() if values["figures"].get(code, 0) is None]
-    names += ["第三者点検"] if facts.provenance.number("reviews") is None else []
-    names += ["事故"] if facts.provenance.number("incidents") is None else []
-    return names
+    unknown = {name: code for name, (code, _) in FIGURES.items() if values["figures"].get(code, 0) is None}
+    tables = {"第三者点検": "reviews", "事故": "incidents"}
+    unknown |= {name: code for name, code in tables.items() if facts.provenance.number(code) is None}
+    return [name for name, code in unknown.items() if _is_printed(code, values)]
+
+
+def _is_printed(code: str, values: Mapping[str, Any]) -> bool:
+    return section_of(code) not in values.get("omitted", ())
 
 
 def _unknown(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
@@ -85,7 +90,7 @@ def _unknown(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
 
 def _provenance(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
     """Counts that are no facts yet, and carried-over figures beside which a register counts otherwise."""
-    if codes := values.get("provisional"):
+    if codes := [code for code in values.get("provisional", ()) if _is_printed(code, values)]:
         names = "、".join(CARRIED_FIGURES[code] for code in codes)
         yield Check("台帳の登録が完了していないため、「未確定」と記載する数があります", False, names, is_warning=True)
     provenance = facts.provenance

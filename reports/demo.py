@@ -11,5 +11,4 @@ def load_reports(ward: DemoWard) -> None:
         PresumedCompletion.objects.get_or_create(register=register)
     for item in ward.data.get("annual_reports", []):
         report = AnnualReport(**item)
-        report.full_clean()
-        report.save_as(SYSTEM, action="load_demo")
+        report.store_as(SYSTEM, action="load_demo")

@@ -9,7 +9,7 @@ from django import forms
 from common.validators import reason_text
 from history.conflicts import Difference
 from reports.models import Erratum
-from web.forms import ReasonForm, StepForm, area
+from web.forms import ReasonForm, StepForm, area, text_box
 
 _TYPED = ("place", "wrong", "right")
 
@@ -30,9 +30,7 @@ class PublishErrataForm(StepForm):
     )
     wrong = forms.CharField(label="誤", required=False, widget=area(2), validators=[reason_text])
     right = forms.CharField(label="正", required=False, widget=area(2), validators=[reason_text])
-    note = forms.CharField(
-        label="説明", required=False, widget=area(2), validators=[reason_text], help_text="今回の各行に掲載します。"
-    )
+    note = text_box("説明", rows=2, required=False, help_text="今回の各行に掲載します。")
 
     def __init__(self, *args: Any, differences: Sequence[Difference], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

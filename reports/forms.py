@@ -9,11 +9,12 @@ from django import forms
 
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
+from common.validators import long_text
+from organization import modules
 from reports.models import CommissionMatter, MatterKind
 from reports.services.annual import DoesNotAddUp
 from reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
-from web.forms import ECHO, CaseForm, area
+from web.forms import ECHO, CaseForm, LockedForm, area, day_box, text_box
 
 
 class EditReportForm(CaseForm):
@@ -24,7 +25,7 @@ class EditReportForm(CaseForm):
     def __init__(self, *args: Any, usual: Mapping[str, str], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for key, label in BLOCKS.items():
-            if usual[key]:  # a block that the year's wording does not know has no box
+            if usual[key] and modules.is_on(key):  # a block that the year's wording does not know has no box
                 self.fields[key] = forms.CharField(label=label, required=False, widget=area(3), empty_value="")
         self.optional_notes = dict.fromkeys(BLOCKS, "空欄の場合は掲載しません")
 
@@ -43,11 +44,9 @@ class IssueReportForm(CaseForm):
     """運用状況の発行."""
 
     issued_on = WholeDateField(label="発行日", widget=forms.TextInput(attrs=ECHO))
-    remark = forms.CharField(
-        label="注記",
+    remark = text_box(
+        "注記",
         required=False,
-        widget=area(3),
-        validators=[reason_text],
         help_text="検算が一致しないまま発行する場合は、その理由を入力します。報告の末尾に掲載します。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -64,11 +63,7 @@ class MatterForm(CaseForm):
 
     kind = forms.ChoiceField(label="種類", choices=[("", "選択してください"), *MatterKind.choices])
     subject = forms.CharField(label="件名", max_length=200)
-    received_on = WholeDateField(
-        label="受けた日",
-        widget=forms.TextInput(attrs=ECHO),
-        help_text=localize_lazy("区から届け出るときは、届け出ることになった日。"),
-    )
+    received_on = day_box("受けた日", help_text=localize_lazy("区から届け出るときは、届け出ることになった日。"))
     due_on = WholeDateField(label="期限", required=False, widget=forms.TextInput(attrs=ECHO))
     number = forms.CharField(label="文書番号", required=False, max_length=60)
     needs_answer = forms.BooleanField(label="回答・提出が必要", required=False, initial=True)
@@ -82,29 +77,17 @@ class MatterForm(CaseForm):
         return {"values": given, **apart}
 
 
-class EditMatterForm(MatterForm):
+class EditMatterForm(MatterForm, LockedForm):
     """個人情報保護委員会対応の編集."""
 
     token = None
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, matter: CommissionMatter) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(matter, name) for name in cls.base_fields}
 
 
-class AnswerMatterForm(CaseForm):
+class AnswerMatterForm(LockedForm):
     """回答・提出の記入."""
 
     answered_on = WholeDateField(label="回答・提出した日", widget=forms.TextInput(attrs=ECHO))
     answer = forms.CharField(label="回答の内容", widget=area(6), validators=[long_text])
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, matter: CommissionMatter) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(matter, name) for name in cls.base_fields}
 
     @classmethod
     def fresh(cls, matter: CommissionMatter, today: date) -> dict[str, Any]:

@@ -31,7 +31,8 @@ def links_of(facts: Facts) -> dict[str, str]:
         "published_files": f"{reverse('personal_file_list')}?{on_the_day}&register=act",
         "incidents": f"{reverse('incident_list')}?year={facts.year}",
         "leak_reports": f"{reverse('incident_list')}?told={facts.year}",
-        "reviews": reverse("assessed_work_list"),
+        "works": reverse("assessed_work_list"),
+        "reviews": reverse("assessed_work_list", query={"reviewed": facts.year}),
     }
     if survey := Survey.objects.filter(fiscal_year=facts.year).first():
         rows = reverse("survey_row_list", args=[survey.pk])

@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from history.conflicts import Difference
 from history.frozen import FrozenOnceIssued
@@ -225,7 +226,7 @@ class MatterQuerySet(TrackedQuerySet):
         return self.alias(place=place, due=due).order_by("place", F("due").asc(nulls_last=True), "-received_on", "-pk")
 
 
-class CommissionMatter(CountedSaves, TrackedModel):
+class CommissionMatter(CountedSaves, TrackedModel, HasPage):
     """個人情報保護委員会対応: what came from it or is owed to it, by when, and what the ward answered."""
 
     kind = models.CharField("種類", max_length=16, choices=MatterKind)
@@ -271,10 +272,6 @@ class CommissionMatter(CountedSaves, TrackedModel):
 
     def __str__(self) -> str:
         return self.subject
-
-    def get_absolute_url(self) -> str:
-        """The matter's own page."""
-        return reverse("view_commissionmatter", args=[self.pk])
 
     def clean(self) -> None:
         """A visit with findings stays a visit, and none is held before it was announced (ValidationError)."""
@@ -338,7 +335,7 @@ class VisitedDepartment(TrackedModel):
         return str(self.department)
 
 
-class VisitFinding(CountedSaves, DepartmentScoped, TrackedModel):
+class VisitFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """委員会の指摘事項: of one 課 or of the whole body, with what was done about it."""
 
     matter = models.ForeignKey(CommissionMatter, models.PROTECT, related_name="findings", verbose_name="調査")
@@ -359,10 +356,6 @@ class VisitFinding(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.text if len(self.text) <= 80 else f"{self.text[:79]}…"
-
-    def get_absolute_url(self) -> str:
-        """The finding's own page."""
-        return reverse("view_visitfinding", args=[self.pk])
 
     def clean(self) -> None:
         """Nothing is due or corrected before the visit was announced (ValidationError)."""

@@ -8,8 +8,10 @@ from django import forms
 
 from common import fiscal_year
 from common.year_input import parse_year
+from organization import modules
 from reports.counts import parse_count
 from reports.models import CARRIED_FIGURES, CarriedOverYear, ReportedRegister
+from reports.provenance import section_of
 from reports.services.moving_in import Completions
 from web.forms import CaseForm
 
@@ -39,13 +41,14 @@ class FiguresForm(CaseForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for code, label in CARRIED_FIGURES.items():
-            self.fields[code] = ParsedField(parse_count, label=label, required=False)
+            if modules.is_on(section_of(code)):
+                self.fields[code] = ParsedField(parse_count, label=label, required=False)
         self.fields |= forms.fields_for_model(CarriedOverYear, ["source"])
 
     @property
     def values(self) -> dict[str, Any]:
         """What a service stores."""
-        return {name: self.cleaned_data[name] for name in (*CARRIED_FIGURES, "source")}
+        return {name: self.cleaned_data[name] for name in (*CARRIED_FIGURES, "source") if name in self.fields}
 
 
 class RecordCarriedOverForm(FiguresForm):
@@ -84,7 +87,7 @@ class DeclareRegistersForm(CaseForm):
         stored = {row.from_year for row in completions.declared.values() if row.from_year}
         years = sorted({*range(next_year - _YEARS_OFFERED, next_year + 1), *stored}, reverse=True)
         offered = [("none", "未完了"), *((str(year), f"{fiscal_year.label(year)}から完了") for year in years)]
-        for register in ReportedRegister:
+        for register in filter(modules.is_on, ReportedRegister):
             kept = [(_PRESUMED, "従来どおり完了とみなす")] if register in completions.presumed else []
             self.fields[register.value] = forms.ChoiceField(label=register.label, choices=[*kept, *offered])
 
@@ -97,6 +100,6 @@ class DeclareRegistersForm(CaseForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        chosen = {name: self.cleaned_data[name] for name in ReportedRegister.values}
+        chosen = {name: self.cleaned_data[name] for name in ReportedRegister.values if name in self.fields}
         years = {name: None if year == "none" else int(year) for name, year in chosen.items() if year != _PRESUMED}
         return {"years": years, "lock": self.cleaned_data["lock"]}

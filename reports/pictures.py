@@ -16,6 +16,7 @@ from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
 from incidents.models import Incident, YearlyTable
 from incidents.publication import counts
+from organization import modules
 from organization.models import Department, DepartmentKind
 from records.proposals import pace
 from records.sheets.kinds import KINDS
@@ -56,13 +57,13 @@ def pictures(year: int, today: date) -> list[Picture]:
         "incidents": sum(tally.cases for tally in divisions[0].tallies) or (0 if table.issued_on else None),
     }
     provenance = Declarations().of(year, counted, has_issued_table=bool(table.issued_on))
-    return [
-        _registers(held, provenance, year, day),
-        _divisions(held, provenance, day),
-        _requests(asked, provenance),
-        _proposals(year),
-        *_incidents(divisions, provenance, year),
-    ]
+    by_name = {
+        "annual_report": [_registers(held, provenance, year, day), _divisions(held, provenance, day)],
+        "requests": [_requests(asked, provenance)],
+        "proposal_list": [_proposals(year)],
+        "incidents": _incidents(divisions, provenance, year),
+    }
+    return [picture for name, its in by_name.items() if modules.is_on(name) for picture in its]
 
 
 def with_marks(what: str, marks: Mapping[str, str]) -> str:
@@ -84,6 +85,8 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
     lines, marks = [], {}
     for register, one in zip(REGISTERS, held, strict=True):
         code = _REPORTED[register.code]
+        if not modules.is_on(code):
+            continue
         moved: Mapping[str, int | None] = dict.fromkeys(_MOVED)
         if one and not provenance.differs(code):
             moved = {"new": one.new, "changed": one.changed, "abolished": one.ended}
@@ -98,7 +101,7 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
 
 def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> Picture:
     """部ごとの数, the largest first."""
-    known = [one for one in held if one]
+    known = [one for one in held if one and modules.is_on(one.register.list_page)]
     sizes: Counter[Department] = sum((Counter(one.divisions) for one in known), Counter())
     lines = [
         Line(division.name, [Cell(one.divisions.get(division, 0), _list(one.register, day, division)) for one in known])

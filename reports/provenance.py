@@ -32,6 +32,11 @@ def register_of(code: str) -> str:
     return _REGISTER_OF.get(code, code)
 
 
+def section_of(code: str) -> str:
+    """The section of the report that prints a figure; a module owns it under this name."""
+    return "uses" if code in _FROM_SURVEY else str(register_of(code))
+
+
 def mark_in(values: Mapping[str, Any], code: str) -> str:
     """As `Provenance.mark`, in values that hold the keys of `Provenance.as_data`."""
     if code in values.get("carried_over", ()):

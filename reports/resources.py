@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from common import fiscal_year
+from common.plausibility.kinds import Kind
 from common.year_input import parse_year
 from exchange import registers
 from exchange.cells import Text, plain
@@ -32,6 +33,8 @@ Faults = dict[str, list[str]]
 class Count(Text):
     """件数・人数; an empty cell is no figure."""
 
+    kind = Kind.COUNT
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
         """The number."""
         return parse_count(plain(value))
@@ -44,6 +47,7 @@ class Count(Text):
 class Year(Count):
     """年度, written as 「令和3年度」."""
 
+    kind = Kind.NAME
     pattern = re.compile(r"\s*(?:(?:令和|平成|昭和|[RHSＲＨＳ])?\s*(?:\d+|元)\s*年度|[RHSＲＨＳ](?:\d+|元))\s*")
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int:

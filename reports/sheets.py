@@ -24,6 +24,7 @@ from disclosures.statistics import printed as words
 from files import issued
 from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
+from organization import modules
 from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 from reports.facts import Facts, facts_of
@@ -34,6 +35,7 @@ from reports.texts import BLOCKS, FIGURES, figure_words, pieces
 CODE = "annual-report"
 TEMPLATE = "reports/_sheet_annual_report.html"
 PLAIN = ("activities", "files", "outsourcings", "uses", "linkages")  # sections that are one paragraph
+SECTIONS = ("requests", *PLAIN, "reviews", "incidents")  # each is a name that a module owns
 # Not in the layouts: those that a municipality has stored know no carried-over figure.
 _CARRIED_REVIEWS = "{{年度}}に実施した第三者点検は、{count}である。"
 _CARRIED_INCIDENTS = "{{年度}}に発生した個人情報に係る事務処理ミスは、{count}である。"
@@ -65,11 +67,12 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "texts": dict(report.texts),
         "figures": {code: provenance.number(code) for code, _ in FIGURES.values() if code in provenance.counted},
         "appeals": _appeals(facts),
-        "tables": [_table(one) for one in comparing.tables(asked, None)] if asked else [],
+        "tables": [_table(one) for one in comparing.tables(asked, None)] if asked and modules.is_on("requests") else [],
         "remark": words.remark(asked) if asked else "",
-        "reviews": None if facts.reviews is None else _reviews(facts.reviews),
+        "reviews": None if facts.reviews is None or not modules.is_on("reviews") else _reviews(facts.reviews),
         "incidents": None if facts.incident_count is None else dict(facts.incidents),
         "note": report.remark,
+        **({"omitted": off} if (off := [key for key in SECTIONS if not modules.is_on(key)]) else {}),
         **provenance.as_data(),
     }
 
@@ -144,7 +147,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     def caption(heading: str, code: str) -> str:
         return marked(phrases["table"].format(number=next(numbers), heading=heading), detail_mark(values, code))
 
-    headings = ("requests", *PLAIN, "reviews", "incidents")
+    headings = [key for key in SECTIONS if key not in values.get("omitted", ())]
     heads = {key: f"{place} {labels[key]}" for place, key in enumerate(headings, start=1)}
     return {
         "sheet": {"code": layout["code"], "title": layout["title"]},
@@ -159,14 +162,14 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
             for table, division in zip(values.get("tables", ()), wording["divisions"], strict=False)
         ],
         "remark": marked(values.get("remark", ""), detail_mark(values, "requests")),
-        "sections": [(key, heads[key], say(texts[key])) for key in PLAIN],
+        "sections": [(key, heads[key], say(texts[key])) for key in PLAIN if key in heads],
         "reviewed": say(texts["reviews"] if values.get("reviews") else _no_reviews(values, phrases)),
         "reviews": [
             {
                 "caption": caption(
                     phrases["review_table"].format(kind=table["kind"], count=len(table["rows"])), "reviews"
                 ),
-                "rows": [row | {"url": _named(links.get("reviews", ""), row["name"])} for row in table["rows"]],
+                "rows": [row | {"url": _named(links.get("works", ""), row["name"])} for row in table["rows"]],
             }
             for table in values.get("reviews") or ()
         ],

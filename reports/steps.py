@@ -12,11 +12,12 @@ from common.municipality import localize
 from common.wareki import format_date
 from dispatches.steps import awaits_request, request_step
 from incidents.publication.services.yearly_tables import obstacles
+from organization import modules
 from reports.checks import Check, mismatches, unknown_figures
 from reports.facts import Facts
 from reports.models import AnnualReport, ReportedRegister
 from reports.moving_forms import DeclareRegistersForm
-from reports.provenance import register_of
+from reports.provenance import register_of, section_of
 from reports.services.annual import PAPER_KIND, awaits_table, is_over_by
 from reports.services.moving_in import Completions
 from web.steps import Button, Link, Step
@@ -50,11 +51,12 @@ class Preparation:
 
     def steps(self) -> list[Step]:
         """All of them; of an issued report only those that it had to take."""
+        table = [self._table()] if modules.is_on("incidents") else []
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
-            return [self._year(), self._table(), Step(_ISSUE, done=True, note=note)]
+            return [self._year(), *table, Step(_ISSUE, done=True, note=note)]
         advisable = [step for step in (self._registers(), self._gaps()) if step]
-        return [self._year(), *advisable, self._table(), self._sums(), self._issue()]
+        return [self._year(), *advisable, *table, self._sums(), self._issue()]
 
     def _year(self) -> Step:
         last_day = self.facts.last_day
@@ -65,7 +67,8 @@ class Preparation:
     def _registers(self) -> Step | None:
         """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
         provenance, year = self.facts.provenance, self.facts.year
-        registers = {register_of(code) for code in self.sheet.get("provisional", ())} - set(provenance.carried)
+        codes = (code for code in self.sheet.get("provisional", ()) if modules.is_on(section_of(code)))
+        registers = set(map(register_of, codes)) - set(provenance.carried)
         pending = [one for one in ReportedRegister if one in registers and one != ReportedRegister.INCIDENTS]
         if not pending:
             return None
@@ -86,7 +89,8 @@ class Preparation:
             notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
         if not notes:
             return None
-        links = [Link("状況調査", reverse("survey_list")), Link("移行値", reverse("carried_over_list"))]
+        pages = {"状況調査": "survey_list", "移行値": "carried_over_list"}
+        links = [Link(label, reverse(page)) for label, page in pages.items() if modules.is_on(page)]
         return Step("未登録の数の確認（任意）", optional=True, note="".join(notes), links=links)
 
     def _table(self) -> Step:

@@ -7,7 +7,7 @@ from history.memo import CONSTANT_TABLES
 from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
-from web.tasks import Calendar, Place, Task, TaskSource, register
+from web.tasks import Calendar, Task, TaskSource, register
 
 CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # or every dashboard would count an erratum's year again
 
@@ -15,9 +15,10 @@ CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # or every dashboard wou
 @register
 class MattersToAnswer(TaskSource):
     code, title, order = "matters", "個人情報保護委員会への回答", 30
+    verb, button, form = "個人情報保護委員会に回答する", "回答", "answer_matter"
     actions = ("answer_matter",)
     counted_in, list_url = "matter_list", reverse_lazy("matter_list")
-    name, due, day_label, button, place = "{row.subject}", "due_on", "期限", "回答", Place.CLOCK
+    name, due, is_legal = "{row.subject}", "due_on", True
     calendar = Calendar("matters", title, 30)
     ordering = [F("due_on").asc(nulls_last=True), "-received_on", "-pk"]
     queryset = CommissionMatter.objects.waiting()
@@ -29,9 +30,10 @@ class MattersToAnswer(TaskSource):
 @register
 class VisitFindings(TaskSource):
     code, title, order = "visit_findings", "個人情報保護委員会の指摘事項", 109
+    verb, button, form = "改善の状況を入力する", "入力", "improve_visit_finding"
     actions = ("improve_visit_finding",)
     counted_in, list_url = "finding_list", reverse_lazy("visit_finding_list")
-    detail, due, day_label, button = "{row.place}{late}", "due_on", "改善の期限", "確認"
+    detail, due = "{row.place}{late}", "due_on"
     calendar = Calendar("visit_findings", title, 101)
     related = ["department__parent"]
     queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)
@@ -42,10 +44,11 @@ class OutdatedErrata(TaskSource):
     """Settled by withdrawing the line, or by publishing the present figure in its place."""
 
     code, title, order = "errata", "現在の記録と異なる正誤表", 124
-    actions, counted_in, button = ("withdraw_errata",), "annual_report", "確認"
+    verb, button = "正誤表を見直す", "確認"
+    actions, counted_in = ("withdraw_errata",), "annual_report"
     is_computed, memo = True, code
     name, detail = "{row.report}の正誤表", "「{row.place}」が、現在の記録と異なります。"
-    due, day_label, counts_down = "published_on", "掲載日", False
+    due, counts_down = "published_on", False
     queryset = Erratum.objects.filter(is_computed=True, withdrawn_on=None)
 
     def read(self, rows: QuerySet) -> list[Erratum]:

@@ -12,9 +12,10 @@ from common.wareki import FIRST_DAY
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident, YearlyTable
 from incidents.publication import counts
+from organization import modules
 from records.surveys import surveys
 from reports.facts import stocks
-from reports.provenance import PROVISIONAL, Declarations, Provenance
+from reports.provenance import PROVISIONAL, Declarations, Provenance, section_of
 
 YEARS_SHOWN = 10
 # What is compared: label and unit by code, in the order of the report.
@@ -72,6 +73,7 @@ def lines(years: Sequence[int], declarations: Declarations | None = None) -> lis
     return [
         Line(code, label, unit, [one.number(code) for one in found], [one.mark(code) for one in found])
         for code, (label, unit) in FIGURES.items()
+        if modules.is_on(section_of(code))
     ]
 
 

@@ -8,17 +8,33 @@ class SafeguardsConfig(AppConfig):
     verbose_name = "安全管理措置"
 
     def ready(self) -> None:
+        from audits import precheck
         from audits.rotation import concerns
+        from exchange import registers
         from notices import nightly
         from organization.moves import cancellations, followers
-        from safeguards.board.evidence import unmet_counts
+        from safeguards.attendance import ACTION, CODE, AttendanceResource
+        from safeguards.board.evidence import attended_between, unmet_counts
         from safeguards.moves import RosterFollower, register_shares, restore_roster
         from safeguards.proofs import register_purpose
         from safeguards.services.reminders import follow_up
 
+        registers.register(
+            registers.Register(
+                CODE,
+                "受講記録",
+                AttendanceResource,
+                "trainee_list",
+                ACTION,
+                False,
+                is_final=False,
+                same_label="登録なし",
+            )
+        )
         register_shares()
         register_purpose()
         followers.register(RosterFollower())
         cancellations.register(restore_roster)
         concerns.register("自己点検の否", unmet_counts)
+        precheck.TRAINING_RECORDS.append(attended_between)
         nightly.register(follow_up, "研修の未受講の督促")

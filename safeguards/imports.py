@@ -1,4 +1,4 @@
-"""A roster or an e-learning list as rows of named cells. Other columns are never kept."""
+"""A roster as rows of named cells. Other columns are never kept."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -8,6 +8,8 @@ from typing import NamedTuple, TypeVar
 
 from django.core.exceptions import ValidationError
 
+from common.plausibility.kinds import Kind, normalised
+from common.plausibility.neighbours import is_page_mark, is_total
 from common.tables.reading import read_book
 from common.tables.shapes import TableError
 from common.tables.sheets import Sheet, SheetRow
@@ -19,7 +21,7 @@ from exchange.departments import HEADINGS as DEPARTMENT_HEADINGS
 
 T = TypeVar("T")
 Headings = Mapping[str, Sequence[str]]  # by a cell's name; of several in one table, the first in this order holds
-_PERSON = {
+PERSON = {
     "number": (
         "職員番号", "職員コード", "職員ID", "職員No", "職員No.", "職番", "社員番号", "利用者名", "受講者ID",
         "受講者番号", "ユーザーID", "ユーザID", "ログインID", "ID",
@@ -28,7 +30,7 @@ _PERSON = {
     "surname": ("姓",),
     "given_name": ("名",),
 }  # fmt: skip
-ROSTER: Headings = _PERSON | {
+ROSTER: Headings = PERSON | {
     "post": ("職名", "役職", "役職名", "職", "職位", "補職名"),
     "department": ("所管課", *DEPARTMENT_HEADINGS),
     "kind": ("区分",),
@@ -36,17 +38,6 @@ ROSTER: Headings = _PERSON | {
     "valid_from": ("指定日", "指定年月日", "開始日"),
     "valid_to": ("解除日", "解除年月日"),
 }
-ATTENDANCE: Headings = _PERSON | {
-    "day": (
-        "修了日", "修了日時", "完了日", "完了日時", "受講完了日", "受講完了日時", "受講した日", "受講日", "受講日時",
-        "受講年月日", "実施日", "最終受講日", "最終受講日時",
-    ),
-    "result": (
-        "合否", "修了状況", "受講状況", "受講状態", "学習状況", "ステータス", "出欠", "結果", "状況", "状態", "修了",
-        "受講", "進捗率", "進捗",
-    ),
-    "course": ("研修", "研修の名称", "研修名", "コース名", "コース", "講座名", "講座", "教材名"),
-}  # fmt: skip
 _DITTO = ("同上", "〃")
 _HEADER_WITHIN, _FAULTS_SHOWN = 30, 20
 
@@ -91,13 +82,19 @@ def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: Lines) -> 
         found.notes.append(f"{prefix}非表示の{hidden:,}行は、読み取っていません。")
     for row in rows:
         cells = {
-            name: " ".join(row.unstruck.get(at, row.shown(at)).split("\n")).strip() for name, at in columns.items()
+            name: normalised(" ".join(row.unstruck.get(at, row.shown(at)).split("\n")).strip(), Kind.NAME)
+            for name, at in columns.items()
         }
         above = cells = {name: above.get(name, text) if text in _DITTO else text for name, text in cells.items()}
         if "surname" in cells and "name" not in cells:
             cells = cells | {"name": f"{cells['surname']} {cells.get('given_name', '')}".strip()}
-        if not row.is_hidden and (cells["number"] or cells.get("name")):
-            found.rows.append(Line(f"{prefix}{row.number}行目", cells))
+        if row.is_hidden or not (cells["number"] or cells.get("name")):
+            continue
+        place, texts = f"{prefix}{row.number}行目", [text for text in cells.values() if text]
+        if is_total(texts) or all(map(is_page_mark, texts)):
+            found.notes.append(f"{place}は、合計またはページ番号のため読み取っていません。")
+            continue
+        found.rows.append(Line(place, cells))
 
 
 def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:

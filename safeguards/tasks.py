@@ -18,6 +18,7 @@ from web.tasks import Calendar, Due, Task, TaskSource, register
 
 _BOARD, _DEPARTMENT = "safeguard_board", (Role.CLERK, Role.HEAD)
 _CALENDAR = Calendar("safeguards", "安全管理措置", 105)
+_VERBS = {"指定": "担当者を指定する", "登録": "研修の受講を登録する", "記録": "ログを点検する"}
 
 
 @register
@@ -25,15 +26,17 @@ class SelfChecks(TaskSource):
     """To be answered, or to be approved."""
 
     code, title, order = "self_checks", "自己点検", 106
+    verb, button = "自己点検を承認する", "確認"
     actions, counted_in = ("answer_self_check", "approve_self_check"), _BOARD
-    due, day_label, calendar = "plan__self_check_due_on", "回答期限", _CALENDAR
+    due, calendar = "plan__self_check_due_on", _CALENDAR
     related, can_return = ["plan", "department__parent"], True
     queryset = SelfCheck.objects.filter(plan__self_check=True, plan__closed_on=None, submitted_on=None)
 
     def task(self, row: SelfCheck) -> Task:
         if row.status == CheckStatus.DRAFT:
-            return self.line(row, step_url=reverse("answer_self_check", args=[row.pk]), button="回答")
-        return self.line(row, button="確認")
+            form = reverse("answer_self_check", args=[row.pk])
+            return self.line(row, verb="自己点検に回答する", button="回答", step_url=form)
+        return self.line(row)
 
 
 @register
@@ -41,15 +44,18 @@ class Remedies(TaskSource):
     """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
 
     code, title, order = "remedies", "自己点検の改善事項", 107
+    verb, button, assumed_days = "改善の報告を確認する", "確認", 14
     actions, counted_in = ("report_remedy", "confirm_remedy"), _BOARD
-    detail, due, day_label, button = "{row.department.name}{late}", "due_on", "改善の期限", "確認"
+    detail, due = "{row.department.name}{late}", "due_on"
     list_url, calendar = reverse_lazy("remedy_list"), _CALENDAR
     related, can_return = ["sheet__department__parent"], True
     queryset = SelfCheckAnswer.objects.unmet().exclude(status=FindingStatus.DONE)
 
     def task(self, row: SelfCheckAnswer) -> Task:
         if row.status == FindingStatus.OPEN:
-            return self.line(row)
+            form = reverse("report_remedy", args=[row.pk])
+            task = self.line(row, verb="自己点検の改善を報告する", button="報告", step_url=form)
+            return self.owed_by(row.department.pk, task, "自己点検の改善を督促する")
         return self.line(row, detail=row.department.name, countdown=None)
 
     def dates(self, row: SelfCheckAnswer) -> Iterator[Due]:
@@ -73,7 +79,7 @@ class OwedDuties(TaskSource):
 
     code, title, order = "safeguards", "安全管理措置", 105
     actions, roles, counted_in = ("safeguard_department",), _DEPARTMENT, _BOARD
-    list_url, calendar, day_label = reverse_lazy(_BOARD), _CALENDAR, "期限"
+    list_url, calendar = reverse_lazy(_BOARD), _CALENDAR
     is_computed, memo = True, "safeguards"
     queryset = SafeguardPlan.objects.filter(closed_on=None)
 
@@ -91,7 +97,9 @@ class OwedDuties(TaskSource):
 
     def task(self, row: _Owed) -> Task:
         state, countdown = ("waiting", "未完了"), self.countdown(row.due_on)
-        return Task(row.title, row.url, row.detail, state, row.due_on, countdown, button=row.button)
+        return Task(
+            row.title, row.url, row.detail, state, row.due_on, countdown, button=row.button, verb=_VERBS[row.button]
+        )
 
     def dates(self, row: _Owed) -> Iterator[Due]:
         yield Due(row.due_on, _CALENDAR, row.title, row.url, [row.department], part=str(row.pk))

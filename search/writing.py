@@ -66,11 +66,13 @@ def renew(kind: DocumentKind, identities: Collection[int], *, everything: bool =
     return len(changed)
 
 
-def rebuild() -> dict[str, int]:
+def rebuild(progress: Callable[[str], None] = lambda line: None) -> dict[str, int]:
     """Every document anew, batch by batch; documents of what is no longer there go. How many there are, by kind."""
     renew_waiting()
     counts = {}
-    for kind in documents.kinds():
+    kinds = list(documents.kinds())
+    for number, kind in enumerate(kinds, 1):
+        progress(f"{number}/{len(kinds)} {kind.label}")
         identities = kind.identities().order_by("pk")
         pks = identities.values_list("pk", flat=True).iterator(chunk_size=BATCH)
         counts[kind.code] = sum(renew(kind, batch, everything=True) for batch in batched(pks, BATCH))

@@ -13,7 +13,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from requests import RequestException
 
-from organization.models import User
+from signin import names
 
 logger = logging.getLogger(__name__)
 
@@ -25,9 +25,11 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
         """Sign the user in whose name the directory gives; nothing of the directory is stored."""
         told = sociallogin.account.get_provider_account().get_user_data()
         name = told.get(settings.OIDC_USERNAME_CLAIM)
-        user = User.objects.filter(username=name, is_active=True).first()
-        if user is None:
-            raise ImmediateHttpResponse(render(request, "signin/unknown.html", {"name": name}, status=403))
+        users = names.users_named(name) if isinstance(name, str) else []
+        if len(users) != 1:
+            context = {"name": name, "ambiguity": names.AMBIGUOUS if users else ""}
+            raise ImmediateHttpResponse(render(request, "signin/unknown.html", context, status=403))
+        (user,) = users
         raise ImmediateHttpResponse(perform_login(request, user, redirect_url=sociallogin.get_redirect_url(request)))
 
     def on_authentication_error(self, request: HttpRequest, provider: Any, **kwargs: Any) -> NoReturn:

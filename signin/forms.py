@@ -9,8 +9,21 @@ from allauth.mfa.base.forms import AuthenticateForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn.forms import AddWebAuthnForm
 from django import forms
+from django.conf import settings
 
 from common.forms import WardForm, WardFormMixin
+from organization.forms import LoginForm
+from signin.ldap.backend import REFUSED
+
+
+class SignInForm(LoginForm):
+    """ログイン."""
+
+    def get_invalid_login_error(self) -> forms.ValidationError:
+        """A directory has more reasons to refuse than a wrong password."""
+        if settings.LDAP_SERVER:
+            return forms.ValidationError(REFUSED, code="invalid_login")
+        return super().get_invalid_login_error()
 
 
 class _CodeField(forms.CharField):

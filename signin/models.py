@@ -1,14 +1,14 @@
 """ログインの表: sessions with their person, and of which roles the ward asks a second factor."""
 
-from datetime import date
-from typing import Any, Self
+from typing import Any
 
 from django.contrib.sessions.base_session import AbstractBaseSession
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F
 
 from history import casekeys
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from organization.models import User
 from organization.roles import STAFF_ROLE_CHOICES
 
@@ -68,14 +68,6 @@ class FormBuffer(models.Model):
         return casekeys.decrypt(self.sealed)
 
 
-class SecondFactorRuleQuerySet(TrackedQuerySet):
-    """Reads of the rules."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the rules in force on `day`."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
-
-
 class SecondFactorRule(TrackedModel):
     """二段階認証の方針: from a day on, who holds this role signs in with a second factor too."""
 
@@ -84,19 +76,13 @@ class SecondFactorRule(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=200, help_text="例：情報セキュリティ対策基準 第○条")
 
-    objects = SecondFactorRuleQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "二段階認証の方針"
         verbose_name_plural = "二段階認証の方針"
         ordering = ["role", F("valid_from").asc(nulls_first=True)]
-        constraints = [
-            models.CheckConstraint(
-                name="secondfactorrule_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            )
-        ]
+        constraints = [period_is_not_empty("secondfactorrule")]
 
     def __str__(self) -> str:
         return f"{self.get_role_display()}：{self.basis}"

@@ -21,7 +21,7 @@ from common.views import answer_form, go_to
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
 from signin import buffering, keeping, presenting, services
-from signin.forms import RestoreForm
+from signin.forms import RestoreForm, SignInForm
 from signin.ldap.backend import LDAP_BACKEND, came_from_directory
 
 
@@ -29,7 +29,7 @@ class LoginView(auth.LoginView):
     """ログイン: Django's page; who has a second factor is asked for it before they are in."""
 
     redirect_authenticated_user = True
-    authentication_form = LoginForm
+    authentication_form = SignInForm
 
     def form_valid(self, form: LoginForm) -> HttpResponse:
         """The password is right; one that the administrator chose is good for this page and no more."""

@@ -1,9 +1,12 @@
 """Forms whose fields are the arguments of one service, and the widgets that all apps use."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
+from uuid import uuid4
 
 from django import forms
+from django.db.models import Model
 from django.forms.boundfield import BoundField
 from django.urls import reverse_lazy
 
@@ -20,19 +23,39 @@ def area(rows: int) -> forms.Textarea:
     return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
+def day_box(label: str, **options: Any) -> WholeDateField:
+    """A day, with what was understood beside it."""
+    return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **options)
+
+
+def text_box(label: str, rows: int = 3, **options: Any) -> forms.CharField:
+    """A text of several lines, no longer than a reason unless `validators` are given."""
+    options.setdefault("validators", [reason_text])
+    return forms.CharField(label=label, widget=area(rows), **options)
+
+
+def token_field() -> forms.UUIDField:
+    """Tells one sending of a page from another (`history.once`)."""
+    return forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
+
+
 class StepForm(WardForm):
     """A form for one service; by itself that of a step which asks nothing."""
 
+    VALUES: Sequence[str] = ()  # the fields that the service takes together, as `values`
+
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return dict(self.cleaned_data)
+        given = dict(self.cleaned_data)
+        values = {name: given.pop(name) for name in self.VALUES}
+        return given | {"values": values} if self.VALUES else given
 
 
 class MoveDueForm(StepForm):
     """回答期限の変更, also when what was closed goes on."""
 
-    due_on = WholeDateField(label="新しい回答期限", widget=forms.TextInput(attrs=ECHO))
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    due_on = day_box("新しい回答期限")
+    reason = text_box("理由")
 
 
 @dataclass(frozen=True)
@@ -77,4 +100,20 @@ class CaseForm(StepForm):
 class ReasonForm(CaseForm):
     """理由を書く操作."""
 
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    reason = text_box("理由")
+
+
+class RowForm(StepForm):
+    """A form about a row that somebody else may save meanwhile."""
+
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    @classmethod
+    def of(cls, row: Model) -> dict[str, Any]:
+        """What the fields hold when the page opens: the row's columns of the same names."""
+        columns = {column.name for column in row._meta.concrete_fields}
+        return {name: getattr(row, name) for name in cls.base_fields if name in columns}
+
+
+class LockedForm(RowForm, CaseForm):
+    """The same in the layout of a case's forms."""

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Self
 
+from history.facts import ChangedFact
 from web.steps import Link
 
 
@@ -24,6 +25,7 @@ class Obstacle:
     label: str = ""
     is_advice: bool = False
     action: str = ""
+    changes: tuple[ChangedFact, ...] = ()  # the facts that differ; `url` is then the button that takes them
 
     @classmethod
     def in_field(cls, field: str, label: str, words: str) -> Self:

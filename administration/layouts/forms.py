@@ -10,7 +10,6 @@ from django.forms.boundfield import BoundField
 from django.utils.html import format_html, format_html_join
 
 from administration.layouts.items import items_of
-from common.formfields import WholeDateField
 from printing import faults, glyphs, parts
 from printing.catalog import Layout, for_layout
 from printing.errors import MissingGlyphs
@@ -18,7 +17,7 @@ from printing.models import SheetLayout
 from printing.part_names import group_of, label_of, meaning_of
 from printing.parts import Path
 from printing.seeds import OWN_LETTER
-from web.forms import ECHO, StepForm, area
+from web.forms import StepForm, area, day_box
 
 _LIMITS: dict[Path, int] = {("form_label",): 60, ("title",): 120}
 _LIMIT = 3000
@@ -52,9 +51,8 @@ class LayoutForm(StepForm):
     """The texts of one version, and the day from which they hold."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
-    valid_from = WholeDateField(
-        label="使用開始日",
-        widget=forms.TextInput(attrs=ECHO),
+    valid_from = day_box(
+        "使用開始日",
         help_text="この日以後の日付の書類に使用します。それより前の書類と、発出済み・提出済みの書類は変わりません。",
     )
     reason = forms.CharField(label="変更の理由", required=False, max_length=100, help_text="変更履歴に記録されます。")

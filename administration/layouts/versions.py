@@ -6,6 +6,8 @@ from itertools import groupby
 from operator import attrgetter
 
 from common import municipality
+from organization import modules
+from printing.catalog import all_sheets
 from printing.faults import faults_of_parts
 from printing.models import SheetLayout
 from printing.seeds import OWN_LETTER, seeds_of
@@ -21,7 +23,12 @@ def listed(day: date) -> list[SheetLayout]:
     by_code = groupby(SheetLayout.objects.exclude(code=OWN_LETTER), key=attrgetter("code"))
     ours = municipality.current().name
     layouts = [in_use_or_next(list(versions), day) for _, versions in by_code]
-    return [one for one in layouts if not ours or _ward_of(one) in {None, ours}]
+    return [one for one in layouts if (not ours or _ward_of(one) in {None, ours}) and is_on(one.code)]
+
+
+def is_on(code: str) -> bool:
+    """Whether the module of this layout's sheet is."""
+    return modules.is_on(code, *(one.code for one in all_sheets() if one.family and code.startswith(one.family)))
 
 
 def own_letter_pattern(day: date) -> SheetLayout:

@@ -25,10 +25,11 @@ _YES_OR_NO = {True: "はい", False: "いいえ"}
 
 def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
     """Under each heading its masters, and whether each has a row; one query."""
-    masters = list(all_masters().values())
+    masters = [master for master in all_masters().values() if master.is_on]
     asked = {f"has_{number}": Exists(master.model.objects.all()) for number, master in enumerate(masters)}
     found = list(zip(masters, User.objects.filter(pk=user.pk).annotate(**asked).values_list(*asked).get(), strict=True))
-    return [(group.value, [line for line in found if line[0].group is group]) for group in Group]
+    groups = [(group.value, [line for line in found if line[0].group is group]) for group in Group]
+    return [(heading, lines) for heading, lines in groups if lines]
 
 
 def visible_rows(master: Master, user: User) -> QuerySet:

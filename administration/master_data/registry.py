@@ -10,6 +10,7 @@ from django import forms
 from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
+from organization import modules
 from organization.models import AccessChange, User
 from web.columns import Column
 
@@ -18,11 +19,11 @@ class Group(Enum):
     """The headings of the index, in its order."""
 
     ORGANIZATION = "組織・利用者"
-    REGISTERS = "台帳・記録票"
+    REGISTERS = "台帳"
     DISCLOSURES = "開示等請求"
     INCIDENTS = "事故"
     COUNCILS = "審議会"
-    AUDITS = "評価・監査"
+    AUDITS = "点検"
     PUBLICATION = "公表・様式"
 
 
@@ -82,6 +83,11 @@ class Master:
     def title(self) -> str:
         """The model's name."""
         return str(self.model._meta.verbose_name)
+
+    @property
+    def is_on(self) -> bool:
+        """Whether its module is; a module owns a master by its code, or by its app."""
+        return modules.is_on(self.code, self.model._meta.app_label)
 
     @property
     def has_period(self) -> bool:

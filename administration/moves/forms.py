@@ -10,17 +10,16 @@ from django.utils import timezone
 from administration.moves import tables
 from administration.moves.lines import LineReader
 from administration.moves.tables import COLUMNS, Row
-from common.formfields import WholeDateField
 from common.rows import RowsWidget
 from common.tables import limits
 from common.tables.reading import ACCEPTED
 from common.tables.shapes import TableError
 from common.text import without_marks
-from common.validators import reason_text, text_up_to
+from common.validators import text_up_to
 from history.writing import Actor
 from organization.moves.plans import Line, Plan
 from organization.moves.services import NOTHING_MOVES
-from web.forms import ECHO, StepForm, area
+from web.forms import StepForm, day_box, text_box
 
 MOST_ROWS = 600  # their cells stay within the fields of one request
 OFFERED_ROWS, BLANK_ROWS = 30, 3
@@ -43,14 +42,8 @@ class TableWidget(RowsWidget):
 class MovesForm(StepForm):
     """What is uploaded or pasted joins the rows, where it can be corrected. Once valid, it has `lines` and `plan`."""
 
-    on = WholeDateField(
-        label="異動の日",
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="例：R9.4.1。現在の担当は前日で終了します。",
-    )
-    reason = forms.CharField(
-        label="理由", widget=area(2), validators=[reason_text], help_text="例：令和9年4月1日付けの人事異動"
-    )
+    on = day_box("異動の日", help_text="例：R9.4.1。現在の担当は前日で終了します。")
+    reason = text_box("理由", 2, help_text="例：令和9年4月1日付けの人事異動")
     file = forms.FileField(
         label="異動者の名簿のファイル",
         required=False,
@@ -58,11 +51,10 @@ class MovesForm(StepForm):
         help_text="Excel、CSVなど。「職員番号」「氏名」「新所属」「新職名」などの見出しで列を判断します。",
         error_messages={"empty": "ファイルが空です。"},
     )
-    pasted = forms.CharField(
-        label="名簿の貼付け",
+    pasted = text_box(
+        "名簿の貼付け",
         required=False,
         strip=False,
-        widget=area(3),
         validators=[text_up_to(500_000)],
         help_text="ファイルの代わりに、見出しの行ごとコピーして貼り付けられます。",
     )

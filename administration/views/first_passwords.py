@@ -9,12 +9,11 @@ from django.shortcuts import render
 from django.urls import reverse
 
 from administration import first_passwords
-from common.validators import reason_text
 from common.views import download
 from files.private import LIFETIME_WORDS, Expired
 from organization.first_passwords import needs_approval, waiting
 from web.editing import ServiceFormView
-from web.forms import StepForm, area
+from web.forms import StepForm, text_box
 
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _EXPIRED = (
@@ -27,9 +26,7 @@ _NAMED = 30
 class FirstPasswordsForm(StepForm):
     """Why, and for whom."""
 
-    reason = forms.CharField(
-        label="理由", widget=area(2), validators=[reason_text], help_text="変更履歴に記録され、監査にも通知されます。"
-    )
+    reason = text_box("理由", 2, help_text="変更履歴に記録され、監査にも通知されます。")
     again = forms.BooleanField(
         label="発行済みの利用者にも再発行する",
         required=False,

@@ -15,12 +15,13 @@ from common.text import row_number
 from common.views import go_to, url_with
 from exchange import presenting, registers, services
 from exchange.applying import report_of
-from exchange.cells import Day
+from exchange.cells import Choice, Day
 from exchange.columns import Column
+from exchange.departments import DepartmentName
 from exchange.drafts import Outcome
 from exchange.importing import review
 from exchange.importing.fates import Fate
-from exchange.importing.forms import AnswerForm, CorrectionForm, OperationForm, TargetsForm
+from exchange.importing.forms import AnswerForm, CorrectionForm, FillForm, OperationForm, TargetsForm
 from exchange.importing.operations import Kind, Range
 from exchange.models import ImportRow, ImportRun, ImportSheetPart
 from web.filters import ChipFilter
@@ -84,13 +85,23 @@ class ViewImportView(ListView):
             self.request.GET = QueryDict(url_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:])
         return super().paginate(rows)
 
+    @cached_property
+    def outcomes(self) -> dict[str, str]:
+        """Their labels in this register."""
+        return dict(Outcome.choices) | {Outcome.SAME: registers.get(self.run.register).same_label or Outcome.SAME.label}
+
     def outcome_choices(self) -> list[tuple[str, str]]:
-        return [(each.value, f"{each.label} {getattr(self.run, each.value):,}件") for each in Outcome if self.run.rows]
+        return [(key, f"{label} {getattr(self.run, key):,}件") for key, label in self.outcomes.items() if self.run.rows]
 
     def present(self, rows: Iterable[ImportRow]) -> Iterable[Any]:
         for row in rows:
-            look = (row.get_outcome_display(), *presenting.ROW_LOOKS[Outcome(row.outcome)])
-            yield row, look, review.values(row, self.labels, self.register_columns)
+            look = (self.outcomes[row.outcome], *presenting.ROW_LOOKS[Outcome(row.outcome)])
+            values = review.values(row, self.labels, self.register_columns)
+            yield (
+                row,
+                look,
+                [one._replace(text=self.request.POST.get(one.fill, "")) if one.fill else one for one in values],
+            )
 
     @cached_property
     def labels(self) -> list[str]:
@@ -101,7 +112,7 @@ class ViewImportView(ListView):
     def get_empty(self) -> dict[str, str]:
         if outcome := self.values.get("outcome"):
             return {
-                "title": f"{Outcome(outcome).label}の行はありません",
+                "title": f"{self.outcomes[outcome]}の行はありません",
                 "url": self.here,
                 "action": "すべての行を表示",
             }
@@ -128,11 +139,15 @@ class ViewImportView(ListView):
         context |= {
             "cancel_url": self.url(),
             "edit_url": self.url(range=""),
-            "kinds": list(Kind),
+            "kinds": [kind for kind in Kind if kind != Kind.FORM],
             "targets": list(self.register_columns),
         }
         context["pager"] = replace(page, previous=self._page_url(page.previous), next=self._page_url(page.next))
-        context["questions"] = list(map(self._linked, self.report.get("questions", ())))
+        questions = list(map(self._linked, self.report.get("questions", ())))
+        context |= {"questions": questions, "unplaced": [one for one in questions if "heading" in one]}
+        context["others"] = others = [one for one in questions if "heading" not in one]
+        context["has_more"] = self.report.get("question_count", 0) > len(others) + bool(context["unplaced"])
+        context["has_gaps"] = any(one.get("is_empty") for one in questions)
         if self.part is not None:
             context |= self._sheet_context(self.part)
         if may and self.editor:
@@ -154,6 +169,12 @@ class ViewImportView(ListView):
         places = [place | {"url": url(place)} for place in question["places"]]
         is_value = places and "line" in question and question["column"] in self.labels
         edit_url = url(places[0], line=question["line"], column=question["column"]) if is_value else ""
+        if question.get("is_empty") and (column := self.register_columns.get(question["column"])):
+            is_listed = isinstance(column.widget, Choice | DepartmentName)  # the others need the rows to be read
+            options = self.report.get("options", {}).get(column.label) or (column.widget.options() if is_listed else ())
+            is_sent = self.request.POST.get("question") == question["key"]
+            text = self.request.POST.get("choice") if is_sent else self.report.get("offered", {}).get(column.label)
+            question = question | {"options": options, "text": text or ""}
         return question | {"places": places, "edit_url": edit_url}
 
     def _sheet_context(self, part: ImportSheetPart) -> dict[str, Any]:
@@ -263,24 +284,36 @@ class AnswerView(_ReviewStep):
 
     def get_form(self) -> Any:
         questions = self.report.get("questions", ())
-        return AnswerForm(self.request.POST, questions=questions, labels=list(self.register_columns))
+        return AnswerForm(self.request.POST, questions=questions, columns=self.register_columns)
 
 
 class CorrectView(_ReviewStep):
     """値の修正."""
 
     def get_form(self) -> Any:
-        return self.correction_form(self.request.POST)
+        if "fill" not in self.request.POST:
+            return self.correction_form(self.request.POST)
+        lines = {row_number(name.split("_")[1]) or 0 for name in self.request.POST if name.startswith("fill_")}
+        cells = {
+            value.fill: row.origin["place"] | {"column": value.edits}
+            for row in self.run.found.filter(line__in=lines)
+            for value in review.values(row, self.labels, self.register_columns)
+            if value.fill
+        }
+        return FillForm(self.request.POST, cells=cells)
 
     def get_anchor(self) -> str:
-        return f"#line-{self.number('line')}"
+        return "#h-questions" if "fill" in self.request.POST else f"#line-{self.number('line')}"
 
 
 class StepBackView(_ReviewStep):
-    """元に戻す."""
+    """元に戻す, or ask again what was accepted."""
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         run = self.run
         with refusals_as_message(request):
-            run = services.step_back(run, actor=self.user)
+            if "forget" in request.POST:
+                run = services.match(run, actor=self.user, note="保存した回答の解除", lasting=[], accepted=[])
+            else:
+                run = services.step_back(run, actor=self.user)
         return self.go_back(run)

@@ -14,7 +14,7 @@ from common.tables.writing import xlsx_bytes
 from common.templatetags.ui import chip
 from common.views import download, go_to
 from exchange import presenting, registers, services
-from exchange.applying import next_page, report_of
+from exchange.applying import report_of
 from exchange.forms import ColumnsForm, UploadForm, ValuesForm
 from exchange.models import ImportRun, RunState
 from exchange.options import Options
@@ -75,7 +75,7 @@ class ImportRegisterView(ServiceFormView):
         return services.look(self.call_service(name=name, content=content, more=more), actor=self.user)
 
     def succeed(self, result: ImportRun) -> HttpResponse:
-        return go_on(self.request, result, next_page(result))
+        return go_on(self.request, result)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"columns": self.object.resource().columns}
@@ -121,7 +121,7 @@ class ImportColumnsView(ImportValuesView):
         return registers.get(self.object.register).resource().columns
 
     def succeed(self, result: ImportRun) -> HttpResponse:
-        page = "import_values" if report_of(result).get("unknown") else next_page(result)
+        page = "import_values" if report_of(result).get("unknown") else "view_import"
         return go_on(self.request, result, page)
 
 

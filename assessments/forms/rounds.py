@@ -1,6 +1,5 @@
 """評価の入力らん: one form for each step, and one for what old papers say."""
 
-from datetime import date
 from typing import Any
 
 from django import forms
@@ -11,9 +10,9 @@ from assessments.models.assessments import LEVEL_CHOICES
 from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
 from assessments.services.past import PAST_FIELDS
 from common.municipality import localize_lazy
-from disclosures.cases.forms.parts import day_box, text_box
+from disclosures.cases.forms.parts import DayForm
 from files.forms import CheckedFileField
-from web.forms import CaseForm
+from web.forms import CaseForm, LockedForm, day_box, text_box
 
 # How old papers call it: whether an assessment was the first one, and else, where they say so, why it was done.
 _PAST = [(choice.value, choice.label) for choice in Occasion if choice != Occasion.CORRECTION]
@@ -50,28 +49,10 @@ class StartAssessmentForm(CaseForm):
             self.fields["change_on"].widget = forms.HiddenInput()
 
 
-class _StepForm(CaseForm):
-    """A step on an assessment that somebody may have saved meanwhile."""
-
-    FIELDS: tuple[str, ...] = ()
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, row: Assessment) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(row, name) for name in (*cls.FIELDS, "lock")}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {"values": {name: given[name] for name in self.FIELDS}, "lock": given["lock"]}
-
-
-class HearingForm(_StepForm):
+class HearingForm(LockedForm):
     """公示と意見聴取."""
 
-    FIELDS = HEARING_FIELDS
+    VALUES = HEARING_FIELDS
 
     heard_from = day_box("公示日（意見聴取の初日）")
     heard_until = day_box("意見聴取の末日")
@@ -86,10 +67,10 @@ class HearingForm(_StepForm):
     )
 
 
-class ReviewForm(_StepForm):
+class ReviewForm(LockedForm):
     """第三者点検."""
 
-    FIELDS = REVIEW_FIELDS
+    VALUES = REVIEW_FIELDS
 
     reviewed_on = day_box("点検の日")
     review_body = forms.CharField(label="点検した機関", max_length=100)
@@ -116,23 +97,14 @@ def printed_names(work: AssessedWork) -> dict[str, str]:
     return {"printed_name": work.name, "printed_departments": "／".join(departments)}
 
 
-class StepDayForm(CaseForm):
+class StepDayForm(DayForm, LockedForm):
     """提出, 公表: of which only the day is asked, under the name that its service takes."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, name: str, label: str, on: date, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields[name] = day_box(label, initial=on)
-
-    @staticmethod
-    def of(row: Assessment) -> dict[str, Any]:
-        """What the boxes show."""
-        return {"lock": row.lock}
 
 
 class PastForm(CaseForm):
     """What the papers of an assessment say; all may stay empty but one day."""
+
+    VALUES = PAST_FIELDS
 
     planned_on = day_box("計画管理書の日", required=False)
     judged_on = day_box("しきい値判断の日", required=False)
@@ -157,10 +129,6 @@ class PastForm(CaseForm):
         ),
     )
 
-    def values(self) -> dict[str, Any]:
-        """The columns of the assessment."""
-        return {name: self.cleaned_data[name] for name in PAST_FIELDS}
-
 
 class TakeOverForm(PastForm):
     """過去の評価の引継ぎ."""
@@ -169,28 +137,13 @@ class TakeOverForm(PastForm):
     level = _level("評価の種類", "選択してください", required=True)
     field_order = ("occasion", "level")
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return {"occasion": self.cleaned_data["occasion"], "level": self.cleaned_data["level"], "values": self.values()}
 
-
-class CorrectAssessmentForm(PastForm):
+class CorrectAssessmentForm(PastForm, LockedForm):
     """評価の記録の訂正."""
 
     opens_all = True
 
     reason = text_box("訂正の理由", 2)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(row: Assessment) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(row, name) for name in (*PAST_FIELDS, "lock")}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {"values": self.values(), "reason": given["reason"], "lock": given["lock"]}
 
 
 class SheetForm(CaseForm):

@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-import uuid
 from typing import Any
 
 from django import forms
@@ -14,12 +13,11 @@ from assessments.models.choices import NetworkUse
 from assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
 from common.business_number import with_example_lazy
 from common.validators import reason_text
-from disclosures.cases.forms.parts import day_box
 from file_register.models import PersonalFile
 from incidents.cases.forms.registered import OneActivityField, RegisteredField
 from organization import rules
 from organization.models import Department, User
-from web.forms import CaseForm, area
+from web.forms import CaseForm, LockedForm, area, day_box, text_box, token_field
 
 MOST_PERSONS = 999_999_999
 _LONGEST_NAME = 80  # as WorkDepartment.name
@@ -89,7 +87,7 @@ class RegisterWorkForm(AssessedWorkForm):
     """事務の登録."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     field_order = ("department", "name")
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
@@ -100,7 +98,6 @@ class RegisterWorkForm(AssessedWorkForm):
         if mine.count() > 1:  # nobody registers for the first department of the list by mistake
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
-        self.fields["token"].initial = uuid.uuid4
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -111,9 +108,7 @@ class RegisterWorkForm(AssessedWorkForm):
 class EditWorkForm(AssessedWorkForm):
     """事務の編集; the office names all departments."""
 
-    departments = forms.CharField(
-        label="所管課", widget=area(2), validators=[reason_text], help_text="1行に1課。連名の順に入力します。"
-    )
+    departments = text_box("所管課", 2, help_text="1行に1課。連名の順に入力します。")
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("name", "departments")
 
@@ -149,8 +144,10 @@ class EditWorkForm(AssessedWorkForm):
         }
 
 
-class EndWorkForm(CaseForm):
+class EndWorkForm(LockedForm):
     """事務の終わり."""
+
+    VALUES = END_FIELDS
 
     ended_on = day_box("事務の終了日", required=False)
     end_notified_on = day_box(
@@ -159,17 +156,6 @@ class EndWorkForm(CaseForm):
     unpublished_on = day_box(
         "評価書の公表の終了日", required=False, help_text="事務の終了後、少なくとも3年間は公表します。"
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, work: AssessedWork) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(work, name) for name in (*END_FIELDS, "lock")}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data
-        return {"values": {name: given[name] for name in END_FIELDS}, "lock": given["lock"]}
 
 
 def _figure(label: str, help_text: str) -> forms.IntegerField:
@@ -195,10 +181,4 @@ class LookForm(CaseForm):
 
     looked_on = day_box("見直した日")
     needs_correction = forms.BooleanField(label="評価書の修正が必要", required=False)
-    note = forms.CharField(
-        label="変更点",
-        widget=area(3),
-        required=False,
-        validators=[reason_text],
-        help_text="修正が必要な場合は、必ず入力します。",
-    )
+    note = text_box("変更点", required=False, help_text="修正が必要な場合は、必ず入力します。")

@@ -7,12 +7,13 @@ from django.db import models
 from django.db.models import F, Q
 
 from assessments.models.choices import LEVELS, AssessmentStatus, Occasion
-from assessments.models.works import AssessedWork, StandingQuerySet
+from assessments.models.works import AssessedWork
 from common.validators import reason_text
 from common.wareki import format_date
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from history.removal import StandingQuerySet
 
 LEVEL_CHOICES = [(level.value, words) for level, words in LEVELS.items()]
 # 評価の手順 (規則第3条, 第5条〜第7条): the days in the order of things; any of them may be unknown.

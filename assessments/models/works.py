@@ -6,23 +6,16 @@ from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from assessments.models.choices import Counted, Exemption, NetworkUse
+from common.pages import HasPage
 from file_register.models import PersonalFile
 from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from registry.models import Activity
-
-
-class StandingQuerySet(TrackedQuerySet):
-    """Reads of rows that can be taken back."""
-
-    def standing(self) -> Self:
-        """取り消されていないもの."""
-        return self.filter(is_removed=False)
 
 
 class AssessedWorkQuerySet(StandingQuerySet):
@@ -33,7 +26,7 @@ class AssessedWorkQuerySet(StandingQuerySet):
         return self.standing().filter(Q(unpublished_on=None) | Q(unpublished_on__gt=day))
 
 
-class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
+class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """特定個人情報ファイルを取り扱う事務: assessed as one, however many files and departments it has.
 
     What no paper says stays empty: a 事務 taken over from an old report may know nothing but its name.
@@ -88,10 +81,6 @@ class AssessedWork(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.name
-
-    def get_absolute_url(self) -> str:
-        """Its own page."""
-        return reverse("view_assessedwork", args=[self.pk])
 
     @staticmethod
     def organs(shares: Iterable["WorkDepartment"]) -> set[str]:

@@ -29,8 +29,7 @@ REVIEW_FIELDS = ("reviewed_on", "review_body", "review_opinions", "printed_name"
 class WorkHasEnded(DomainError):
     """終わった事務: nothing is assessed any more."""
 
-    def __init__(self) -> None:
-        super().__init__("この事務は終了しているため、評価を開始できません。")
+    default_message = "この事務は終了しているため、評価を開始できません。"
 
 
 class CannotJudge(DomainError):
@@ -91,8 +90,7 @@ def start_assessment(
         judgement=judgement,
     )
     require_past(row, {"planned_on": planned_on, "judged_on": judged_on}, on)
-    row.full_clean()
-    return row.save_as(actor, action="start_assessment")
+    return row.store_as(actor, action="start_assessment")
 
 
 @transaction.atomic
@@ -105,8 +103,7 @@ def hear_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on
     set_values(row, values)
     policy = AssessmentPolicy.objects.as_of(on).first()
     _require_long_hearing(row, policy.hearing_days if policy else LEAST_HEARING)
-    row.full_clean()
-    return row.save_as(actor, action="hear_assessment")
+    return row.store_as(actor, action="hear_assessment")
 
 
 @transaction.atomic
@@ -116,8 +113,7 @@ def review_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, 
     _require_steps(row, "reviewed_on", on)
     set_values(row, values)
     require_past(row, {"reviewed_on": row.reviewed_on}, on)
-    row.full_clean()
-    return row.save_as(actor, action="review_assessment")
+    return row.store_as(actor, action="review_assessment")
 
 
 @transaction.atomic
@@ -127,8 +123,7 @@ def submit_assessment(row: Assessment, *, submitted_on: date, lock: int, on: dat
     _require_steps(row, "submitted_on", on)
     row.submitted_on = submitted_on
     require_past(row, {"submitted_on": submitted_on}, on)
-    row.full_clean()
-    return row.save_as(actor, action="submit_assessment")
+    return row.store_as(actor, action="submit_assessment")
 
 
 @transaction.atomic
@@ -138,8 +133,7 @@ def publish_assessment(row: Assessment, *, published_on: date, lock: int, on: da
     _require_steps(row, "published_on", on)
     row.published_on, row.status = published_on, AssessmentStatus.DONE
     require_past(row, {"published_on": published_on}, on)
-    row.full_clean()
-    return row.save_as(actor, action="publish_assessment")
+    return row.store_as(actor, action="publish_assessment")
 
 
 @transaction.atomic
@@ -147,8 +141,7 @@ def drop_assessment(row: Assessment, *, reason: str, actor: Actor) -> Assessment
     """評価の取りやめ, or the taking back of a past one. Raises NotRunning (it was published), ReasonRequired."""
     row = locked_assessment(row, actor, "drop_assessment", runs=not row.is_taken_over)
     row.status, row.drop_reason = AssessmentStatus.DROPPED, reason
-    row.full_clean()
-    return row.save_as(actor, action="drop_assessment", reason=reason)
+    return row.store_as(actor, action="drop_assessment", reason=reason)
 
 
 def _require_fitting(occasion: str, newest: Assessment | None, change_on: date | None) -> None:

@@ -36,8 +36,7 @@ def count_assessed_work(
         require_past(row, {"counted_on": counted_on}, on)
         if work.figures.standing().filter(counted=counted, counted_on=counted_on, number=number).exists():
             continue
-        row.full_clean()
-        row.save_as(actor, action="count_assessed_work")
+        row.store_as(actor, action="count_assessed_work")
     return work
 
 
@@ -58,8 +57,7 @@ def look_at_assessment(
     same = {"looked_on": looked_on, "needs_correction": needs_correction, "note": note}
     if (there := work.looks.standing().filter(**same).first()) is not None:  # two clicks
         return there
-    row.full_clean()
-    return row.save_as(actor, action="look_at_assessment")
+    return row.store_as(actor, action="look_at_assessment")
 
 
 @transaction.atomic

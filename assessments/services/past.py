@@ -31,8 +31,7 @@ def take_over_assessment(
     same = {"occasion": occasion, "level": level, **values}
     if (there := work.assessments.standing().filter(**same).first()) is not None:  # two clicks
         return there
-    row.full_clean()
-    return row.save_as(actor, action="take_over_assessment")
+    return row.store_as(actor, action="take_over_assessment")
 
 
 @transaction.atomic
@@ -43,8 +42,7 @@ def correct_assessment(
     row = locked_assessment(row, actor, "correct_assessment", lock, runs=False)
     set_values(row, values)
     _require_days(row, on)
-    row.full_clean()
-    return row.save_as(actor, action="correct_assessment", reason=reason)
+    return row.store_as(actor, action="correct_assessment", reason=reason)
 
 
 def _require_days(row: Assessment, on: date) -> None:

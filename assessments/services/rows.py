@@ -16,15 +16,13 @@ from organization import locks
 class RowGone(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
-    def __init__(self) -> None:
-        super().__init__("この記録は、他の利用者が取り消しました。")
+    default_message = "この記録は、他の利用者が取り消しました。"
 
 
 class NotRunning(DomainError):
     """実施中でない評価: it was published or dropped."""
 
-    def __init__(self) -> None:
-        super().__init__("この評価は、既に終了しているか、取りやめられています。")
+    default_message = "この評価は、既に終了しているか、取りやめられています。"
 
 
 def locked(work: AssessedWork, actor: Actor, action: str) -> AssessedWork:

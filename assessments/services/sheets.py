@@ -17,8 +17,7 @@ from history.writing import Actor
 class SheetOfDropped(DomainError):
     """取りやめた評価: it gets no further 評価書."""
 
-    def __init__(self) -> None:
-        super().__init__("この評価は取りやめられているため、評価書を添付できません。")
+    default_message = "この評価は取りやめられているため、評価書を添付できません。"
 
 
 @transaction.atomic
@@ -36,8 +35,7 @@ def attach_assessment_sheet(
     stored = store(file.name, file.content, actor=actor, purpose=SHEET)
     row = AssessmentSheet(assessment=assessment, level=level, dated_on=dated_on, note=note, file=stored)
     require_past(row, {"dated_on": dated_on}, on)
-    row.full_clean()
-    return row.save_as(actor, action="attach_assessment_sheet")
+    return row.store_as(actor, action="attach_assessment_sheet")
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from django.db import IntegrityError, transaction
 
 from assessments.models import AssessedWork, WorkDepartment, WorkFile
 from assessments.points import PUBLISHED_YEARS, years_after
-from assessments.services.rows import locked, require_past, take_back
+from assessments.services.rows import locked, require_past, set_values, take_back
 from common.wareki import BLANK, format_date
 from exchange.departments import DepartmentBook
 from file_register.models import PersonalFile
@@ -29,17 +29,15 @@ END_FIELDS = ("ended_on", "end_notified_on", "unpublished_on")
 class StillAssessed(DomainError):
     """実施中の評価: a 事務 neither ends nor goes while it is being assessed."""
 
-    def __init__(self) -> None:
-        super().__init__("実施中の評価があります。先に評価書を公表するか、取りやめてください。")
+    default_message = "実施中の評価があります。先に評価書を公表するか、取りやめてください。"
 
 
 class HasAssessments(DomainError):
     """評価ずみの事務: what was assessed is ended, not taken back."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この事務には評価の記録があるため、取り消せません。事務を終了した場合は、「事務の終了」で登録してください。"
-        )
+    default_message = (
+        "この事務には評価の記録があるため、取り消せません。事務を終了した場合は、「事務の終了」で登録してください。"
+    )
 
 
 @transaction.atomic
@@ -66,8 +64,7 @@ def register_assessed_work(
     except IntegrityError:  # two clicks at the same moment
         return AssessedWork.objects.get(token=token)
     share = WorkDepartment(work=work, department=department, name=department.name)
-    share.full_clean()
-    share.save_as(actor, action="register_assessed_work")
+    share.store_as(actor, action="register_assessed_work")
     _require_free_number(work)
     _link_files(work, files, actor, "register_assessed_work")
     return work
@@ -87,10 +84,7 @@ def edit_assessed_work(
     """事務の編集: `departments`: all of them by name in their order (None: as they are). Raises StaleEdit."""
     work = locked(work, actor, "edit_assessed_work")
     work.check_lock(lock)
-    for name, value in values.items():
-        setattr(work, name, value)
-    work.full_clean()
-    work.save_as(actor, action="edit_assessed_work")
+    work.store_as(actor, action="edit_assessed_work", **values)
     if departments is not None:
         _name_departments(work, departments, on, actor)
     _require_free_number(work)
@@ -107,12 +101,10 @@ def end_assessed_work(
     work.check_lock(lock)
     if values["ended_on"] is not None and work.assessments.running().exists():
         raise StillAssessed
-    for name, value in values.items():
-        setattr(work, name, value)
+    set_values(work, values)
     require_past(work, {name: values[name] for name in ("end_notified_on", "unpublished_on")}, on)
     _require_published(work)
-    work.full_clean()
-    return work.save_as(actor, action="end_assessed_work")
+    return work.store_as(actor, action="end_assessed_work")
 
 
 @transaction.atomic
@@ -152,9 +144,7 @@ def _name_departments(work: AssessedWork, names: Sequence[str], on: date, actor:
     for place, name in enumerate(names):
         row = before.get(name) or WorkDepartment(work=work, name=name, department=known.get(name))
         if row.pk is None or row.position != place:
-            row.position = place
-            row.full_clean()
-            row.save_as(actor, action="edit_assessed_work")
+            row.store_as(actor, action="edit_assessed_work", position=place)
 
 
 def _link_files(work: AssessedWork, files: Iterable[PersonalFile], actor: Actor, action: str) -> None:
@@ -166,5 +156,4 @@ def _link_files(work: AssessedWork, files: Iterable[PersonalFile], actor: Actor,
     for key, file in wanted.items():
         if key not in before:
             row = WorkFile(work=work, file=file)
-            row.full_clean()
-            row.save_as(actor, action=action)
+            row.store_as(actor, action=action)

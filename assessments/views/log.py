@@ -4,9 +4,10 @@ from django.utils.functional import cached_property
 
 from assessments.listing import LEVEL_CHOICES, STATES, by_urgency, narrowed
 from assessments.models import LEVELS, AssessedWork
+from assessments.reading import reviews_of
 from assessments.standing import Standing, standings
 from web.columns import Column, Kind, days_left_column
-from web.filters import ParameterFilter, SearchFilter, SelectFilter
+from web.filters import ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from web.lists import ListView
 
 
@@ -35,12 +36,18 @@ class AssessedWorkListView(ListView):
         SelectFilter("state", "状況", STATES.items()),
         ParameterFilter("level", "評価", [(str(level), label) for level, label in LEVEL_CHOICES]),
         ParameterFilter("department", "所管課", pattern=".+"),
+        YearParameter("reviewed", "第三者点検"),
     ]
     create = ("register_assessed_work", "事務を登録")
 
     @cached_property
     def everything(self) -> list[Standing]:
-        return standings(self.get_queryset().as_of(self.day), self.day)
+        """With `reviewed`, a row for each 第三者点検 of that year, also of a 事務 that has ended since."""
+        if "reviewed" not in self.values:
+            return standings(self.get_queryset().as_of(self.day), self.day)
+        works = list(reviews_of(int(self.values["reviewed"])).values_list("work", flat=True))
+        found = standings(self.get_queryset().filter(pk__in=works), self.day)
+        return [row for row in found for _ in range(works.count(row.work.pk))]
 
     def get_rows(self) -> list[Standing]:
         return by_urgency(narrowed(self.everything, self.request.GET, self.day), self.day)

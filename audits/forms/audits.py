@@ -1,38 +1,31 @@
 """監査の入力らん: the plan, who audits, and what was found for each item."""
 
-import uuid
 from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 
-from audits.forms.boxes import day_box, sections_today
+from audits.forms.boxes import sections_today
 from audits.keeping import EVIDENCE
 from audits.models import Audit, AuditItem, AuditKind, Reply
 from audits.services.results import Said
 from common import fiscal_year
 from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from files.forms import CheckedFileField
 from organization.models import Department, User
-from web.forms import CaseForm, area
+from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
 _YEARS_BACK = 3  # an audit that was held without a plan is entered afterwards
 
 
-class EditAuditForm(CaseForm):
+class EditAuditForm(LockedForm):
     """監査の計画の編集."""
 
     kind = forms.ChoiceField(label="方法", choices=AuditKind, initial=AuditKind.OFFICE)
     planned_on = day_box("監査予定日", required=False, help_text="未定の場合は空欄にします。")
     with_security = forms.BooleanField(label="セキュリティ監査と併せて実施", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, audit: Audit) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(audit, name) for name in ("kind", "planned_on", "with_security", "lock")}
 
 
 class PlanAuditForm(EditAuditForm):
@@ -43,7 +36,7 @@ class PlanAuditForm(EditAuditForm):
     department = forms.ModelChoiceField(
         label="監査対象", queryset=Department.objects.none(), empty_label="選択してください"
     )
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     field_order = ("fiscal_year", "department")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -53,7 +46,6 @@ class PlanAuditForm(EditAuditForm):
         self.fields["fiscal_year"].choices = [(year, fiscal_year.label(year)) for year in years]
         self.fields["fiscal_year"].initial = this_year
         self.fields["department"].queryset = sections_today()
-        self.fields["token"].initial = uuid.uuid4
 
 
 class NameAuditorForm(CaseForm):
@@ -92,18 +84,17 @@ class NameAuditorForm(CaseForm):
         return given
 
 
-class AnswerAuditForm(CaseForm):
+class AnswerAuditForm(LockedForm):
     """監査の結果の記入: day, an answer with its evidence for each item, 所見."""
 
     held_on = day_box("監査実施日", required=False)
-    remarks = forms.CharField(
-        label="所見",
+    remarks = text_box(
+        "所見",
+        6,
         required=False,
-        widget=area(6),
         validators=[long_text],
         help_text="指導した事項、良好な取組など。審議会への資料の下書きに転記します。",
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, items: Sequence[AuditItem], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -112,14 +103,12 @@ class AnswerAuditForm(CaseForm):
             self.fields[f"reply_{item.pk}"] = forms.ChoiceField(
                 label=f"{item.mark}の結果", choices=[("", "（未入力）"), *Reply.choices], required=False
             )
-            self.fields[f"evidence_{item.pk}"] = forms.CharField(
-                label=f"{item.mark}の確認資料", required=False, widget=area(2), validators=[reason_text]
-            )
+            self.fields[f"evidence_{item.pk}"] = text_box(f"{item.mark}の確認資料", 2, required=False)
 
     @classmethod
     def of(cls, audit: Audit) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {name: getattr(audit, name) for name in ("held_on", "remarks", "lock")}
+        shown = super().of(audit)
         for row in audit.answers.all():
             shown |= {f"reply_{row.item_id}": row.reply, f"evidence_{row.item_id}": row.evidence}
         return shown

@@ -5,9 +5,9 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from audits.forms.boxes import day_box
 from audits.trail import registers
 from common.forms import WardForm
+from web.forms import day_box
 
 
 class PeriodForm(WardForm):

@@ -4,12 +4,10 @@ from typing import Any
 
 from django import forms
 
-from audits.forms.boxes import day_box
 from audits.keeping import PROOF
 from audits.models import AuditFinding, AuditItem
-from common.validators import reason_text
 from files.forms import CheckedFileField
-from web.forms import CaseForm, ReasonForm, area
+from web.forms import CaseForm, LockedForm, ReasonForm, day_box, text_box
 
 
 class FindingForm(CaseForm):
@@ -18,12 +16,7 @@ class FindingForm(CaseForm):
     item = forms.ModelChoiceField(
         label="監査項目", queryset=AuditItem.objects.none(), required=False, empty_label="（該当する項目なし）"
     )
-    text = forms.CharField(
-        label="指摘事項",
-        widget=area(3),
-        validators=[reason_text],
-        help_text="審議会への資料の「指摘事項」に、そのまま転記します。",
-    )
+    text = text_box("指摘事項", help_text="審議会への資料の「指摘事項」に、そのまま転記します。")
     due_on = day_box("改善の期限", required=False)
 
     def __init__(self, *args: Any, items: Any, **kwargs: Any) -> None:
@@ -31,15 +24,8 @@ class FindingForm(CaseForm):
         self.fields["item"].queryset = items
 
 
-class EditFindingForm(FindingForm):
+class EditFindingForm(FindingForm, LockedForm):
     """指摘事項の編集."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, finding: AuditFinding) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(finding, name) for name in ("item", "text", "due_on", "lock")}
 
 
 class MoveFindingDueForm(ReasonForm):
@@ -49,20 +35,14 @@ class MoveFindingDueForm(ReasonForm):
     field_order = ("due_on", "reason")
 
 
-class ImprovementForm(CaseForm):
+class ImprovementForm(LockedForm):
     """改善の報告."""
 
-    improvement = forms.CharField(label="改善の内容", widget=area(5), validators=[reason_text])
+    improvement = text_box("改善の内容", 5)
     improved_on = day_box("改善した日")
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, finding: AuditFinding, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["proof"] = CheckedFileField(label="改善を示す資料", purpose=PROOF, required=finding.proof is None)
         if finding.proof:
             self.fields["proof"].help_text += f"選択しない場合は「{finding.proof.name}」のままです。"
-
-    @classmethod
-    def of(cls, finding: AuditFinding) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(finding, name) for name in ("improvement", "improved_on", "lock")}

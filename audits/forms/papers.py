@@ -1,18 +1,16 @@
 """監査の資料の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 
-from audits.forms.boxes import day_box
 from audits.models import Audit, AuditPaper
 from common import fiscal_year
 from common.validators import long_text
 from common.wareki import format_date
 from printing.prose.cleaning import clean
-from web.forms import CaseForm, area
+from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
 _CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
 
@@ -22,34 +20,23 @@ class DraftPaperForm(CaseForm):
 
     fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
     paper_day = day_box("書類の日付", help_text="審議会の開催日など。この日に適用される様式で作成します。")
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         years = Audit.objects.standing().order_by("-fiscal_year").values_list("fiscal_year", flat=True).distinct()
         self.fields["fiscal_year"].choices = [(year, fiscal_year.label(year)) for year in years]
         self.fields["paper_day"].initial = timezone.localdate()
-        self.fields["token"].initial = uuid.uuid4
 
 
-class EditPaperForm(CaseForm):
+class EditPaperForm(LockedForm):
     """監査の資料の編集."""
 
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
     paper_day = day_box("書類の日付")
-    overview = forms.CharField(
-        label="実施概要", required=False, widget=area(14), validators=[long_text], help_text=_CONVENTIONS
-    )
-    results = forms.CharField(
-        label="結果概要", required=False, widget=area(14), validators=[long_text], help_text=_CONVENTIONS
-    )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, paper: AuditPaper) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(paper, name) for name in cls.base_fields}
+    overview = text_box("実施概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
+    results = text_box("結果概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

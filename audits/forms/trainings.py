@@ -1,24 +1,22 @@
 """研修の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from audits.forms.boxes import day_box, sections_today
+from audits.forms.boxes import sections_today
 from audits.keeping import MATERIAL
 from audits.models import Training, TrainingKind
 from audits.services.trainings import FIELDS
 from common.municipality import localize_lazy
-from common.validators import reason_text
 from files.forms import CheckedFileField
 from incidents.models import Incident, Measure
 from organization import rules
 from organization.models import Department, Role, User
 from records.models import Partner
-from web.forms import CaseForm, area
+from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
 _MOST = 999_999
 
@@ -29,6 +27,8 @@ def _count_box(label: str) -> forms.IntegerField:
 
 class TrainingForm(CaseForm):
     """研修: what a record of one says."""
+
+    VALUES = FIELDS
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：異動者向け個人情報保護研修")
     kind = forms.ModelChoiceField(label="種別", queryset=TrainingKind.objects.none(), empty_label="選択してください")
@@ -45,7 +45,7 @@ class TrainingForm(CaseForm):
     )
     attended = _count_box("参加した人数")
     invited = _count_box("対象の人数")
-    content = forms.CharField(label="内容", required=False, widget=area(3), validators=[reason_text])
+    content = text_box("内容", required=False)
     measure = forms.ModelChoiceField(
         label="事故の再発防止策",
         queryset=Measure.objects.none(),
@@ -83,27 +83,15 @@ class TrainingForm(CaseForm):
             self.add_error("attended", f"対象の人数（{invited:,}人）より多くなっています。")
         return given
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = dict(self.cleaned_data)
-        return {"values": {name: given.pop(name) for name in FIELDS}} | given
-
 
 class RecordTrainingForm(TrainingForm):
     """研修の記録."""
 
-    token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
+    token = token_field()
 
 
-class EditTrainingForm(TrainingForm):
+class EditTrainingForm(TrainingForm, LockedForm):
     """研修の記録の編集."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, training: Training) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(training, name) for name in (*FIELDS, "lock")}
 
 
 def _or(rows: QuerySet, kept: int | None) -> QuerySet:

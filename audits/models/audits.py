@@ -7,16 +7,17 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from audits.models.items import AuditItem
 from common import fiscal_year
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from common.wareki import format_date
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from history.removal import InUseQuerySet
 from organization.models import Department, User
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
@@ -56,8 +57,10 @@ class AuditQuerySet(TrackedQuerySet):
         return self.filter(status=AuditStatus.SETTLED, held_on__lte=day)
 
 
-class Audit(CountedSaves, DepartmentScoped, TrackedModel):
+class Audit(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """個人情報保護に関する監査: planned for a year, held on a day, settled with its findings."""
+
+    is_by_own_people: bool  # annotated for the task
 
     fiscal_year = models.PositiveSmallIntegerField("年度")
     # Never changed: whoever audits was measured against it. Another department is another audit.
@@ -95,10 +98,6 @@ class Audit(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.name}の監査（{fiscal_year.label(self.fiscal_year)}）"
-
-    def get_absolute_url(self) -> str:
-        """The audit's own page."""
-        return reverse("view_audit", args=[self.pk])
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
@@ -140,14 +139,6 @@ class Audit(CountedSaves, DepartmentScoped, TrackedModel):
             raise ValidationError(wrong)
 
 
-class AuditorQuerySet(TrackedQuerySet):
-    """Reads of those who audit."""
-
-    def in_use(self) -> Self:
-        """Without those taken out."""
-        return self.filter(is_removed=False)
-
-
 class Auditor(TrackedModel):
     """監査員: somebody of another department, with or without an account, or an expert from outside."""
 
@@ -164,7 +155,7 @@ class Auditor(TrackedModel):
     name = models.CharField("監査員", max_length=120, help_text="職名または事業者の名称")
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = AuditorQuerySet.as_manager()
+    objects = InUseQuerySet.as_manager()
 
     class Meta:
         verbose_name = "監査員"

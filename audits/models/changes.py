@@ -6,11 +6,12 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F
 
 from audits.trail import registers
+from history.keyed_texts import KeyedTextField
 from history.models import TrackedModel
-from incidents.models.kinds import InForceQuerySet
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 _CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
 _PART = re.compile("[a-z_]+")
@@ -33,7 +34,7 @@ class IndexedChange(models.Model):
     actor_department = models.CharField("操作者の所属", max_length=200, blank=True)
     action = models.CharField("操作", max_length=60)
     action_label = models.CharField("操作の名称", max_length=100)
-    reason = models.TextField("理由", blank=True)
+    reason = KeyedTextField("理由", blank=True)
     fields = models.TextField("変更項目", blank=True)  # their labels, a line each
     changes = models.JSONField("変更の内容", default=list)  # [label, before, after]
     key = models.TextField("検索キー", blank=True)
@@ -97,28 +98,20 @@ class WatchPolicy(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects = InForceQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "要確認操作の基準"
         verbose_name_plural = "要確認操作の基準"
         ordering = [F("valid_from").asc(nulls_first=True), "pk"]
-        constraints = [
-            models.CheckConstraint(
-                name="watchpolicy_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
-        ]
+        constraints = [period_is_not_empty("watchpolicy")]
 
     def __str__(self) -> str:
         return f"夜間は{self.night_from}時から{self.night_to}時まで、大量の変更は{self.mass_count:,}件から"
 
     def clean(self) -> None:
         """One for each day (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if WatchPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
+        if WatchPolicy.objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "適用する期間が、他の基準と重複しています。"})
 
     def is_night(self, hour: int) -> bool:

@@ -7,10 +7,10 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from audits.models.audits import Audit, AuditStatus
 from audits.models.items import AuditItem
+from common.pages import HasPage
 from common.validators import reason_text
 from files.models import StoredFile
 from history.locking import CountedSaves
@@ -46,7 +46,7 @@ class AuditFindingQuerySet(TrackedQuerySet):
         return rows.filter(Q(improved_on=None) | Q(improved_on__gt=day))
 
 
-class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel):
+class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """指摘事項: told to the department, which says how and when it was put right, with the proof."""
 
     audit = models.ForeignKey(Audit, models.PROTECT, related_name="findings", verbose_name="監査")
@@ -86,10 +86,6 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.text if len(self.text) <= 80 else f"{self.text[:79]}…"
-
-    def get_absolute_url(self) -> str:
-        """The finding's own page."""
-        return reverse("view_auditfinding", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

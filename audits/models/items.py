@@ -2,11 +2,10 @@
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
 
 from common.validators import reason_text
 from history.models import TrackedModel
-from incidents.models.kinds import InForceQuerySet
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class Register(models.TextChoices):
@@ -33,26 +32,18 @@ class AuditItem(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects = InForceQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "監査項目"
         verbose_name_plural = "監査項目"
         ordering = ["position", "pk"]
-        constraints = [
-            models.CheckConstraint(
-                name="audititem_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
-        ]
+        constraints = [period_is_not_empty("audititem")]
 
     def __str__(self) -> str:
         return f"{self.mark} {self.text}"
 
     def clean(self) -> None:
         """One item of a mark on each day (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if AuditItem.objects.filter(later, earlier, mark=self.mark).exclude(pk=self.pk).exists():
+        if AuditItem.objects.overlapping(self).filter(mark=self.mark).exists():
             raise ValidationError({"mark": "この記号の監査項目と、適用する期間が重複しています。"})

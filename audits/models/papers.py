@@ -2,9 +2,9 @@
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from common import fiscal_year
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from dispatches.papers import Dispatched, PaperQuerySet
 from dispatches.papers import PaperStatus as PaperStatus
@@ -13,7 +13,7 @@ from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 
 
-class AuditPaper(Dispatched, CountedSaves, FrozenOnceIssued):
+class AuditPaper(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
     """監査の資料: drafted from the audits of a year, edited, then issued; from then on it never changes."""
 
     PAPER_KIND = "audit-paper"
@@ -61,10 +61,6 @@ class AuditPaper(Dispatched, CountedSaves, FrozenOnceIssued):
 
     def __str__(self) -> str:
         return self.title
-
-    def get_absolute_url(self) -> str:
-        """The paper's own page."""
-        return reverse("view_auditpaper", args=[self.pk])
 
     @property
     def year_label(self) -> str:

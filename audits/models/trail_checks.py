@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import Self
 
 from django.db import models
-from django.urls import reverse
 
+from common.pages import HasPage
 from history.models import TrackedModel, TrackedQuerySet
 from history.verifying import Fault
 
@@ -22,7 +22,7 @@ class TrailCheckQuerySet(TrackedQuerySet):
         return self.filter(is_full=True)
 
 
-class TrailCheck(TrackedModel):
+class TrailCheck(TrackedModel, HasPage):
     """履歴の検証: one run over chain, trail and registers; written once, when it has ended."""
 
     begun_at = models.DateTimeField("開始日時")
@@ -45,10 +45,6 @@ class TrailCheck(TrackedModel):
 
     def __str__(self) -> str:
         return "異常なし" if not self.fault_count else f"異常{self.fault_count:,}件"
-
-    def get_absolute_url(self) -> str:
-        """The page that names what was found."""
-        return reverse("view_trailcheck", args=[self.pk])
 
     @property
     def faults(self) -> Sequence[Fault]:

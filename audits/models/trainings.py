@@ -6,14 +6,14 @@ from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import reason_text
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
+from history.periods import PeriodQuerySet, period_is_not_empty
 from incidents.models import Measure
-from incidents.models.kinds import InForceQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models import Partner
@@ -28,7 +28,7 @@ class TrainingKind(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects = InForceQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "研修の種別"
@@ -41,11 +41,7 @@ class TrainingKind(TrackedModel):
                 condition=Q(valid_to=None),
                 violation_error_message="この種別は登録済みです。",
             ),
-            models.CheckConstraint(
-                name="trainingkind_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("trainingkind"),
         ]
 
     def __str__(self) -> str:
@@ -68,7 +64,7 @@ class TrainingQuerySet(TrackedQuerySet):
         return self.standing().filter(held_on__lte=day)
 
 
-class Training(CountedSaves, DepartmentScoped, TrackedModel):
+class Training(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """研修: held by a department for its people, or for those of a partner that works for the ward."""
 
     title = models.CharField("件名", max_length=200)
@@ -115,10 +111,6 @@ class Training(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
-
-    def get_absolute_url(self) -> str:
-        """The training's own page."""
-        return reverse("view_training", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

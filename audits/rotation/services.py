@@ -27,8 +27,7 @@ def plan_rotation(*, first_year: int, years: int, actor: Actor, on: date) -> Aud
     if not coming:
         raise ValidationError({"years": "計画の期間が既に終了しています。今年度以後を含む期間にしてください。"})
     _require_free_years(rotation)
-    rotation.full_clean()
-    rotation.save_as(actor, action="plan_rotation")
+    rotation.store_as(actor, action="plan_rotation")
     lines = Schedule(max(on, fiscal_year.first_day(first_year))).lines(with_concerns=True)
     turns = {
         line.department: audit.fiscal_year
@@ -58,9 +57,7 @@ def assign_turn(
         raise ValidationError({"year": "計画の期間内の年度を選択してください。"})
     turn = rotation.turns.filter(department=department).first() or AuditTurn(rotation=rotation, department=department)
     turn.check_lock(lock)
-    turn.fiscal_year = year
-    turn.full_clean()
-    return turn.save_as(actor, action="assign_turn", reason=reason)
+    return turn.store_as(actor, action="assign_turn", reason=reason, fiscal_year=year)
 
 
 @transaction.atomic

@@ -13,16 +13,18 @@ from web.figures import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, WARD, Figure
 
 @dataclass(frozen=True)
 class AuditFigures:
-    """The first three count 課, so they are 0 or 1 but for `WARD`.
+    """The first four count 課, so they are 0 or 1 but for `WARD`.
 
     due       its turn has come, or it has an audit in the year
     audited   nothing more is owed, and an audit of the year is settled
+    waiting   an audit is owed, and the year is not over
     missed    the year of its turn is over without an audit
     findings  of audits held by the day, and still not confirmed as corrected; `overdue_findings` are among them
     """
 
     due: Figure
     audited: Figure
+    waiting: Figure
     missed: Figure
     findings: Figure
     overdue_findings: Figure
@@ -53,13 +55,14 @@ def audit_status(year: int, day: date) -> dict[int | None, AuditFigures]:
 
     def figures(key: int | None) -> AuditFigures:
         own, query = counts[key], {"until": day, "section": key}
-        due, audited, missed = (
+        due, audited, waiting, missed = (
             figure(own[show], rotation_list, {"as_of": day, "section": key, "show": show})
-            for show in ("due", DONE, OVERDUE)
+            for show in ("due", DONE, OPEN, OVERDUE)
         )
         return AuditFigures(
             due,
             audited,
+            waiting,
             missed,
             findings=figure(own["findings"], finding_list, {**query}),
             overdue_findings=figure(own["late"], finding_list, {**query, "show": "late"}),

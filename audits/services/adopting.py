@@ -29,10 +29,9 @@ class NothingToAdopt(DomainError):
 class AlteredLinks(DomainError):
     """More is wrong with the links than their signatures."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "署名以外にも異常があるため、追認できません。verify_history の結果を監査の担当に連絡してください。"
-        )
+    default_message = (
+        "署名以外にも異常があるため、追認できません。verify_history の結果を監査の担当に連絡してください。"
+    )
 
 
 @transaction.atomic

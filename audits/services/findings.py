@@ -22,15 +22,13 @@ from records.surveys.services.campaigns import tell_department
 class ResultStands(DomainError):
     """確定した結果: what was told to the department is not reworded."""
 
-    def __init__(self) -> None:
-        super().__init__("監査の結果の確定後は、指摘事項を編集できません。先に確定を取り消してください。")
+    default_message = "監査の結果の確定後は、指摘事項を編集できません。先に確定を取り消してください。"
 
 
 class ResultOpen(DomainError):
     """確定前の指摘事項: it was not told to the department yet."""
 
-    def __init__(self) -> None:
-        super().__init__("監査の結果が確定してから、改善を報告してください。")
+    default_message = "監査の結果が確定してから、改善を報告してください。"
 
 
 @transaction.atomic
@@ -42,8 +40,7 @@ def add_finding(
     if there := audit.findings.standing().filter(item=item, text=text, due_on=due_on).first():
         return there
     row = AuditFinding(audit=audit, item=item, text=text, due_on=due_on)
-    row.full_clean()
-    return row.save_as(actor, action="add_finding")
+    return row.store_as(actor, action="add_finding")
 
 
 @transaction.atomic
@@ -62,9 +59,7 @@ def edit_finding(
     if row.audit.status != AuditStatus.PLANNED:
         raise ResultStands
     row.check_lock(lock)
-    row.item, row.text, row.due_on = item, text, due_on
-    row.full_clean()
-    return row.save_as(actor, action="edit_finding")
+    return row.store_as(actor, action="edit_finding", item=item, text=text, due_on=due_on)
 
 
 @transaction.atomic
@@ -73,8 +68,7 @@ def withdraw_finding(finding: AuditFinding, *, reason: str, actor: Actor, on: da
     row = _for_auditor(finding, actor, "withdraw_finding", on)
     _require_reason("withdraw_finding", reason)
     row.status, row.withdraw_reason = FindingStatus.WITHDRAWN, reason
-    row.full_clean()
-    return row.save_as(actor, action="withdraw_finding", reason=reason)
+    return row.store_as(actor, action="withdraw_finding", reason=reason)
 
 
 @transaction.atomic
@@ -84,9 +78,7 @@ def move_finding_due(finding: AuditFinding, *, due_on: date, reason: str, actor:
     _require_reason("move_finding_due", reason)
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
-    row.due_on = due_on
-    row.full_clean()
-    row.save_as(actor, action="move_finding_due", reason=reason)
+    row.store_as(actor, action="move_finding_due", reason=reason, due_on=due_on)
     tell_department(row, f"監査の指摘事項の改善の期限は、{format_date(due_on)}になりました。", on)
     return row
 
@@ -119,27 +111,21 @@ def report_improvement(
     if row.proof is None:
         raise ValidationError({"proof": "改善を示す資料（規程、写真、記録の写しなど）を添付してください。"})
     row.status, row.return_reason = FindingStatus.REPORTED, ""
-    row.improvement, row.improved_on = improvement, improved_on
-    row.full_clean()
-    return row.save_as(actor, action="report_improvement")
+    return row.store_as(actor, action="report_improvement", improvement=improvement, improved_on=improved_on)
 
 
 @transaction.atomic
 def confirm_improvement(finding: AuditFinding, *, actor: Actor, on: date) -> AuditFinding:
     """改善の確認: the finding is done. Raises OwnDepartment."""
     row = _for_auditor(finding, actor, "confirm_improvement", on)
-    row.status = FindingStatus.DONE
-    row.full_clean()
-    return row.save_as(actor, action="confirm_improvement")
+    return row.store_as(actor, action="confirm_improvement", status=FindingStatus.DONE)
 
 
 @transaction.atomic
 def undo_improvement_confirmation(finding: AuditFinding, *, reason: str, actor: Actor, on: date) -> AuditFinding:
     """The report waits to be confirmed or returned again. Raises OwnDepartment, ReasonRequired."""
     row = _for_auditor(finding, actor, "undo_improvement_confirmation", on)
-    row.status = FindingStatus.REPORTED
-    row.full_clean()
-    return row.save_as(actor, action="undo_improvement_confirmation", reason=reason)
+    return row.store_as(actor, action="undo_improvement_confirmation", reason=reason, status=FindingStatus.REPORTED)
 
 
 @transaction.atomic
@@ -148,8 +134,7 @@ def return_improvement(finding: AuditFinding, *, reason: str, actor: Actor, on: 
     row = _for_auditor(finding, actor, "return_improvement", on)
     _require_reason("return_improvement", reason)
     row.status, row.return_reason, row.improved_on = FindingStatus.OPEN, reason, None
-    row.full_clean()
-    row.save_as(actor, action="return_improvement", reason=reason)
+    row.store_as(actor, action="return_improvement", reason=reason)
     tell_department(row, "監査の指摘事項について、改善の報告が差し戻されました。", on)
     return row
 

@@ -25,6 +25,5 @@ def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
         item.valid_to = since
     items = [AuditItem(**fields | {"valid_from": since}) for fields in standard_items()]
     for item in [*current, *items]:
-        item.full_clean()
-        item.save_as(actor, action=_ACTION, reason=_REASON)
+        item.store_as(actor, action=_ACTION, reason=_REASON)
     return items

@@ -97,8 +97,7 @@ def take_facts(paper: AuditPaper, made_from: Snapshot, actor: Actor) -> None:
     row.issuer = present_issuer(row)
     for fact in facts_of(row) if made_from else ():
         setattr(row, fact.name, merged(made_from[fact.name][1], getattr(row, fact.name), fact.value))
-    row.full_clean()
-    row.save_as(actor, action="edit_audit_paper")
+    row.store_as(actor, action="edit_audit_paper")
 
 
 @transaction.atomic
@@ -152,8 +151,7 @@ def issue_audit_paper(
         row.anchor = Anchor.now(timezone.now()).printed
         pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)
         row.file = files.store(f"{row.year_label}　{row.title}.pdf", pdf, actor=actor, purpose=PAPER)
-        row.full_clean()
-        return row.save_as(actor, action="issue_audit_paper")
+        return row.store_as(actor, action="issue_audit_paper")
 
 
 def require_ready(paper: AuditPaper, actor: Actor) -> None:

@@ -25,8 +25,7 @@ class NoCharge(DomainError):
 class GoneAuditor(DomainError):
     """取り消された監査員: somebody took the name out meanwhile."""
 
-    def __init__(self) -> None:
-        super().__init__("この監査員は、他の利用者が取り消しました。")
+    default_message = "この監査員は、他の利用者が取り消しました。"
 
 
 @transaction.atomic
@@ -64,9 +63,7 @@ def edit_audit(
     """監査の計画の編集; the audited department stays. Raises StaleEdit, ValidationError."""
     audit = locked(audit, actor, "edit_audit")
     audit.check_lock(lock)
-    audit.kind, audit.with_security, audit.planned_on = kind, with_security, planned_on
-    audit.full_clean()
-    return audit.save_as(actor, action="edit_audit")
+    return audit.store_as(actor, action="edit_audit", kind=kind, with_security=with_security, planned_on=planned_on)
 
 
 @transaction.atomic
@@ -89,8 +86,7 @@ def name_auditor(
     if there := audit.auditors.in_use().filter(name=name, department=department).first():
         return there
     row = Auditor(audit=audit, auditee=audit.department, user=user, department=department, name=name)
-    row.full_clean()
-    return row.save_as(actor, action="name_auditor")
+    return row.store_as(actor, action="name_auditor")
 
 
 @transaction.atomic
@@ -110,6 +106,4 @@ def drop_audit(audit: Audit, *, reason: str, actor: Actor) -> Audit:
     audit = locked(audit, actor, "drop_audit")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["drop_audit"].label)
-    audit.status, audit.drop_reason = AuditStatus.DROPPED, reason
-    audit.full_clean()
-    return audit.save_as(actor, action="drop_audit", reason=reason)
+    return audit.store_as(actor, action="drop_audit", reason=reason, status=AuditStatus.DROPPED, drop_reason=reason)

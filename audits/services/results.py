@@ -76,17 +76,14 @@ def answer_audit(
         raise ValidationError(
             {"held_on": f"監査実施日（{format_date(held_on)}）には、本日以前の日を入力してください。"}
         )
-    audit.held_on, audit.remarks = held_on, remarks
-    audit.full_clean()
-    audit.save_as(actor, action="answer_audit")
+    audit.store_as(actor, action="answer_audit", held_on=held_on, remarks=remarks)
     before = {row.item_id: row for row in audit.answers.all()}
     for item, said in answers.items():
         row = before.get(item.pk) or AuditAnswer(audit=audit, item=item)
         if (row.reply, row.evidence) == said:
             continue
         row.reply, row.evidence = said
-        row.full_clean()
-        row.save_as(actor, action="answer_audit")
+        row.store_as(actor, action="answer_audit")
     return audit
 
 
@@ -101,8 +98,7 @@ def attach_audit_evidence(
     audit = locked_for_auditor(audit, actor, "attach_audit_evidence", on)
     row = audit.answers.filter(item=item).first() or AuditAnswer(audit=audit, item=item)
     row.file = files.store(name, content, actor=actor, purpose=EVIDENCE)
-    row.full_clean()
-    return row.save_as(actor, action="attach_audit_evidence")
+    return row.store_as(actor, action="attach_audit_evidence")
 
 
 @transaction.atomic
@@ -115,9 +111,7 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     if missing := missing_for_result(audit):
         raise NotSettled(missing)
     require_independent_team(audit)
-    audit.status = AuditStatus.SETTLED
-    audit.full_clean()
-    audit.save_as(actor, action="settle_audit")
+    audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
     count = audit.findings.standing().count()
     words = f"指摘事項が{count}件あります。改善を報告してください。" if count else "指摘事項はありません。"
     tell_department(audit, f"個人情報保護に関する監査の結果が確定しました。{words}", on)
@@ -130,9 +124,7 @@ def reopen_audit(audit: Audit, *, reason: str, actor: Actor, on: date) -> Audit:
     audit = locked_for_auditor(audit, actor, "reopen_audit", on)
     if not reason.strip():
         raise ReasonRequired(rules.RULES["reopen_audit"].label)
-    audit.status = AuditStatus.PLANNED
-    audit.full_clean()
-    return audit.save_as(actor, action="reopen_audit", reason=reason)
+    return audit.store_as(actor, action="reopen_audit", reason=reason, status=AuditStatus.PLANNED)
 
 
 def require_independent_team(audit: Audit) -> None:

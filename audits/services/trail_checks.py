@@ -94,8 +94,7 @@ def work(job: Job, progress: Progress) -> None:
 @transaction.atomic
 def _written(row: TrailCheck, actor: Actor) -> TrailCheck:
     before = TrailCheck.objects.last()
-    row.full_clean()
-    row.save_as(actor, action="check_trail")
+    row.store_as(actor, action="check_trail")
     day = timezone.localdate(row.begun_at)
     if not row.fault_count:
         mail(holders([Role.AUDITOR], day), "履歴の検証用ハッシュ値", f"{_KEEP_THIS}\n\n{row.anchor}")

@@ -24,8 +24,7 @@ FIELDS = ("title", "kind", "held_on", "department", "partner", "attended", "invi
 class TrainingCancelled(DomainError):
     """取り消された研修: its record stays as it was."""
 
-    def __init__(self) -> None:
-        super().__init__("この研修の記録は、取り消されています。")
+    default_message = "この研修の記録は、取り消されています。"
 
 
 @transaction.atomic
@@ -66,9 +65,7 @@ def cancel_training(training: Training, *, reason: str, actor: Actor) -> Trainin
     row = _locked(training, actor, "cancel_training")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["cancel_training"].label)
-    row.cancel_reason = reason
-    row.full_clean()
-    return row.save_as(actor, action="cancel_training", reason=reason)
+    return row.store_as(actor, action="cancel_training", reason=reason, cancel_reason=reason)
 
 
 def _write(row: Training, material: Upload | None, actor: Actor, action: str, on: date) -> Training:
@@ -78,8 +75,7 @@ def _write(row: Training, material: Upload | None, actor: Actor, action: str, on
         )
     if material is not None:
         row.material = files.store(material.name, material.content, actor=actor, purpose=MATERIAL)
-    row.full_clean()
-    row.save_as(actor, action=action)
+    row.store_as(actor, action=action)
     rules.require(actor, action, row)  # as it stands now: a clerk records for the own departments
     return row
 

@@ -22,7 +22,7 @@ from audits.models import IndexedChange
 from audits.trail import display, indexing
 from audits.trail.searching import COLUMNS
 from common.tables.writing import csv_bytes
-from history import signing
+from history import keyed_texts, signing
 from history.anchors import Anchor
 from history.chain import tables
 from history.links import Link
@@ -109,6 +109,8 @@ def _line(link: Link, *, shown: bool) -> str:
 
 def is_withheld(link: Link) -> bool:
     """Whether its content must not leave; of a table in which only some rows are encrypted, that of those rows."""
+    if f'"{keyed_texts.PREFIX}' in link.content:
+        return True
     history = _histories().get(link.table)
     if history is not None and issubclass(history.instance_type, SealableRow):
         return '"sealed":"' in link.content and '"sealed":""' not in link.content

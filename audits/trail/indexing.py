@@ -14,11 +14,15 @@ from django.db.models import Max, OuterRef, QuerySet, Subquery
 from django.utils.dateparse import parse_datetime
 
 from audits.models import IndexedChange
+from audits.trail import erasures
 from common.text import search_key
+from disclosures.models import Erasure
 from history import deleted
 from history.chain import tables
 from history.changes import Change, between
+from history.keyed_texts import Decrypted
 from history.links import Link
+from history.sealed import STAND_IN
 from history.sealed_rows import SealableRow
 
 # How many links a page reads before it is shown; some tenths of a second.
@@ -65,7 +69,18 @@ def _last() -> int:
 
 def _write(links: list[Link]) -> None:
     # Two who open the desk at the same time write the same.
-    IndexedChange.objects.bulk_create(told(links), ignore_conflicts=True)
+    IndexedChange.objects.bulk_create(rows := told(links, _without_decrypted), ignore_conflicts=True)
+    erased = [row.record for row in rows if row.register == Erasure._meta.label_lower]
+    erasures.forget(Erasure.objects.filter(pk__in=erased).select_related("case"))
+
+
+def _without_decrypted(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
+    """The index would outlast their key."""
+
+    def kept(text: str) -> str:
+        return STAND_IN if isinstance(text, Decrypted) else text
+
+    return [[Change(one.label, kept(one.before), kept(one.after)) for one in found] for found in between(pairs)]
 
 
 def told(links: Iterable[Link], compare: Compare = between) -> list[IndexedChange]:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.db.models import Count, Max, QuerySet
+from django.db.models import Count, Max, Q, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -18,6 +18,7 @@ from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
 from common.text import row_number, search_key
 from common.views import url_with
+from history import keyed_texts
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
 COUNTED = 1_000
@@ -34,7 +35,7 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     """The changes that fit every condition, newest first; `asked` is what ChangeSearchForm gives."""
     rows = IndexedChange.objects.order_by("-sequence")
     exact = {"record": "record", "actor": "actor"}
-    parts = {"who": "actor_name", "department": "actor_department", "reason": "reason"}
+    parts = {"who": "actor_name", "department": "actor_department"}
     conditions: dict[str, Any] = {column: asked[name] for name, column in exact.items() if asked.get(name)}
     conditions |= {f"{column}__contains": asked[name] for name, column in parts.items() if asked.get(name)}
     if asked.get("register"):
@@ -47,7 +48,17 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
         rows = rows.filter(changed_field(asked["field"]))
     for word in search_key(asked.get("q") or "").split():
         rows = rows.filter(key__contains=word)
-    return rows.filter(**conditions)
+    rows = rows.filter(**conditions)
+    return _with_reason(rows, asked["reason"]) if asked.get("reason") else rows
+
+
+def _with_reason(rows: QuerySet[IndexedChange], words: str) -> QuerySet[IndexedChange]:
+    """Encrypted reasons are decrypted to be searched."""
+    is_keyed = Q(reason__startswith=keyed_texts.PREFIX)
+    tokens = dict(rows.filter(is_keyed).values_list("pk", "reason"))
+    texts = keyed_texts.decrypted(tokens.values())
+    hits = [pk for pk, token in tokens.items() if words in texts.get(token, token)]
+    return rows.filter(Q(reason__contains=words) & ~is_keyed | Q(pk__in=hits))
 
 
 def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:
@@ -68,6 +79,7 @@ def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:
         some = list(behind[: PER_PAGE + 1])
         more_new, more_old = number != 1, len(some) > PER_PAGE
         some = some[:PER_PAGE]
+    keyed_texts.prefetch(some, "reason")
     url = partial(url_with, request.GET, older="", newer="", page="")
     ahead = url(page=number + 1) if 0 < number < pages.num_pages else some and url(older=some[-1].sequence)
     back = url(page=number - 1) if number else some and url(newer=some[0].sequence)

@@ -46,5 +46,5 @@ COLUMNS = [
     Column("変更の内容", change_lines, html=_summary, expression=False),
     extra_column("所属", "actor_department", Kind.CHOICE),
     extra_column("台帳", _register, Kind.CHOICE, choices={key: one.label for key, one in registers.REGISTERS.items()}),
-    extra_column("理由", "reason"),
+    Column("理由", "reason", is_extra=True),
 ]  # fmt: skip

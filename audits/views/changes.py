@@ -22,6 +22,7 @@ from common import exporting
 from common.formfields import WholeDateField
 from common.paging import ListPage
 from common.views import answer_form, as_of, download
+from history import keyed_texts
 from history.links import Link
 from history.verifying import Fault, check
 from web.lists import ListView
@@ -107,6 +108,7 @@ def change_evidence(request: HttpRequest) -> HttpResponse:
 def _few(rows: QuerySet[IndexedChange], most: int) -> list[IndexedChange] | None:
     """The rows, unless they are more than `most`."""
     found = list(rows[: most + 1])
+    keyed_texts.prefetch(found, "reason")
     return found if len(found) <= most else None
 
 

@@ -14,7 +14,7 @@ from openpyxl.formula.translate import Translator, TranslatorError
 from openpyxl.utils import column_index_from_string
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601, to_excel
 
-from common.tables import archives, excel_drawings, excel_styles, limits, number_formats, symbols
+from common.tables import archives, excel_drawings, excel_styles, limits, number_formats, raised, symbols
 from common.tables.assembling import first_table
 from common.tables.budget import Budget
 from common.tables.controls import with_controls
@@ -46,6 +46,7 @@ class _Rich(NamedTuple):
 
     text: str
     left: tuple[str, ...]
+    unread: str = ""  # as `raised.rendered`
 
 
 def read(name: str | bytes = "", content: bytes | None = None, budget: Budget | None = None) -> Book | Table:
@@ -75,6 +76,7 @@ class _Reader:
         self.shared: dict[str, tuple[str, str]] = {}  # formulas, each with the cell that spells it out
         self.has_formulas = False
         self.asides: list[Aside] = []
+        self.place = 0, 0  # of the cell that is being read
 
     def _elements(self, kind: str, *tags: str) -> Iterator[Any]:
         part = self.workbook.parts.get(kind, f"xl/{kind}.xml")
@@ -127,24 +129,30 @@ class _Reader:
             if column > limits.LAST_COLUMN:
                 raise TableError(_BROKEN)
             style = self.styles[int(cell.get("s") or 0)]
+            self.place = layout.last_row, column - 1
             value = self._value(cell, style)
             text = value if isinstance(value, str) else value.text
             if not text:
-                self._note_hidden(cell, layout.last_row, column - 1)
+                self._note_hidden(cell)
             else:
                 limits.check_columns(column)
                 cells += [""] * (column - len(cells))
                 cells[column - 1] = text
+                if not isinstance(value, str) and value.unread:
+                    self._note(AsideKind.RAISED, value.unread)
                 left = (text, "") if isinstance(value, str) else value.left
                 if left[style.is_struck] != text:
                     unstruck[column - 1] = left[style.is_struck]
         return SheetRow(layout.last_row, cells, layout.last_row in layout.hidden_rows, unstruck or NOTHING)
 
-    def _note_hidden(self, cell: Any, row: int, column: int) -> None:
+    def _note(self, kind: AsideKind, text: str) -> None:
+        self.asides.append(Aside(kind, text, *self.place))
+
+    def _note_hidden(self, cell: Any) -> None:
         """A value that its format does not show. A nought is hidden only to keep the sheet clean."""
         value = self._value(cell, excel_styles.Style())
         if value not in ("", "0"):
-            self.asides.append(Aside(AsideKind.HIDDEN, value if isinstance(value, str) else value.text, row, column))
+            self._note(AsideKind.HIDDEN, value if isinstance(value, str) else value.text)
 
     def _value(self, cell: Any, style: excel_styles.Style) -> str | _Rich:
         """The formula, as a text, where no value was kept with it."""
@@ -153,12 +161,15 @@ class _Reader:
         if _FORMULA in parts:
             is_computed = bool(typed) or _INLINE in parts or (kind == "str" and _VALUE in parts)
             if formula := self._formula(parts[_FORMULA], cell.get("r"), is_wanted=not is_computed):
+                self._note(AsideKind.FORMULA, formula)
                 return formula
         if _INLINE in parts:
             value = self._string(parts[_INLINE])
         elif not typed:
             return ""
         elif kind in ("n", "d", "b"):
+            if number_formats.is_unread(style.number_format):
+                self._note(AsideKind.FORMAT, style.number_format)
             return self._number(typed, kind, style)
         else:
             value = self.strings[int(typed)] if kind == "s" else _unescaped(typed)
@@ -193,6 +204,7 @@ class _Reader:
     def _string(self, element: Any) -> str | _Rich:
         """Without its furigana. A run that has no font of its own has the cell's."""
         runs: list[tuple[str, bool | None]] = []
+        levels, unread = {}, ""
         for part in element:
             if part.tag == _TEXT:
                 runs.append((part.text or "", None))
@@ -200,13 +212,19 @@ class _Reader:
                 inner = {one.tag: one for one in part}
                 text = inner[_TEXT].text or "" if _TEXT in inner else ""
                 text = symbols.shown(text, excel_styles.symbol_font(inner[_FONT])) if _FONT in inner else text
+                if _FONT in inner and (level := excel_styles.level(inner[_FONT])):
+                    levels[len(runs)] = level
                 runs.append((text, excel_styles.is_struck(inner[_FONT]) if _FONT in inner else None))
+        if levels:
+            texts, unread = raised.rendered([(run, levels.get(at, "")) for at, (run, _) in enumerate(runs)])
+            runs = [(run, own) for run, (_, own) in zip(texts, runs, strict=True)]
         text = _unescaped("".join([run for run, _ in runs]))
         self.budget.spend("characters", len(text))
         if not runs or (len(runs) == 1 and runs[0][1] is None):
             return text
         kept = ([run for run, own in runs if not (cell if own is None else own)] for cell in (False, True))
-        return _Rich(text, tuple(text if len(left) == len(runs) else _unescaped("".join(left)) for left in kept))
+        left = tuple(text if len(left) == len(runs) else _unescaped("".join(left)) for left in kept)
+        return _Rich(text, left, unread)
 
 
 def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
@@ -217,7 +235,7 @@ def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
         number_formats.shown_text(symbols.shown(one[:1], style.symbol_font) + one[1:], style.number_format)
         for one in (value.text, *value.left)
     )
-    return _Rich(text, tuple(left))
+    return _Rich(text, tuple(left), value.unread)
 
 
 def _unescaped(text: str) -> str:

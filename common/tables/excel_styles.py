@@ -45,6 +45,11 @@ def symbol_font(font: Any) -> str:
     return next(filter(symbols.is_symbol_font, names), "")
 
 
+def level(font: Any) -> str:
+    """Of the `rPr` of a run: whether it is raised or lowered, as `raised` names it."""
+    return next((str(one.get("val", "")) for one in font.iterchildren(f"{MAIN}vertAlign")), "")
+
+
 def is_struck(font: Any) -> bool:
     """Of a `font`, or the `rPr` of a run."""
     return any(strike.get("val", "1") in ON for strike in font.iterchildren(f"{MAIN}strike"))

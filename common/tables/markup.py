@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 from html.parser import HTMLParser
 
-from common.tables import limits
+from common.tables import limits, raised
 from common.tables.budget import Budget
 from common.tables.guards import unguard
 from common.tables.shapes import TableError
@@ -17,6 +17,7 @@ _ROWS, _CELLS = ("tr", "row"), ("td", "th", "cell")
 _BREAKS = ("br", "p", "div", "li", "caption", "h1", "h2", "h3", "h4")
 _UNSEEN = ("title", "style", "script", "xml", "rt", "rp", "phonetictext", "documentproperties", "worksheetoptions")
 _EMPTY = ("br", "col", "hr", "img", "input", "link", "meta", "wbr", "column")
+_LEVELS = {"sup": raised.UP, "sub": raised.DOWN}
 _BLANKS = re.compile(r"[ \t\r\n\xa0]+")
 _NODE_COST, _DEEPEST = 10, 256  # a tag against one of Excel; open tags that are remembered
 
@@ -29,7 +30,7 @@ class _Table:
     rows: list[SheetRow] = field(default_factory=list)
     merges: list[Merge] = field(default_factory=list)
     taken: dict[int, int] = field(default_factory=dict)  # column → the last row of the cell that covers it
-    runs: list[tuple[str, bool]] | None = None  # of the open cell: (text, whether struck through)
+    runs: list[tuple[str, bool, str]] | None = None  # of the open cell: (text, whether struck through, level)
     at: int = 0
 
 
@@ -122,7 +123,9 @@ class _Parser(HTMLParser):
     def _end_cell(self, table: _Table) -> None:
         if table.runs:
             row = table.rows[-1]
-            texts = ("".join(text for text, gone in table.runs if keep or not gone) for keep in (True, False))
+            shown, unread = raised.rendered([(text, level) for text, _, level in table.runs])
+            table.asides += [Aside(AsideKind.RAISED, unread, row.number, table.at)] * bool(unread)
+            texts = "".join(shown), "".join(text for text, run in zip(shown, table.runs, strict=True) if not run[1])
             whole, left = (unguard("\n".join(filter(None, map(str.strip, text.split("\n"))))) for text in texts)
             row.cells[table.at] = whole
             if left != whole:
@@ -151,4 +154,5 @@ class _Parser(HTMLParser):
             kind = AsideKind.NOTE if "note" in marks else AsideKind.HIDDEN
             table.asides.append(Aside(kind, text, table.rows[-1].number, table.at))
         else:
-            table.runs.append((text, "struck" in marks))
+            level = next((_LEVELS[tag] for tag, _ in self.marks if tag in _LEVELS), "")
+            table.runs.append((text, "struck" in marks, level))

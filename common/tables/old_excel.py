@@ -10,7 +10,7 @@ import xlrd
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 from xlrd.compdoc import CompDoc, CompDocError
 
-from common.tables import archives, limits, number_formats, old_excel_drawings, symbols
+from common.tables import archives, limits, number_formats, old_excel_drawings, raised, symbols
 from common.tables.budget import Budget, metered
 from common.tables.controls import with_controls
 from common.tables.guards import unguard
@@ -35,6 +35,7 @@ _UNREADABLE = (
 # In nodes: a record, and a row up to the last that is formatted, which xlrd builds with all its blanks.
 _RECORD_COST, _ROW_COST, _BLANKS_A_NODE = 2, 10, 4
 _SHORT_SECTORS = 10_000
+_LEVELS = {1: raised.UP, 2: raised.DOWN}
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
@@ -95,7 +96,9 @@ def _rows(book: Any, sheet: Any, budget: Budget, asides: list[Aside]) -> Iterato
         texts, unstruck = [""] * width, {}
         for at, cell in enumerate(sheet.row_slice(index, 0, width)):
             if cell.value != "":
-                texts[at], left = _texts(book, cell, runs.get((index, at), []))
+                texts[at], left, unread = _texts(book, cell, runs.get((index, at), []))
+                if unread.text:
+                    asides.append(unread._replace(row=index + 1, column=at))
                 if left != texts[at]:
                     unstruck[at] = left
                 if not texts[at] and cell.value:
@@ -104,21 +107,24 @@ def _rows(book: Any, sheet: Any, budget: Budget, asides: list[Aside]) -> Iterato
         yield SheetRow(index + 1, texts, bool(info and info.hidden), unstruck or NOTHING)
 
 
-def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str]:
-    """As it is shown, and without what is struck through. `runs` are (start, font), after that of the cell's font."""
+def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str, Aside]:
+    """As it is shown, without what is struck through, and what is unread. `runs`: (start, font), after the cell's."""
     style = book.xf_list[cell.xf_index]
     code = book.format_map[style.format_key].format_str or number_formats.BUILT_IN.get(style.format_key, "General")
     if cell.ctype == xlrd.XL_CELL_TEXT:
         runs = [(0, style.font_index), *runs]
         ends = [*(start for start, _ in runs[1:]), None]
         parts = [(cell.value[start:end], book.font_list[font]) for (start, font), end in zip(runs, ends, strict=True)]
-        shown = [(symbols.shown(text, font.name), font.struck_out) for text, font in parts]
-        text, left = "".join([one for one, _ in shown]), "".join([one for one, is_struck in shown if not is_struck])
-        return number_formats.shown_text(unguard(text), code), number_formats.shown_text(unguard(left), code)
+        levels = [(symbols.shown(text, font.name), _LEVELS.get(font.escapement, "")) for text, font in parts]
+        shown, unread = raised.rendered(levels)
+        kept = [one for one, (_, font) in zip(shown, parts, strict=True) if not font.struck_out]
+        text, left = (number_formats.shown_text(unguard("".join(one)), code) for one in (shown, kept))
+        return text, left, Aside(AsideKind.RAISED, unread)
     if cell.ctype == xlrd.XL_CELL_BOOLEAN:
         text = number_formats.shown_text("TRUE" if cell.value else "FALSE", code)
     elif cell.ctype == xlrd.XL_CELL_ERROR:
         text = str(xlrd.error_text_from_code[cell.value])
     else:
         text = number_formats.shown_number(cell.value, code, MAC_EPOCH if book.datemode else WINDOWS_EPOCH)
-    return text, "" if book.font_list[style.font_index].struck_out else text
+    left = "" if book.font_list[style.font_index].struck_out else text
+    return text, left, Aside(AsideKind.FORMAT, code * number_formats.is_unread(code))

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import groupby
 from typing import Any
 
-from common.tables import archives, limits, number_formats, symbols
+from common.tables import archives, limits, number_formats, raised, symbols
 from common.tables.budget import Budget
 from common.tables.controls import UNREAD, Control, with_controls
 from common.tables.guards import unguard
@@ -27,6 +27,7 @@ _AROUND_DAY = re.compile(r"([^\dA-Za-z]*).*\d(?:日?\s*[（(]?[月火水木金�
 _BROKEN = "LibreOfficeのファイル（.ods）として開けません。パスワードを外して保存し直してください。"
 _BLANKS = {f"{TEXT}s": " ", f"{TEXT}tab": "\t", f"{TEXT}line-break": "\n"}
 _NODE_COST = 2  # against one of Excel
+_Run = tuple[str, bool, str]  # the text, whether it is struck through, its level
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
@@ -57,6 +58,7 @@ class _Reader:
         self.struck: set[str] = set()
         self.hidden: set[str] = set()
         self.fonts: dict[str, str] = {}  # of the styles with a symbol font
+        self.levels: dict[str, str] = {}  # of those that raise or lower
 
     def read(self, elements: Iterable[Any]) -> None:
         for table, within in groupby(elements, lambda one: archives.ancestor(one, f"{TABLE}table")):
@@ -92,6 +94,8 @@ class _Reader:
                 self.hidden.add(style.get(f"{STYLE}name"))
             if symbols.is_symbol_font(font := properties.get(f"{STYLE}font-name", "")):
                 self.fonts[style.get(f"{STYLE}name")] = font
+            if (lift := properties.get(f"{STYLE}text-position", "0"))[:1] != "0":
+                self.levels[style.get(f"{STYLE}name")] = raised.DOWN if lift.startswith(("sub", "-")) else raised.UP
 
     def _only_rows(self, elements: Iterable[Any]) -> Iterator[Any]:
         """Takes note of the others, which stand before the rows."""
@@ -145,7 +149,7 @@ class _Reader:
         at = 0
         for cell in row:
             times = _count(cell, "columns-repeated")
-            text, left = self._texts(cell) if len(cell) or cell.get(f"{OFFICE}date-value") else ("", "")
+            text, left = self._texts(cell, number, at) if len(cell) or cell.get(f"{OFFICE}date-value") else ("", "")
             if len(cell) > 1 or (len(cell) and cell[0].tag != f"{TEXT}p"):
                 self._floating(cell, number, at)
             if text:
@@ -161,29 +165,39 @@ class _Reader:
             at += times
         return cells, unstruck
 
-    def _texts(self, cell: Any) -> tuple[str, str]:
+    def _texts(self, cell: Any, row: int, column: int) -> tuple[str, str]:
         """As it is shown, and without what is struck through."""
         is_struck = cell.get(f"{TABLE}style-name") in self.struck
         font = self.fonts.get(cell.get(f"{TABLE}style-name"), "")
         lines = [self._runs(paragraph, is_struck, font, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
-        limits.check_text(sum(len(run) for line in lines for run, _ in line))
-        text = "\n".join("".join(run for run, _ in line) for line in lines)
+        limits.check_text(sum(len(run[0]) for line in lines for run in line))
+        for line in lines if self.levels else ():
+            texts, unread = raised.rendered([(run, level) for run, _, level in line])
+            line[:] = [(text, *run[1:]) for text, run in zip(texts, line, strict=True)]
+            self.asides += [Aside(AsideKind.RAISED, unread, row, column)] * bool(unread)
+        text = "\n".join("".join(run[0] for run in line) for line in lines)
         if day := cell.get(f"{OFFICE}date-value"):
             text = _date(text.strip(), datetime.fromisoformat(day))
             return text, "" if is_struck else text
-        left = "\n".join("".join(run for run, struck in line if not struck) for line in lines)
+        if (number := cell.get(f"{OFFICE}value")) and number != text:
+            text = number_formats.in_full(text, value := float(number))
+            if re.search(r"[\d千万]", text) and abs(value) >= 10 ** min(len(re.findall(r"\d", text)), 300):
+                self.asides.append(Aside(AsideKind.FORMAT, text, row, column))  # it has more digits than are shown
+            return unguard(text), "" if is_struck else unguard(text)
+        left = "\n".join("".join(run for run, struck, _ in line if not struck) for line in lines)
         return unguard(text), unguard(left)
 
-    def _runs(self, element: Any, is_struck: bool, font: str, runs: list[tuple[str, bool]]) -> list[tuple[str, bool]]:
+    def _runs(self, element: Any, is_struck: bool, font: str, runs: list[_Run]) -> list[_Run]:
         """`runs` with those of `element` added."""
         limits.check_text(len(runs))
         is_struck = is_struck or element.get(f"{TEXT}style-name") in self.struck
         blanks = _BLANKS.get(element.tag, "") * min(int(element.get(f"{TEXT}c", 1)), limits.MAX_COLUMNS)
         self.budget.spend("nodes", _NODE_COST + len(blanks))
         font = self.fonts.get(name, "") if (name := element.get(f"{TEXT}style-name")) else font
-        runs.append((blanks + (symbols.shown(element.text or "", font) if font else element.text or ""), is_struck))
+        text, level = element.text or "", self.levels.get(name, "")
+        runs.append((blanks + (symbols.shown(text, font) if font else text), is_struck, level))
         for child in element:
-            self._runs(child, is_struck, font, runs).append((symbols.shown(child.tail or "", font), is_struck))
+            self._runs(child, is_struck, font, runs).append((symbols.shown(child.tail or "", font), is_struck, level))
         return runs
 
 

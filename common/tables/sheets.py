@@ -45,6 +45,16 @@ class AsideKind(StrEnum):
     HIDDEN = "隠し文字"  # also a value that its number format hides
     DELETED = "変更履歴で削除された文字"
     RUBY = "ふりがな"
+    # The reader could not render these; the cell has their words or their value.
+    RAISED = "上付き・下付きの文字"
+    FIELD = "Wordのフィールド"
+    FORMAT = "表示形式"
+    FORMULA = "計算されていない数式"
+
+    @property
+    def is_unread(self) -> bool:
+        """Whether the text of its cell may be other than what a reader sees."""
+        return self in (AsideKind.RAISED, AsideKind.FIELD, AsideKind.FORMAT, AsideKind.FORMULA)
 
     @property
     def is_shown(self) -> bool:

@@ -105,7 +105,7 @@ class Styles:
         return re.sub(r"%(\d)", number, levels[depth].text, count=_DEPTHS)
 
 
-_INHERITED = ("vanish", "strike", "dstrike", "rFonts", "numId", "ilvl")
+_INHERITED = ("vanish", "strike", "dstrike", "rFonts", "vertAlign", "numId", "ilvl")
 
 
 def _value(parent: Any, tag: str) -> str:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from itertools import count
 from typing import Any, NamedTuple
 
-from common.tables import archives, symbols
+from common.tables import archives, raised, symbols, word_fields
 from common.tables.budget import Budget
 from common.tables.characters import GETA
 from common.tables.shapes import TableError
@@ -25,10 +25,8 @@ _W14 = "{http://schemas.microsoft.com/office/word/2010/wordml}"
 _NOTES = {"footnote": AsideKind.FOOTNOTE, "endnote": AsideKind.ENDNOTE, "comment": AsideKind.NOTE}
 _REFERENCES = {f"{W}{name}Reference": name for name in _NOTES}
 _MARGINS = {"header": AsideKind.HEADER, "footer": AsideKind.FOOTER}
-# 囲い文字 and the ruby of old documents are formulas: eq \o\ac(□,レ).
-_OVERSTRUCK = re.compile(r"\s*eq\s.*?\\o(?:\\a[cdlr])?\((?P<under>.*),(?P<over>[^,()]*)\)\s*", re.I | re.S)
 _GOES_ON = ("", "continue")
-_CIRCLE = "\u20dd"  # combines with the character before it
+_RAISED_BY = 6  # half points of a run's position, from which it is off the line
 
 
 @dataclass(slots=True)
@@ -175,19 +173,32 @@ def _with_boxes(paragraph: Paragraph) -> str:
     return paragraph.text + "".join(_with_boxes(inner) for box in paragraph.boxes for inner in paragraphs(box))
 
 
+@dataclass
+class _Field:
+    """`result`: where it begins among the runs, if the file has one."""
+
+    instruction: str = ""
+    result: int | None = None
+
+
 class _Line:
     """Gathers the runs of one paragraph."""
 
     def __init__(self, reader: _Reader, paragraph: Paragraph, style: dict[str, str]) -> None:
         self.reader, self.paragraph, self.style = reader, paragraph, style
-        self.runs: list[str] = []
-        self.unstruck: list[str] = []
+        self.runs: list[tuple[str, str, bool]] = []  # the text, its level, whether it is struck through
         self.omitted: dict[AsideKind, list[str]] = {}
-        self.formula: list[str] = []
+        self.fields: list[_Field] = []  # those that have begun
 
     def finish(self) -> None:
         found = self.paragraph
-        found.text, found.unstruck = "".join(self.runs), "".join(self.unstruck)
+        texts, unread = raised.rendered([(text, level) for text, level, _ in self.runs])
+        found.text = found.unstruck = "".join(texts)
+        if struck := {at for at, run in enumerate(self.runs) if run[2]}:
+            found.struck = "".join(text for at, text in enumerate(texts) if at in struck)
+            found.unstruck = "".join(text for at, text in enumerate(texts) if at not in struck)
+        if unread:
+            self.omitted[AsideKind.RAISED] = [unread]
         if self.omitted:
             found.asides += [Aside(kind, words) for kind, parts in self.omitted.items() if (words := "".join(parts))]
 
@@ -202,6 +213,10 @@ class _Line:
                 continue
             elif tag in _OMITTED:
                 self.omitted.setdefault(_OMITTED[tag], []).append(_words(child))
+            elif tag == f"{W}fldSimple":
+                simple = _Field(child.get(f"{W}instr", ""), len(self.runs) if len(child) else None)
+                self.read(child, font)
+                self._add(self._field(simple), font, "")
             elif (text := self._special(child)) is not None:
                 self._add(text, font, child.get(f"{W}font", ""))
             else:
@@ -221,11 +236,32 @@ class _Line:
             text = signs
             if GETA in signs:
                 self.omitted[AsideKind.SYMBOL] = [GETA]
-        self.runs.append(text)
-        if font and (is_on(font, "strike") or is_on(font, "dstrike")):
-            self.paragraph.struck += text
-        else:
-            self.unstruck.append(text)
+        if not font:
+            self.runs.append((text, "", False))
+            return
+        is_lifted = (lift := font.get("position", "")).isdecimal() and int(lift) >= _RAISED_BY
+        level = raised.UP if is_lifted else font.get("vertAlign", "")
+        self.runs.append((text, level, is_on(font, "strike") or is_on(font, "dstrike")))
+
+    def _field(self, ended: _Field) -> str:
+        """What it shows in place of its result, which is then taken back."""
+        result = None if ended.result is None else "".join(run[0] for run in self.runs[ended.result :])
+        text, is_understood = word_fields.shown(ended.instruction, result)
+        if not is_understood:
+            self.omitted.setdefault(AsideKind.FIELD, []).append(text or "（文字なし）")
+        if text is not None and ended.result is not None:
+            del self.runs[ended.result :]
+        return text or ""
+
+    def _field_mark(self, mark: Any) -> str:
+        kind = mark.get(f"{W}fldCharType")
+        if kind == "begin":
+            self.fields.append(_Field())
+        elif kind == "separate" and self.fields:
+            self.fields[-1].result = len(self.runs)
+        elif self.fields:
+            return self._field(self.fields.pop())
+        return _form_field(mark)
 
     def _special(self, element: Any) -> str | None:
         """The text of what is no plain text; None for what only wraps runs."""
@@ -239,11 +275,10 @@ class _Line:
         if tag == f"{W}sdt":
             return _control(element)
         if tag == f"{W}fldChar":
-            formula, self.formula = "".join(self.formula), []
-            return _form_field(element) or _overstruck(formula)
-        if tag == f"{W}instrText":
+            return self._field_mark(element)
+        if tag == f"{W}instrText" and self.fields:
             face = properties(element.getparent(), "rPr").get("rFonts", "")
-            self.formula.append(symbols.shown(text, face) if len(text := element.text or "") == 1 else text)
+            self.fields[-1].instruction += symbols.shown(text, face) if len(text := element.text or "") == 1 else text
         elif tag in _REFERENCES:
             note = self.reader.notes.pop((_REFERENCES[tag], element.get(f"{W}id")), None)
             self.paragraph.asides += [note] if note and note.text else []
@@ -275,13 +310,3 @@ def _form_field(mark: Any) -> str:
         state = properties(data, "ddList")
         return "".join(entries[int(state.get("result") or state.get("default") or 0) :][:1])
     return ""
-
-
-def _overstruck(formula: str) -> str:
-    found = _OVERSTRUCK.fullmatch(formula) if len(formula) < 300 else None
-    if found is None:
-        return ""
-    signs = {found["under"].strip(), found["over"].strip()}
-    if signs & set("□☐") and signs & set("レﾚ✓✔∨√×vV"):
-        return "☑"
-    return found["over"] + (_CIRCLE if found["under"].strip() in ("○", "〇", "◯") else "")

@@ -51,6 +51,8 @@ def marked(text: str) -> str:
     if len(text) > MAX_TEXT or not _ANY.search(text):
         return ""
     text = text.strip().replace("㊒", f"有{_CIRCLE}")
+    if _CIRCLE in text:  # a circled number chooses the words behind it
+        text = re.sub(rf"(?<![^\s・／/、])\d({_CIRCLE}?)[.．\s]+(?=[^\d\s])", r"\1", text)
     if _CIRCLE in text and len(words := re.split(r"[\s・／/、]+", text)) > 1:
         return " ".join(("■" if _CIRCLE in word else "□") + word.replace(_CIRCLE, "") for word in words)
     if len(_IN_BRACKETS.findall(text)) > 1:

@@ -8,8 +8,9 @@ from councils.models import AgendaItem, Meeting, MeetingStatus
 from history.facts import ChangedFact
 from organization.present_names import successor_names
 from records.models import Proposal
+from records.states import Status
 
-_LABELS = {"presenter": "説明担当課", "title": "件名"}
+_LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件"}
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
@@ -31,6 +32,8 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
             title = proposal.title if (proposal.pk, title) in titles else title
             presenter = present[proposal.pk] if (proposal.pk, presenter) in departments else presenter
         now = {"presenter": renamed(presenter)[:200], "title": title}
+        if proposal and proposal.status == Status.WITHDRAWN:
+            now = {"proposal": "取下げ（議題から削除します）"}
         found += [(item, name, value) for name, value in now.items() if value != getattr(item, name)]
     return found
 
@@ -38,6 +41,6 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
 def agenda_changes(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[ChangedFact]:
     """`outdated_fields`, to be shown."""
     return [
-        ChangedFact(f"議題「{item}」の{_LABELS[name]}", getattr(item, name), value)
+        ChangedFact(f"議題「{item}」の{_LABELS[name]}", "付議" if name == "proposal" else getattr(item, name), value)
         for item, name, value in outdated_fields(meeting, parts)
     ]

@@ -1,6 +1,5 @@
 """次第の入力らん."""
 
-import uuid
 from collections.abc import Sequence
 from typing import Any
 
@@ -12,7 +11,7 @@ from councils.agenda.agenda import Part
 from councils.agenda.lawful import ground_of, grounds_of
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
-from web.forms import area
+from web.forms import area, text_box, token_field
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [
@@ -43,13 +42,7 @@ class ItemForm(WardForm):
         label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・介護保険課"
     )
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
-    closed_ground = forms.CharField(
-        label="非公開の理由",
-        required=False,
-        widget=area(3),
-        validators=[reason_text],
-        help_text="非公開の場合は必須です。",
-    )
+    closed_ground = text_box("非公開の理由", required=False, help_text="非公開の場合は必須です。")
 
     @classmethod
     def of(cls, item: AgendaItem) -> dict[str, Any]:
@@ -92,12 +85,11 @@ class AddItemForm(ItemForm):
         required=False,
         help_text="種類が「条例改正」の場合に選択します。",
     )
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     field_order = ("block", "subject", "amendment", "title")
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
         amendments = Amendment.objects.filter(body=meeting.body_id)
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():

@@ -1,6 +1,5 @@
 """条例改正の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -9,12 +8,11 @@ from common.forms import WardForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.amendments.services import EDITABLE, texts_of
-from councils.meetings.forms.meetings import day_field
 from councils.models import Amendment, Body
-from web.forms import area
+from web.forms import StepForm, area, day_box, text_box, token_field
 
 
-class AmendmentForm(WardForm):
+class AmendmentForm(StepForm):
     """条例改正の編集: the paper's sections, and both texts, one provision a line."""
 
     ordinance = forms.CharField(
@@ -28,20 +26,19 @@ class AmendmentForm(WardForm):
     lead = forms.CharField(label="前文", required=False, widget=area(3), validators=[long_text])
     reason = forms.CharField(label="改正の理由", required=False, widget=area(4), validators=[long_text])
     content = forms.CharField(label="改正の内容", required=False, widget=area(4), validators=[long_text])
-    effective = forms.CharField(
-        label="施行期日（印刷する文言）", required=False, widget=area(2), validators=[long_text]
-    )
-    effective_on = day_field("施行日", required=False)
-    old = forms.CharField(
-        label="現行",
+    effective = text_box("施行期日（印刷する文言）", rows=2, required=False, validators=[long_text])
+    effective_on = day_box("施行日", required=False)
+    old = text_box(
+        "現行",
+        rows=10,
         required=False,
-        widget=area(10),
         validators=[long_text],
         help_text="条・項ごとに改行します。「付 則」も1行にします。",
     )
     new = forms.CharField(label="改正案", required=False, widget=area(10), validators=[long_text])
     shorten = forms.BooleanField(label="改正のない条・項を「［略］」にする", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
+    VALUES = EDITABLE
 
     @classmethod
     def of(cls, row: Amendment) -> dict[str, Any]:
@@ -53,33 +50,23 @@ class AmendmentForm(WardForm):
             "shorten": row.shortens,
         }
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data.copy()
-        return {"values": {name: given.pop(name) for name in EDITABLE}, **given}
-
 
 class CreateAmendmentForm(AmendmentForm):
     """条例改正の登録."""
 
     body = forms.ModelChoiceField(
-        label="報告・諮問する審議体", queryset=Body.objects.none(), empty_label="選択してください"
+        label="報告・諮問する審議体", queryset=Body.objects.all(), empty_label="選択してください"
     )
     lock = None  # type: ignore[assignment]
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     field_order = ("body",)
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["body"].queryset = Body.objects.all()
-        self.fields["token"].initial = uuid.uuid4
 
 
 class EnactForm(WardForm):
     """公布."""
 
-    enacted_on = day_field("公布日")
-    effective_on = day_field("施行日")
+    enacted_on = day_box("公布日")
+    effective_on = day_box("施行日")
 
 
 class CorrectEnactmentForm(EnactForm):
@@ -91,5 +78,5 @@ class CorrectEnactmentForm(EnactForm):
 class FileForm(WardForm):
     """個人情報保護委員会への届出."""
 
-    filed_on = day_field("届出日", help_text="個人情報の保護に関する法律第167条")
+    filed_on = day_box("届出日", help_text="個人情報の保護に関する法律第167条")
     filing_note = forms.CharField(label="届出の注記", required=False, widget=area(3), validators=[reason_text])

@@ -25,8 +25,7 @@ EDITABLE = (
 class NothingChanges(DomainError):
     """変わるところのない改正."""
 
-    def __init__(self) -> None:
-        super().__init__("現行と改正案が同じです。改正する条文を確認してください。")
+    default_message = "現行と改正案が同じです。改正する条文を確認してください。"
 
 
 @transaction.atomic
@@ -42,10 +41,8 @@ def create_amendment(
     if (there := sent_before(Amendment, token, {"body": body, "shortens": shorten, **values})) is not None:
         return there
     row = Amendment(body=body, token=token, source_note=source_note, shortens=shorten, **values)
-    row.full_clean()
     try:
-        with transaction.atomic():
-            row.save_as(actor, action="create_amendment")
+        row.store_as(actor, action="create_amendment")
     except IntegrityError:  # two clicks at the same moment
         return Amendment.objects.get(token=token)
     _compare(row, old, new, actor, "create_amendment")
@@ -63,7 +60,7 @@ def edit_amendment(
         setattr(row, name, values[name])
     row.shortens = shorten
     _compare(row, old, new, actor, "edit_amendment")
-    return _written(row, actor, "edit_amendment")
+    return row.store_as(actor, action="edit_amendment")
 
 
 @transaction.atomic
@@ -75,7 +72,7 @@ def enact_amendment(row: Amendment, *, enacted_on: date, effective_on: date, act
     row = locked(row, actor, "enact_amendment", ["body"])
     row.stage = AmendmentStage.ENACTED
     _set_days(row, enacted_on, effective_on)
-    return _written(row, actor, "enact_amendment")
+    return row.store_as(actor, action="enact_amendment")
 
 
 @transaction.atomic
@@ -83,8 +80,7 @@ def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, r
     """公布日・施行日の訂正, with the reason. Raises ReasonRequired, ValidationError."""
     row = locked(row, actor, "correct_enactment", ["body"])
     _set_days(row, enacted_on, effective_on)
-    row.full_clean()
-    return row.save_as(actor, action="correct_enactment", reason=reason)
+    return row.store_as(actor, action="correct_enactment", reason=reason)
 
 
 @transaction.atomic
@@ -94,8 +90,7 @@ def undo_enactment(row: Amendment, *, reason: str, actor: Actor) -> Amendment:
     draft = row.history.filter(stage=AmendmentStage.DRAFT).order_by("-history_id").first() or row
     row.stage, row.effective_on = AmendmentStage.DRAFT, draft.effective_on
     row.enacted_on, row.filed_on, row.filing_note = None, None, ""
-    row.full_clean()
-    return row.save_as(actor, action="undo_enactment", reason=reason)
+    return row.store_as(actor, action="undo_enactment", reason=reason)
 
 
 def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
@@ -112,8 +107,7 @@ def file_amendment(row: Amendment, *, filed_on: date, filing_note: str, actor: A
     row = locked(row, actor, "file_amendment", ["body"])
     if filed_on > timezone.localdate():
         raise ValidationError({"filed_on": "届出日は、本日以前の日にしてください。"})
-    row.filed_on, row.filing_note = filed_on, filing_note
-    return _written(row, actor, "file_amendment")
+    return row.store_as(actor, action="file_amendment", filed_on=filed_on, filing_note=filing_note)
 
 
 def texts_of(row: Amendment) -> tuple[str, str]:
@@ -134,10 +128,4 @@ def _compare(row: Amendment, old: str, new: str, actor: Actor, action: str) -> N
         one.save_as(actor, action=action)
     for position, (before, after) in enumerate(pairs):
         made = ComparedProvision(amendment=row, position=position, old_text=before, new_text=after)
-        made.full_clean()
-        made.save_as(actor, action=action)
-
-
-def _written(row: Amendment, actor: Actor, action: str) -> Amendment:
-    row.full_clean()
-    return row.save_as(actor, action=action)
+        made.store_as(actor, action=action)

@@ -103,6 +103,4 @@ def _load_follow_up(minutes: Minutes, item: Mapping[str, Any], ward: DemoWard, n
 
 
 def _write(row: Row) -> Row:
-    row.full_clean()
-    row.save_as(SYSTEM, action="load_demo")
-    return row
+    return row.store_as(SYSTEM, action="load_demo")

@@ -29,8 +29,7 @@ class DueBeforeMeeting(DomainError):
 class PassageNotSaid(DomainError):
     """発言にない箇所: the passage is quoted as it was said."""
 
-    def __init__(self) -> None:
-        super().__init__("「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。")
+    default_message = "「発言の箇所」が、発言の中にありません。発言のとおりに入力してください。"
 
 
 class ToldTooEarly(DomainError):
@@ -77,10 +76,8 @@ def create_followup(
         token=token,
         source_note=source_note,
     )
-    row.full_clean()
     try:
-        with transaction.atomic():
-            row.save_as(actor, action="create_followup")
+        row.store_as(actor, action="create_followup")
     except IntegrityError:  # two clicks at the same moment
         return FollowUp.objects.get(token=token)
     notifications.request_answer(row, actor)
@@ -105,7 +102,7 @@ def edit_followup(
     _check(row.meeting, row.utterance, passage, due_on)
     is_handed_over = department != row.department
     row.kind, row.task, row.passage, row.department, row.due_on = kind, task, passage, department, due_on
-    _written(row, actor, "edit_followup")
+    row.store_as(actor, action="edit_followup")
     if is_handed_over:
         notifications.request_answer(row, actor)
     return row
@@ -117,7 +114,7 @@ def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> F
     row = locked(row, actor, "answer_followup", _RELATED)
     row.check_lock(lock)
     row.answer, row.answered_on, row.status = answer, timezone.localdate(), FollowUpStatus.ANSWERED
-    return _written(row, actor, "answer_followup")
+    return row.store_as(actor, action="answer_followup")
 
 
 @transaction.atomic
@@ -126,7 +123,7 @@ def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowU
     row = locked(row, actor, "undo_followup_answer", _RELATED)
     row.answer, row.answered_on, row.status = "", None, FollowUpStatus.OPEN
     row.lock += 1
-    _written(row, actor, "undo_followup_answer", reason)
+    row.store_as(actor, action="undo_followup_answer", reason=reason)
     notifications.request_answer(row, actor)
     return row
 
@@ -137,16 +134,14 @@ def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowU
     row = locked(row, actor, "report_followup", _RELATED)
     if meeting.held_on <= row.meeting.held_on:
         raise ToldTooEarly(row)
-    row.reported_at, row.status = meeting, FollowUpStatus.REPORTED
-    return _written(row, actor, "report_followup")
+    return row.store_as(actor, action="report_followup", reported_at=meeting, status=FollowUpStatus.REPORTED)
 
 
 @transaction.atomic
 def drop_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """対応しない, with the reason."""
     row = locked(row, actor, "drop_followup", _RELATED)
-    row.drop_reason, row.status = reason, FollowUpStatus.DROPPED
-    return _written(row, actor, "drop_followup", reason)
+    return row.store_as(actor, action="drop_followup", reason=reason, drop_reason=reason, status=FollowUpStatus.DROPPED)
 
 
 @transaction.atomic
@@ -155,7 +150,7 @@ def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     row = locked(row, actor, "reopen_followup", _RELATED)
     row.reported_at, row.drop_reason = None, ""
     row.status = FollowUpStatus.ANSWERED if row.answer else FollowUpStatus.OPEN
-    _written(row, actor, "reopen_followup", reason)
+    row.store_as(actor, action="reopen_followup", reason=reason)
     if not row.answer:
         notifications.request_answer(row, actor)
     return row
@@ -171,8 +166,3 @@ def _check(meeting: Meeting, utterance: Utterance | None, passage: str, due_on: 
 def _one_way(text: str) -> str:
     """The text with the line ends of one system; a browser sends those of another."""
     return "\n".join(text.splitlines())
-
-
-def _written(row: FollowUp, actor: Actor, action: str, reason: str = "") -> FollowUp:
-    row.full_clean()
-    return row.save_as(actor, action=action, reason=reason)

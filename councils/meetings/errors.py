@@ -22,5 +22,4 @@ class NoBodyRule(DomainError):
 class TermNeeded(DomainError):
     """期なし: the numbers of this body count within its 期."""
 
-    def __init__(self) -> None:
-        super().__init__("この審議体は期ごとに数えます。期を選択してください。")
+    default_message = "この審議体は期ごとに数えます。期を選択してください。"

@@ -4,6 +4,7 @@ import re
 from datetime import date
 from typing import Any, NamedTuple
 
+from common.plausibility.kinds import Kind
 from common.text import name_key
 from common.values import Read, dates
 from councils.members.naming import body_named, joined_name
@@ -14,8 +15,12 @@ UNKNOWN = "不明"  # what the list of members exports for an empty value
 MOST_TERMS = 999
 Period = tuple[date | None, date | None]
 
-_NAME = re.compile(
-    r"(?P<mark>[◎○〇]?)\s*(?P<name>.*?)\s*(?:[（(](?P<distinction>[^（）()]{1,2})[）)])?(?:\s*委員)?", re.S
+_NAME = re.compile(r"(?P<mark>[◎○〇]?)\s*(?P<name>.*?)\s*(?:[（(](?P<distinction>[^（）()]{1,2})[）)])?", re.S)
+# A post before or behind the name; joined to it, not where it ends another word (町会長, 元会長).
+_POST = r"副?(?:会長|委員長)|委員"
+_POSTED = re.compile(
+    rf"\A(?P<before>{_POST})[\s：:]+|(?<=..)(?:[\s・／/]*[（(]\s*|[\s・／/]+|(?<![町部協議治合究員副元前会生童育査]))"
+    rf"(?P<behind>{_POST})\s*[）)]?\Z|(?<=..)(?:\s+氏|\s*様)\Z"
 )
 _OFFICE = re.compile(r"([^（）()]+)(?:[（(](.*)[）)])?")
 OFFICES = {"会長": Office.CHAIR, "委員長": Office.CHAIR, "副会長": Office.VICE_CHAIR, "副委員長": Office.VICE_CHAIR}
@@ -35,15 +40,18 @@ class PrintedName(NamedTuple):
     mark: str
     name: str
     distinction: str
+    post: str = ""
 
 
 def read_name(value: Any) -> PrintedName:
     """The parts of a name's cell."""
     text = plain(value)
-    found = _NAME.fullmatch(text)
+    post = _POSTED.search(text)
+    found = _NAME.fullmatch(_POSTED.sub("", text, count=1))
     if found is None or not found["name"]:
         return PrintedName("", text, "")
-    return PrintedName(found["mark"], joined_name(found["name"]), found["distinction"] or "")
+    word = (post["before"] or post["behind"] or "") if post else ""
+    return PrintedName(found["mark"], joined_name(found["name"]), found["distinction"] or "", word)
 
 
 def known_text(value: Any) -> str:
@@ -72,8 +80,10 @@ class KnownText(Name):
 class MemberName(KnownText):
     """氏名."""
 
+    kind = Kind.PERSON
+
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
-        """The name without its mark and distinction."""
+        """The name without its mark, distinction and post."""
         return read_name(value).name
 
 

@@ -29,11 +29,12 @@ from councils.members.services.rosters import RosterRow, write_roster
 from councils.models import Appointment, Attendance, Body, Member, MemberCategory, Office, OfficeHolding, Term
 from councils.models.categories import categories, category_names
 from councils.models.members import overlap
-from exchange import registers
+from exchange import doubts, registers
 from exchange.cells import Day, plain
 from exchange.columns import Column
 from exchange.drafts import Draft, Fault, Outcome, Remark
 from exchange.lives import ACTION, Faults
+from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
@@ -81,6 +82,7 @@ class MemberResource(RegisterResource):
 
     def open_book(self, dataset: Dataset) -> None:
         """All bodies and rosters: a municipality has some hundreds of appointments."""
+        self.has_chair_mark = "氏名" in dataset.headers and any("◎" in str(name) for name in dataset["氏名"])
         self.bodies = self.fields["body"].widget.bodies = list(Body.objects.all())
         for body in self.bodies if self.locking else ():
             lock_members(body.pk)
@@ -169,14 +171,23 @@ class MemberResource(RegisterResource):
             values["name"] = f"{values['name']}\u3000{given}"
         if printed.distinction and not values.get("distinction") and not given.startswith(printed.distinction):
             values["distinction"] = printed.distinction
+            if draft.is_new and len(printed.distinction) > 1 and printed.distinction not in values["name"]:
+                words = f"「（{printed.distinction}）」を同姓の区別と読みました。注記であれば、氏名を修正してください。"
+                draft.questions.append(Question("氏名", words, is_risky=True))
         if draft.standing is not None and name_key(values["name"]) == name_key(draft.standing.member.surname):
             values["name"] = draft.state["name"]  # a surname alone takes no given name away
         word = "".join(values.get("category", "").split())
         if word in (*OFFICES, "委員"):
             del values["category"]
+        word = word if word in OFFICES else printed.post
         if (office := OFFICES.get(word) or _MARKS.get(printed.mark)) and not values.get("offices"):
             values["offices"] = (Holding(office.value),)
-            draft.remarks.append(Remark("役職", f"「{printed.mark or word}」を{office.label}として読みました。"))
+            words = f"「{word if word in OFFICES else printed.mark}」を{office.label}として読みました。"
+            is_guess = word not in OFFICES and not self.has_chair_mark  # alone, ○ may as well mark the chair
+            draft.remarks.append(Remark("役職", words, is_guess=is_guess))
+        elif (office := OFFICES.get(printed.post)) and office not in [held.office for held in values["offices"]]:
+            words = f"氏名にある「{printed.post}」と異なります。役職の列の値でよいか確認してください。"
+            draft.questions.append(Question("役職", words, is_risky=True))
 
     def _settle_place(self, draft: Draft) -> None:
         values = draft.values
@@ -312,6 +323,12 @@ class MemberResource(RegisterResource):
             draft.faults += _office_faults(row, officers[member.body_id])
             if not draft.faults:
                 enter(row.seat, row.offices)
+
+    def twins_asked(self) -> doubts.Asked:
+        """Names that are nearly those of the body's members, past or present, and categories likewise."""
+        known = [(pk, _state(seat, {})["name"]) for pk, seats in self.by_body.items() for seat in seats]
+        yield from doubts.of_twins_within("body", self.drafts, self.fields["name"], known, name_key)
+        yield from doubts.of_twins(self.drafts, self.fields["category"], self.names.values())
 
     def _name_faults(self, seat: Appointment, namesakes: list[Appointment]) -> list[Fault]:
         member = seat.member

@@ -3,8 +3,8 @@
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from councils.models.bodies import Body
 from history.locking import CountedSaves
@@ -18,7 +18,7 @@ class AmendmentStage(models.TextChoices):
     ENACTED = "enacted", "公布済"
 
 
-class Amendment(CountedSaves, TrackedModel):
+class Amendment(CountedSaves, TrackedModel, HasPage):
     """条例改正: reason, content and 施行期日 of an amendment, told to a body before or after the fact."""
 
     STATUS_PATH = "stage"  # where the state stands that the permission table's grants name
@@ -66,10 +66,6 @@ class Amendment(CountedSaves, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
-
-    def get_absolute_url(self) -> str:
-        """Its own page."""
-        return reverse("view_amendment", args=[self.pk])
 
 
 class ComparedProvision(TrackedModel):

@@ -1,14 +1,14 @@
 """審議体: the bodies that are consulted or told, and what the ward has laid down about each, by date."""
 
 from datetime import date
-from typing import Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
 from common.wareki import format_date
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class BodyKind(models.TextChoices):
@@ -68,14 +68,6 @@ class Body(TrackedModel):
         return self.name
 
 
-class BodyRuleQuerySet(TrackedQuerySet):
-    """Reads of the rules."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the rules in force on `day`; at most one of each body while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
-
-
 class BodyRule(TrackedModel):
     """審議体の定め: numbering, quorum and vocabulary of one body, in force for a period."""
 
@@ -90,18 +82,14 @@ class BodyRule(TrackedModel):
     report_word = models.CharField("報告を受けるときの用語", max_length=20, default="了承")
     basis = models.CharField("根拠", max_length=300, blank=True)
 
-    objects = BodyRuleQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "審議体の定め"
         verbose_name_plural = "審議体の定め"
         ordering = ["body", F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="bodyrule_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("bodyrule"),
             models.UniqueConstraint(
                 name="bodyrule_one_per_start",
                 fields=["body", "valid_from"],
@@ -121,9 +109,7 @@ class BodyRule(TrackedModel):
 
     def clean(self) -> None:
         """Periods of one body must not overlap (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if BodyRule.objects.filter(later, earlier, body=self.body_id).exclude(pk=self.pk).exists():
+        if BodyRule.objects.overlapping(self).filter(body=self.body_id).exists():
             raise ValidationError({"valid_from": "他の定めと、適用する期間が重なっています。"})
 
 

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
@@ -44,7 +44,7 @@ _LOOKS = {
 }
 
 
-class FollowUp(CountedSaves, DepartmentScoped, TrackedModel):
+class FollowUp(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """要対応事項: who owes an answer until when, the answer, and the meeting that was told."""
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="follow_ups", verbose_name="提起された会議")
@@ -103,10 +103,6 @@ class FollowUp(CountedSaves, DepartmentScoped, TrackedModel):
     def shown_state(self) -> ShownState:
         """The state as pages show it."""
         return ShownState(_LOOKS[FollowUpStatus(self.status)], self.get_status_display())
-
-    def get_absolute_url(self) -> str:
-        """Its own page."""
-        return reverse("view_followup", args=[self.pk])
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

@@ -5,10 +5,10 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common import fiscal_year
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Office
@@ -52,7 +52,7 @@ class MeetingQuerySet(TrackedQuerySet):
         return self.exclude(status=MeetingStatus.CANCELLED)
 
 
-class Meeting(CountedSaves, TrackedModel):
+class Meeting(CountedSaves, TrackedModel, HasPage):
     """会議: 第7期第7回 (練馬区), 平成27年度第8回 (新宿区), or numbered on and on."""
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="審議体")
@@ -119,10 +119,6 @@ class Meeting(CountedSaves, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.numbering}{self.body.short_name}"
-
-    def get_absolute_url(self) -> str:
-        """The meeting's own page."""
-        return reverse("view_meeting", args=[self.pk])
 
     @property
     def shown_state(self) -> ShownState:

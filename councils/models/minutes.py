@@ -2,9 +2,9 @@
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
@@ -24,7 +24,7 @@ class MinutesStatus(models.TextChoices):
     PUBLISHED = "published", "公開"
 
 
-class Minutes(CountedSaves, TrackedModel):
+class Minutes(CountedSaves, TrackedModel, HasPage):
     """会議要録: 日時, 場所, 出席者, 傍聴人, 議事 as printed, and the utterances.
 
     The five headings are filled from the meeting when the 要録 is begun, and then are texts of their own: what is
@@ -68,10 +68,6 @@ class Minutes(CountedSaves, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
-
-    def get_absolute_url(self) -> str:
-        """The 要録's own page."""
-        return reverse("view_minutes", args=[self.pk])
 
     @property
     def is_being_corrected(self) -> bool:

@@ -23,8 +23,7 @@ KIND = "council-packet"
 class PaperGone(DomainError):
     """取りやめた資料: between the order and the work, somebody took it off the meeting."""
 
-    def __init__(self) -> None:
-        super().__init__("配布する資料は、既に削除されています。")
+    default_message = "配布する資料は、既に削除されています。"
 
 
 def register_work() -> None:

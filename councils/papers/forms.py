@@ -1,6 +1,5 @@
 """会議資料の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -14,7 +13,7 @@ from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from files.services import content_of
 from incidents.models import Statement, StatementKind
-from web.forms import area
+from web.forms import text_box, token_field
 
 _NUMBER = {"class": "num-in", "inputmode": "numeric"}
 
@@ -38,13 +37,11 @@ class PaperForm(WardForm):
     )
     title = forms.CharField(label="標題", max_length=300)
     dated = forms.CharField(label="日付", required=False, max_length=60, help_text="例：平成25年1月17日")
-    senders = forms.CharField(
-        label="報告担当課", required=False, widget=area(2), validators=[text_up_to(400)], help_text="連名は1行に1課"
-    )
-    text = forms.CharField(
-        label="本文",
+    senders = text_box("報告担当課", rows=2, required=False, validators=[text_up_to(400)], help_text="連名は1行に1課")
+    text = text_box(
+        "本文",
+        rows=20,
         required=False,
-        widget=area(20),
         validators=[text_up_to(MAX_FREE_PAPER)],
         help_text="１ 見出し、（１）項目、・箇条、【　】のまとまり。Wordから貼り付けられます。",
     )
@@ -119,11 +116,10 @@ class AddPaperForm(WardForm):
         help_text="PDFがない場合は、つぎの画面で本文を入力します。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
         self.fields["item"].queryset = meeting.items.filter(is_removed=False)
         today = timezone.localdate()
         audits = AuditPaper.objects.as_of(today).filter(file__isnull=False).select_related("file")

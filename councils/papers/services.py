@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from councils.agenda import agenda
 from councils.keeping import PAPERS
+from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers.packet_contents import contents_digest
 from councils.papers.readiness import distribution_obstacles, outdated_contents
@@ -19,6 +20,7 @@ from files.models import StoredFile
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from printing.binding import pages_of
 from records.models import Paper
 
@@ -61,8 +63,7 @@ def add_paper(
     `content`: a PDF from elsewhere, kept with the paper or not at all. Raises FileRefused, and ValidationError for a
     資料番号 that the meeting has already.
     """
-    meeting = _held(item.meeting)
-    rules.require(actor, "add_meeting_paper", meeting)
+    meeting = locked_meeting(item.meeting, actor, "add_meeting_paper")
     if token and (there := MeetingPaper.objects.filter(token=token, meeting=meeting).first()):
         return there
     row = MeetingPaper(
@@ -81,15 +82,13 @@ def add_paper(
         on_desk=on_desk,
         is_ready=is_ready,
     )
-    row.full_clean()
-    return row.save_as(actor, action="add_meeting_paper")
+    return row.store_as(actor, action="add_meeting_paper")
 
 
 @transaction.atomic
 def number_file_papers(meeting: Meeting, *, actor: Actor) -> list[MeetingPaper]:
     """案件の資料の付番: every paper of a file on the agenda that has no 資料番号 yet, in the order of submission."""
-    meeting = _held(meeting)
-    rules.require(actor, "number_file_papers", meeting)
+    meeting = locked_meeting(meeting, actor, "number_file_papers")
     numbered = set(meeting.papers.filter(is_removed=False).values_list("paper", flat=True))
     items = meeting.items.filter(is_removed=False, proposal__isnull=False).select_related("proposal", "meeting")
     found = []
@@ -122,9 +121,8 @@ def edit_paper(
 
     Raises StaleEdit, PaperOfFile (words or a PDF for a file's paper), FileRefused, ValidationError (a number twice).
     """
-    _held(row.meeting)
-    row = MeetingPaper.objects.select_for_update(of=("self",)).select_related("meeting", "item").get(pk=row.pk)
-    rules.require(actor, "edit_meeting_paper", row)
+    lock_meeting(row.meeting)
+    row = locked(row, actor, "edit_meeting_paper", ["meeting", "item"])
     row.check_lock(lock)
     if row.paper_id and (text or content is not None):
         raise PaperOfFile(row)
@@ -159,8 +157,7 @@ def attach(
     rules.require(actor, "attach_to_paper", row)
     stored = _stored(file_name, content, actor)
     attachment = MeetingAttachment(paper=row, name=name, file=stored, same_as=same_as, position=row.attachments.count())
-    attachment.full_clean()
-    return attachment.save_as(actor, action="attach_to_paper")
+    return attachment.store_as(actor, action="attach_to_paper")
 
 
 @transaction.atomic
@@ -200,8 +197,7 @@ def distribute(
         note=note,
         source_digest="" if paper else source_digest or contents_digest(meeting),
     )
-    row.full_clean()
-    return row.save_as(actor, action="distribute_papers")
+    return row.store_as(actor, action="distribute_papers")
 
 
 def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -> None:
@@ -209,11 +205,6 @@ def require_distributable(meeting: Meeting, paper: MeetingPaper | None = None) -
     parts = agenda.read(meeting)
     if remarks := [*outdated_contents(meeting, parts, paper), *distribution_obstacles(meeting, parts, paper)]:
         raise NotDistributable([f"{remark.words.removesuffix('。')}。" for remark in remarks])
-
-
-def _held(meeting: Meeting) -> Meeting:
-    """The meeting, held until the end of the transaction: of two who give the same 資料番号, the second is told."""
-    return Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
 
 
 def _stored(name: str, content: bytes | None, actor: Actor) -> StoredFile | None:

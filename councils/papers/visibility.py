@@ -10,11 +10,10 @@ from records.models import Proposal
 
 
 class BackInDepartment(DomainError):
-    def __init__(self) -> None:
-        super().__init__(
-            "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
-            "会議で配布した資料は、審議会事務局にお問い合わせください。"
-        )
+    default_message = (
+        "所管課が修正中の案件、または取り下げられた案件を含むため、印刷できません。"
+        "会議で配布した資料は、審議会事務局にお問い合わせください。"
+    )
 
 
 def require_visible(proposals: QuerySet[Proposal], user: User) -> None:

@@ -11,7 +11,6 @@ from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import check_report
 from disclosures.appeals.rules import NOTICES, results_allowed
 from disclosures.appeals.services.parties import Person
-from disclosures.cases.forms.parts import day_box, text_box
 from disclosures.cases.holders import Holders, Organ
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
@@ -28,7 +27,7 @@ from disclosures.models import (
 )
 from files.errors import FileRefused
 from organization.municipality import organ_name
-from web.forms import CaseForm
+from web.forms import CaseForm, day_box, text_box
 
 _OTHER = "other"
 

@@ -16,6 +16,7 @@ from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_afte
 from disclosures.appeals.notices import owed, wait_of
 from disclosures.appeals.proceedings import lateness, omissions, pending
 from disclosures.appeals.reports import read_report
+from disclosures.appeals.review_board import ReviewBoardMixin
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, reversals
 from disclosures.cases.forms.parts import RemovalForm
@@ -93,7 +94,7 @@ def _party(party: AppealParty, *, reads: bool) -> ShownParty:
     return ShownParty(party, name, [(NOTICES[field], getattr(party, field)) for field in owed(party)])
 
 
-class FileAppealView(RowFormView):
+class FileAppealView(ReviewBoardMixin, RowFormView):
     form_class = forms.FileAppealForm
     form_takes = {"about": "object"}
     service = course.file_appeal
@@ -102,13 +103,13 @@ class FileAppealView(RowFormView):
 
     def perform(self, form: Any) -> Any:
         """A late appeal is received all the same: only a ruling dismisses it."""
-        appeal = super().perform(form)
+        appeal = cast(Appeal, super().perform(form))
         if late := lateness(appeal):
             messages.warning(self.request, late)
         return appeal
 
 
-class FileInactionAppealView(RequestFormView):
+class FileInactionAppealView(ReviewBoardMixin, RequestFormView):
     form_class = forms.FileInactionAppealForm
     form_takes = {"about": "object"}
     service = course.file_inaction_appeal

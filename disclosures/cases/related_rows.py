@@ -16,6 +16,8 @@ RELATIONS = {
     "appeals": ["outcome"],
     "corrections": [],
     "documents": [],
+    "executions": [],
+    "handovers": ["execution"],
     "letters": [],
     "outcomes": [],
     "proofs": ["kind"],

@@ -9,6 +9,7 @@ from datetime import date
 from django.db.models import Case, DateField, Exists, F, Model, OuterRef, Q, When
 
 from disclosures.cases import related_rows
+from disclosures.deadlines.terms import Deadline
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, Letter, LetterKind, Outcome, OutcomeKind, RequestStatus
 from dispatches.models import Dispatch, Status
@@ -46,15 +47,32 @@ def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> l
     return found
 
 
+def _was_posted() -> Exists:
+    """Whether a letter of the outer query's outcome has left, even if it came back and was cancelled."""
+    posted = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row=OuterRef("pk"))
+    letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
+    return Exists(letters.filter(Exists(posted.exclude(Q(sent_on=None) | Q(status=Status.CANCELLED), returns=[]))))
+
+
+def open_part_by(case: DisclosureRequest, deadline: Deadline) -> date | None:
+    """Under 84条, the day for the first part until a decision has left.
+
+    Where the notice was given a day without a word about its sending, any result counts from its registration.
+    """
+    if deadline.part_by is None or not case.pk:
+        return deadline.part_by
+    outcomes = case.outcomes.standing()
+    if case.is_notice_unsent is not None:
+        outcomes = outcomes.filter(Q(notified_on__isnull=False) | Q(_was_posted()))
+    return None if outcomes.exists() else deadline.part_by
+
+
 def deadline_runs() -> Q:
     """The requests that are open, or have a decision that never left.
 
     One that came back had left in time, and a further decision has no deadline.
     """
-    posted = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row=OuterRef("pk")).exclude(status=Status.CANCELLED)
-    letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
-    letters = letters.filter(Exists(posted.exclude(sent_on=None, returns=[])))
-    unsent = Outcome.objects.standing().filter(~Exists(letters), case=OuterRef("pk"), notified_on=None, earlier=None)
+    unsent = Outcome.objects.standing().filter(~_was_posted(), case=OuterRef("pk"), notified_on=None, earlier=None)
     is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None, death_known_on=None)
     revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
     is_open = Q(~Exists(revised), status=RequestStatus.OPEN)

@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.countdown import Countdown
 from common.wareki import format_date
 from disclosures.cases import related_rows
+from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import RowFormView
 from disclosures.deadlines.forms.terms import (
@@ -20,14 +21,13 @@ from disclosures.deadlines.forms.terms import (
     RescheduleForm,
     SettleCorrectionForm,
 )
-from disclosures.deadlines.notices import is_running
+from disclosures.deadlines.notices import is_running, open_part_by
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services import corrections, extending, notices
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
-from disclosures.deadlines.terms import WrongExtensionDays
+from disclosures.deadlines.terms import Deadline, WrongExtensionDays
 from disclosures.models import DisclosureRequest, OutcomeKind
 from organization import rules
-from web.forms import ReasonForm
 
 
 def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
@@ -41,16 +41,20 @@ def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, A
         return OfficeDays(policy.closed_days).countdown(day, today) if runs and day else None
 
     if case.erased_on is None and rules.may(request.user, "view_request_outcome"):
-        deadline = replace(deadline, notes=[*_sending_notes(case, deadline.day, runs=runs), *deadline.notes])
-    return {"deadline": deadline, "days_left": left(deadline.day), "part_left": left(deadline.part_by)}
+        deadline = replace(deadline, notes=[*_sending_notes(case, deadline, runs=runs), *deadline.notes])
+    part_left = left(open_part_by(case, deadline))
+    return {"deadline": deadline, "days_left": left(deadline.day), "part_left": part_left}
 
 
-def _sending_notes(case: DisclosureRequest, last: date | None, *, runs: bool) -> Iterator[str]:
+def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -> Iterator[str]:
     if case.is_notice_unsent:
         yield f"{'延長' if case.extended_on else '期限の特例'}の通知が未送付のため、期限は延びていません。"
     if any(row.is_notice_unsent for row in related_rows.standing(case, "corrections")):
         yield "通知が未送付の補正では、期間は止まりません。"
-    for row in related_rows.standing(case, "outcomes"):
+    outcomes = related_rows.standing(case, "outcomes")
+    first_told = min((row.notified_on for row in outcomes if row.notified_on), default=None)
+    for row in outcomes:
+        last = deadline.part_by if deadline.part_by and row.notified_on == first_told else deadline.day
         if last and row.decided_on <= last < (row.notified_on or last):
             yield f"期限後の通知です（{format_date(row.notified_on)}）。"
         elif runs and row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN:
@@ -104,7 +108,7 @@ class SettleRequestCorrectionView(RowFormView):
 
 
 class TakeBackRequestCorrectionView(RowFormView):
-    form_class = ReasonForm
+    form_class, form_takes = RemoveActForm, {"is_unsent": "object.is_notice_unsent"}
     service = corrections.take_back_request_correction
     heading = "補正の取消し"
     submit_label = "取消しを確定"
@@ -136,7 +140,7 @@ class NotifyMassView(RequestFormView):
 
 
 class TakeBackExtensionView(RequestFormView):
-    form_class = ReasonForm
+    form_class, form_takes = RemoveActForm, {"is_unsent": "object.is_notice_unsent"}
     service = extending.take_back_extension
     heading = "延長・期限の特例の取消し"
     submit_label = "取消しを確定"

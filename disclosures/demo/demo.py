@@ -36,5 +36,4 @@ def read(name: str) -> dict[str, Any]:
 def _write(model: Any, items: list[dict[str, Any]]) -> None:
     for item in items:
         row = model(**item | {name: date.fromisoformat(item[name]) for name in _DAYS if item.get(name)})
-        row.full_clean()
-        row.save_as(SYSTEM, action="load_demo")
+        row.store_as(SYSTEM, action="load_demo")

@@ -149,5 +149,4 @@ def _write(model: Any, case: DisclosureRequest, values: Mapping[str, Any], seale
     days = {name: date.fromisoformat(value) for name, value in values.items() if name.endswith("_on")}
     row = model(case=case, **{name: value for name, value in (values | days).items() if name not in sealed})
     row.seal(**{name: values[name] for name in sealed})
-    row.full_clean()
-    return row.save_as(SYSTEM, action=ACTION)
+    return row.store_as(SYSTEM, action=ACTION)

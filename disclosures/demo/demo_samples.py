@@ -25,9 +25,9 @@ from disclosures.models import (
     SeenProof,
     TermPolicy,
 )
-from disclosures.models.dated import in_force
 from history import bulk
 from history.casekeys import CaseKey
+from history.periods import in_force
 from history.writing import SYSTEM
 
 ACTION = "load_demo"

@@ -6,10 +6,11 @@ from typing import NamedTuple
 from django.urls import reverse
 
 from disclosures.cases.steps.progress import Progress
-from disclosures.decisions.outcomes import words_of
+from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
 from disclosures.kinds import RequestKind
-from disclosures.models import ENDINGS, Letter, Outcome, OutcomeKind, Referral
+from disclosures.models import ENDINGS, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
+from dispatches.models import UNDELIVERED
 
 
 class Bend(NamedTuple):
@@ -29,14 +30,26 @@ def _may_extend(now: Progress) -> bool:
     return not _is_extended(now) and now.today <= (now.case.due_on or now.today)
 
 
+def _is_undecided(now: Progress) -> bool:
+    return now.is_open and (not is_decided_in_full(now.case) or now.outcomes[-1].kind == OutcomeKind.REVOKED)
+
+
 def _answers(now: Progress) -> list[Referral]:
     decided = {one.referral_id for one in now.rows("documents") if one.outcome_id}
     return [one for one in now.rows("referrals") if one.answered_on and one.pk not in decided]
 
 
+def _left(now: Progress) -> list[Letter]:
+    return [one for one in now.letters if one.sent_on or one.stage == UNDELIVERED]
+
+
 def _unused(now: Progress) -> list[Outcome]:
+    if not now.outcomes or now.case.lapsed_on:
+        return []
     used = {*now.case.executions.standing().values_list("outcome", flat=True), *(one.outcome_id for one in now.appeals)}
-    return [one for one in now.outcomes if one.pk not in used and now.case.lapsed_on is None]
+    used |= {one.outcome_id for one in _left(now) if one.kind in (LetterKind.DECISION, LetterKind.TRANSFER)}
+    is_free = under_revision(now.case) is None
+    return [one for one in now.outcomes if one.pk not in used and (is_free or one.kind == OutcomeKind.REVOKED)]
 
 
 def _untold(now: Progress) -> list[Outcome]:
@@ -62,39 +75,50 @@ BENDS = (
     Bend("return_referral", "所管課の回答が不十分である", "回答の差戻し", _answers),
     Bend("decide_request", "移送や却下をする、通知書を別に作成する", "決定のみの登録"),
     Bend("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _untold),
-    Bend("withdraw_request", "請求者が請求を取り下げた", "取下げ"),
+    Bend("withdraw_request", "請求者が請求を取り下げた", "取下げ", lambda now: not under_revision(now.case)),
+    Bend("remove_outcome", "通知する前に、取下げ、延長または決定の修正が必要になった", "未送付の決定の取消し",
+         lambda now: [one for one in _unused(now) if one in _untold(now)]),
+    Bend("look_at_requester", "請求者が転居した、氏名や住所を誤って入力した", "請求者の氏名・住所の編集",
+         lambda now: "edit_requester" in now.may),
     Bend("report_authority_loss", "代理人が資格を失った", "資格喪失の届出", lambda now: may_lose_authority(now.case)),
     Bend("record_death", "本人が死亡した", "本人の死亡の登録", lambda now: not now.case.lapsed_on),
+    Bend("revoke_death", "死亡を誤って登録した", "死亡の登録の取消し", lambda now: bool(now.case.death_known_on)),
     Bend("revise_outcome", "通知した決定を改める、文書が後から見つかった", "決定の見直し", _revisable),
     Bend("abandon_revision", "決定の見直しが不要になった", "見直しの取りやめ",
          lambda now: [one for one in now.outcomes if one.awaits]),
-    Bend("view_letter", "送付した書類が戻ってきた", "返戻の登録",
+    Bend("issue_letter", "送付した書類が戻ってきた", "返戻の登録",
          lambda now: [one for one in now.letters if one.sent_on]),
-    Bend("strike_out_request", "同じ請求を二重に入力した", "受付の取消し"),
+    Bend("strike_out_request", "同じ請求を二重に入力した", "受付の取消し",
+         lambda now: not (_left(now) or now.appeals or any(one.notified_on for one in now.outcomes))),
     Bend("correct_request_day", "請求のあった日を誤って入力した", "請求のあった日の訂正"),
     Bend("edit_request", "受付の内容を誤って入力した", "受付票の編集"),
-    Bend("remove_outcome", "決定や取下げを誤って登録した", "登録の取消し", _unused),
+    Bend("remove_outcome", "決定や取下げを誤って登録した", "登録の取消し",
+         lambda now: [one for one in _unused(now) if one not in _untold(now)]),
     Bend("file_appeal", "決定に審査請求があった", "審査請求の受付",
          lambda now: [one for one in now.outcomes if one.notified_on]),
-    Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", lambda now: now.is_open),
+    Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),
     Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
 )  # fmt: skip
+# A further decision has no term to extend or to stop.
+_OF_THE_TERM = ("extend_request", "notify_mass", "take_back_extension", "ask_request_correction")
 
 
 def offered(now: Progress) -> list[tuple[str, str, str]]:
     """Sentence, term and URL of each that the user can take now."""
     found = []
     for action, sentence, term, when in BENDS:
-        rows = action in now.may and when(now)
+        rows = action in now.may and not (action in _OF_THE_TERM and is_decided_in_full(now.case)) and when(now)
         if rows is True:
             found.append((sentence, term, reverse(action, args=[now.case.pk])))
         for row in () if isinstance(rows, bool) else rows:
-            keys = [row.pk] if isinstance(row, Referral) else [now.case.pk, row.pk]
-            found.append((sentence, f"{term}（{_name(row)}）", reverse(action, args=keys)))
+            name, url = _link(action, row)
+            found.append((sentence, f"{term}（{name}）", url))
     return found
 
 
-def _name(row: Outcome | Referral | Letter) -> str:
+def _link(action: str, row: Outcome | Referral | Letter) -> tuple[str, str]:
     if isinstance(row, Referral):
-        return row.department.name
-    return row.get_kind_display() if isinstance(row, Letter) else words_of(row)
+        return row.department.name, reverse(action, args=[row.pk])
+    if isinstance(row, Letter):  # whoever issues it records its return
+        return f"{row.get_kind_display()}　{row.number}".strip(), reverse("record_return", args=[row.dispatch_key])
+    return words_of(row), reverse(action, args=[row.case_id, row.pk])

@@ -1,4 +1,4 @@
-"""開示の実施 at the desk: sheets and cost come from the documents, and the same button may close the request."""
+"""開示の実施 at the desk: the same button may close the request."""
 
 from copy import deepcopy
 
@@ -12,7 +12,6 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.cases.views.closing import CloseRequestView
 from disclosures.execution.forms.afterwards import ExecuteDisclosureForm
-from disclosures.execution.services.fees import schedule_on
 from disclosures.execution.views.afterwards import ExecuteDisclosureView
 from disclosures.models import Execution, Method
 
@@ -25,17 +24,12 @@ class ExecuteAndCloseView(ExecuteDisclosureView):
     def get_form(self, form_class: object = None) -> ExecuteDisclosureForm:
         form: ExecuteDisclosureForm = super().get_form()
         case, fields = self.subject, form.fields
-        pages = [one.pages or 0 for one in self.object.documents.standing()]
-        if pages and all(pages) and not form.drafts and case.wished_method in ("", Method.COPY, Method.SENDING):
-            schedule = schedule_on(self.today)
-            fields["method"].initial, fields["sheets"].initial = case.wished_method or Method.COPY, sum(pages)
-            fields["fee"].initial = schedule and schedule.sheet_cost * sum(pages)
-            fields["sheets"].help_text = "対象文書から。閲覧のときは空欄にします。"
-            fields["fee"].help_text = "枚数から計算。送付に要する費用は加算します。" if schedule else ""
+        if fields["sheets"].initial:
+            fields["method"].initial = case.wished_method or Method.COPY
         fields["paid_on"].initial = self.today if fields["fee"].initial else None
         related_rows.prefetch([case], "outcomes", "appeals")
         usual_years = CloseRequestView(object=case).get_initial()["retention_years"]
-        if not (refusals(case) or case.fee_owed) and len(awaited_executions(case)) == 1:
+        if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) == 1:
             fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
             fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])
             years.required, years.initial = False, usual_years

@@ -13,6 +13,7 @@ from disclosures.cases.forms.conditional import ConditionalForm
 from disclosures.decisions.forms.deciding import DecideRequestForm
 from disclosures.decisions.outcomes import outcomes_of
 from disclosures.decisions.services.deciding import is_held_by_nobody
+from disclosures.desk import senders
 from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults
 from disclosures.letters.forms import LetterForm
@@ -36,8 +37,13 @@ class NumberForm(ConditionalForm):
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """The number stands with the letter."""
-        return [field for field in super().first_fields if field.name != "number"]
+        """The number and the sender stand with the letter."""
+        return [field for field in super().first_fields if field.name not in ("number", *senders.NAMES)]
+
+    @property
+    def sender_fields(self) -> list[BoundField]:
+        """Of the first letter."""
+        return [self[name] for name in senders.NAMES if name in self.fields]
 
 
 class DecisionForm(NumberForm, DecideRequestForm):
@@ -58,6 +64,9 @@ class DecisionForm(NumberForm, DecideRequestForm):
         self.opens_all = case.wished_on is not None  # a wished day is for the clerk to grant
         if "is_as_wished" in self.fields and not self.opens_all:
             self.fields["is_as_wished"].initial = "yes"
+        if case.kind != RequestKind.DISCLOSURE:  # the department reads the decision, not the letter
+            self.fields["reason"].required = True
+            self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
 
 
 class Row(NamedTuple):
@@ -88,7 +97,7 @@ class RowsForm(LetterForm):
             self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
                 label=f"{department.name}の業務またはファイル",
                 required=False,
-                choices=[("", "選択しない"), *((name, name) for name in found)],
+                choices=[("", "選択してください"), *((name, name) for name in found)],
                 initial=defaults.likely_purpose(found, about),
             )
             self.optional_notes = {_PURPOSE: "台帳と異なるとき", f"purpose_{department.pk}": "", **self.optional_notes}

@@ -8,8 +8,10 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
 
+from common import municipality
 from common.views import answer_form
 from disclosures.decisions.views.deciding import DecideRequestView
+from disclosures.desk import senders
 from disclosures.desk.forms import ROW_PREFIXES, DecisionForm, NumberForm, RowsForm
 from disclosures.desk.services import remember_settings
 from disclosures.letters import cautions, services
@@ -50,17 +52,20 @@ class LetterStep:
         self.deciding = DecideRequestView(request=self.request, object=self.case)
         self.decides = not (self.stored or self.about)
         self.context: dict[str, object] = {}
+        self.sender_fields = {} if self.stored else senders.fields_for(self.request.user)
 
     def respond(self) -> HttpResponse:
         """303 once it is saved, else the form."""
         opened = self._form(None, {"number": self.stored.number} if self.stored else {})
         form = self._form(self.request.POST or {one.name: one.value() for one in opened})
+        ours = municipality.current()
         with transaction.atomic():
             is_saved = self._write(form) and self.is_final
             transaction.set_rollback(not is_saved)
         if is_saved:
             messages.success(self.request, "決裁を依頼しました。" if SUBMIT in self.request.POST else "保存しました。")
             return HttpResponse(status=303)
+        municipality.remember(ours)  # what was typed of it is rolled back
         if self.paper:
             note_look(self.case, purpose="決定通知書の作成", actor=self.request.user)
         if not self.is_final:  # what is not typed yet is no error
@@ -77,9 +82,13 @@ class LetterStep:
         return answer_form(self.request, "disclosures/desk/letter_step.html", context, invalid=self.is_final)
 
     def _form(self, data: object, initial: dict[str, object] | None = None) -> NumberForm:
-        if self.decides:
-            return DecisionForm(data, initial=initial, case=self.case, on=self.today)
-        return NumberForm(data, initial=initial)
+        form = (
+            DecisionForm(data, initial=initial, case=self.case, on=self.today)
+            if self.decides
+            else NumberForm(data, initial=initial)
+        )
+        form.fields |= self.sender_fields
+        return form
 
     def _write(self, form: NumberForm) -> bool:
         """Whether no form and no service has refused."""
@@ -111,6 +120,8 @@ class LetterStep:
     def _draft(self, form: NumberForm) -> Letter:
         if self.stored:
             return self.stored
+        if self.sender_fields:
+            senders.remember_sender(form.cleaned_data, actor=self.request.user)
         if self.about:
             return services.draft_letter(self.case, about=self.about, paper_day=self.today, actor=self.request.user)
         # `perform` adds warnings to the next page, which a preview must not.

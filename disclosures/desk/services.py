@@ -11,7 +11,4 @@ def remember_settings(values: Mapping[str, object], *, actor: Actor) -> None:
     """Store what a letter was the first to need, by the fields of ExecutionPolicy. Raises ValidationError."""
     rules.require_action(actor, "edit_reference")
     policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
-    for name, value in values.items():
-        setattr(policy, name, value)
-    policy.full_clean()
-    policy.save_as(actor, action="edit_reference", reason="決定通知書への入力による")
+    policy.store_as(actor, action="edit_reference", reason="決定通知書への入力による", **values)

@@ -78,10 +78,11 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     context |= panels.read(request, case, (*panels.SUMMARY, *panels.COURSE))
     summary = Step("請求と所管課の回答", done=True, body=render_to_string("disclosures/desk/_summary.html", context))
     done = [one for one in steps if one.done and one.title not in _IN_SUMMARY]
-    listed = [one for one in steps if one.is_open or one in done[-_DONE_IN_VIEW:]]
+    earlier = [one for one in done[:-_DONE_IN_VIEW] if not one.title.startswith("決定（")]
+    listed = [one for one in steps if one.is_open or (one in done and one not in earlier)]
     context |= _beside(request, progress, embedded, awaited(steps)) | {
         "steps": [summary, *(replace(one, body=embedded.html) if one is now else one for one in listed)],
-        "earlier": done[:-_DONE_IN_VIEW],
+        "earlier": earlier,
         "bends": bends.offered(progress),
         "tab": request.GET.get("tab", ""),
         "sees_course": True,

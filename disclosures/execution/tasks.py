@@ -7,7 +7,8 @@ from web.tasks import Task, TaskSource
 
 class RemediesToRecord(TaskSource):
     code, title, order = "remedies", "実施待ちの訂正・利用停止", 41
-    actions, counted_in, button = ("record_remedy",), "referral_list", "実施"
+    verb, button = "訂正・利用停止を実施する", "実施"
+    actions, counted_in = ("record_remedy",), "referral_list"
     name, detail = "{row.case}", "{row.department.name}　決定のとおり実施し、その日を登録してください。"
     related, assumed_days = ["case", "department"], 7
     queryset = Referral.objects.standing().filter(OWED_BY_DEPARTMENT)

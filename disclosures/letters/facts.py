@@ -38,7 +38,7 @@ from disclosures.models import (
     SpecialBasis,
     Withholding,
 )
-from disclosures.redaction.letters import Paged, with_pages
+from disclosures.redaction.letters import Paged, sheets_of, with_pages
 from organization.models import Assignment, Department, Role
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
@@ -163,6 +163,7 @@ def _execution(letter: Letter) -> Facts:
     return {
         {True: "wish_granted", False: "wish_refused", None: "wish_open"}[is_as_wished]: wish,
         "apply_by": "" if is_as_wished else last,
+        "change_days": str(policy_of(case).application_days) if is_as_wished and last not in ("", TO_FILL) else "",
         "online": str(Method.ONLINE.label) if case.wished_method == Method.ONLINE else "",
     }
 
@@ -177,7 +178,7 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
     withheld = list(case.withholdings.standing().filter(document__in=documents).select_related("ground"))
     withheld.sort(key=lambda row: (numbers[row.document_id], row.position, row.pk))
     no_article = TO_FILL if is_outside_the_act(case, letter.organ) else ""
-    by_key = {document.pk: document for document in documents}
+    by_key, sheets = {document.pk: document for document in documents}, sheets_of(documents)
     parts = {row.pk: paged(by_key[row.document_id], row.opened("part"), row.ground) for row in withheld}
     rows = [
         (numbers[row.document_id], parts[row.pk], _article(row) or no_article, row.opened("reason")) for row in withheld
@@ -186,9 +187,9 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         "decided_on": format_date(outcome.decided_on),
         "part": outcome.opened("part"),
         "reason": _reason(letter, outcome.kind, outcome.opened("reason"), rows),
-        **cost_facts(letter, documents),
+        **cost_facts(letter, list(sheets.values())),
         "documents": _table(
-            (numbers[row.pk], row.opened("title"), f"{row.pages}枚" if row.pages else "") for row in documents
+            (numbers[row.pk], row.opened("title"), f"{count}枚" if count else "") for row, count in sheets.items()
         ),
         "withheld": _table(rows),
         "special": outcome.get_basis_display(),

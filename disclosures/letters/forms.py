@@ -6,8 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.formfields import WholeDateField
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import ConditionalForm
 from disclosures.letters import blanks
@@ -19,7 +18,7 @@ from disclosures.models import Letter
 from printing.letterhead import SEALS
 from printing.prose.cleaning import BAR, clean
 from printing.prose.filling import TO_FILL
-from web.forms import ECHO, CaseForm, area
+from web.forms import CaseForm, LockedForm, area, day_box, text_box
 
 _EXECUTION = "text_execution"
 
@@ -28,9 +27,7 @@ class DraftLetterForm(CaseForm):
     """通知書等の作成."""
 
     about = forms.ChoiceField(label="種類")
-    paper_day = WholeDateField(
-        label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。後で変更できます。"
-    )
+    paper_day = day_box("書類の日付", help_text="発出する日です。後で変更できます。")
 
     def __init__(self, *args: Any, subjects: Sequence[Subject], **kwargs: Any) -> None:
         """`subjects`: what the request as it stands has to tell."""
@@ -45,7 +42,7 @@ class LetterForm(ConditionalForm):
     number = forms.CharField(
         label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
     )
-    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO), help_text="発出する日です。")
+    paper_day = day_box("書類の日付", help_text="発出する日です。")
     title = forms.CharField(
         label="標題", max_length=120, required=False, help_text="様式から標題を作成できなかったため、入力します。"
     )
@@ -54,7 +51,7 @@ class LetterForm(ConditionalForm):
     to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
     issuer = forms.CharField(label="発出者", max_length=100, help_text="決定をした実施機関です。")
     seal = forms.ChoiceField(label="公印", required=False, choices=SEALS)
-    lead = forms.CharField(label="前文", widget=area(3), validators=[long_text])
+    lead = text_box("前文", validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, words: Words, to_fill: Sequence[str] = (), **kwargs: Any) -> None:
@@ -69,10 +66,10 @@ class LetterForm(ConditionalForm):
         self.keys = [section["key"] for section in words["sections"]]
         for section in words["sections"]:
             columns = section["columns"]
-            self.fields[f"text_{section['key']}"] = forms.CharField(
-                label=section["heading"],
+            self.fields[f"text_{section['key']}"] = text_box(
+                section["heading"],
+                min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14),
                 required=False,
-                widget=area(min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14)),
                 validators=[long_text],
                 help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
@@ -130,28 +127,17 @@ class LetterForm(ConditionalForm):
         }
 
 
-class IssueLetterForm(CaseForm):
+class IssueLetterForm(LockedForm):
     """通知書等の発出: and why words that a third party reads do not tell who asks, if there are such."""
 
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     is_harmless = forms.BooleanField(label="上記の語句は、請求者を示すものではない")
-    harmless = forms.CharField(
-        label="判断の理由",
-        widget=area(2),
-        validators=[reason_text],
-        help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。",
-    )
+    harmless = text_box("判断の理由", 2, help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。")
 
     def __init__(self, *args: Any, asks: bool, **kwargs: Any) -> None:
         """`asks`: whether such words were found."""
         super().__init__(*args, **kwargs)
         if not asks:
             del self.fields["is_harmless"], self.fields["harmless"]
-
-    @classmethod
-    def of(cls, letter: Letter) -> dict[str, Any]:
-        """What the page carries."""
-        return {"lock": letter.lock}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -21,9 +21,9 @@ from printing.prose.filling import is_unfilled, letters
 from web.obstacles import Obstacle
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
-_OUTLASTING = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN)
+AFTER_LAPSE = {LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN}
+AFTER_LAPSE |= {LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD}
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
-_OF_THE_HEARING = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD)
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
@@ -115,7 +115,7 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Obstacle]:
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:
     """A sentence where no letter of this kind can go out, whatever it says and whichever day it bears; else empty."""
-    if case.lapsed_on is None or kind in (*_OUTLASTING, *_OF_THE_HEARING):
+    if case.lapsed_on is None or kind in AFTER_LAPSE:
         return ""
     if case.death_known_on is not None:
         return f"{format_date(case.death_known_on)}に本人の死亡を確認したため、この通知書は発出できません。"

@@ -9,6 +9,7 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from disclosures.letters import cautions, services, sources
+from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, Outcome, Revision, Ruling
 from disclosures.models.choices import RequestStatus
@@ -57,7 +58,10 @@ class Letters(PaperKind):
         return reverse(self.refresh_action, args=[row.case_id, row.pk])
 
     def changes_since_issue(self, row: Letter) -> list[ChangedFact]:
-        return [] if row.case.key.erased_at else sources.new_addressee(row, services.words_of(row))
+        if row.case.key.erased_at:
+            return []
+        words = services.words_of(row)
+        return sources.new_addressee(row, words) + sources.new_figures(row, words)
 
     def set_day(self, row: Letter, day: date) -> None:
         services.set_day(row, day)
@@ -89,10 +93,13 @@ class Letters(PaperKind):
         won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself
         overturned = Q(Exists(won.filter(outcome=OuterRef("outcome"))), kind=LetterKind.DECISION, appeal=None)
         further = Outcome.objects.standing().filter(earlier=OuterRef("outcome")).exclude(revision=Revision.SUPPLEMENT)
-        replaced = Q(Exists(further), kind=LetterKind.DECISION)
+        replaced = Q(Exists(further.exclude(notified_on=None)), kind=LetterKind.DECISION)
+        barred = ~Q(pk__in=sent) & ~Q(kind__in=AFTER_LAPSE)
         extensions = _taken_back(LetterKind.EXTENSION, "extended_on") | _taken_back(LetterKind.MASS, "mass_notified_on")
         mark = Case(
             When(Q(case__status=RequestStatus.WITHDRAWN) & ~Q(pk__in=sent), then=Value("請求取下済")),
+            When(barred, case__death_known_on__isnull=False, then=Value("本人死亡")),
+            When(barred, case__authority_lost_on__isnull=False, then=Value("請求取下済")),
             When(outcome__is_removed=True, then=Value("決定取消済")),
             *(When(Q((f"{name}__is_removed", True)), then=Value("手続取消済")) for name in ABOUT[1:]),
             When(extensions, then=Value("延長取消済")),

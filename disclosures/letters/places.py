@@ -48,6 +48,7 @@ PLACES = {
     "rest_by": Place("残りの期限", _LATER),
     "whole_by": Place("期限の特例による期限（相当の部分がないとき）"),
     "apply_by": Place("開示の実施の申出の期限（申出が必要なとき）", _LATER),
+    "change_days": Place("希望の変更を申し出ることができる日数（申出が不要なとき）", "30"),
     "apply_article": Place("申出の根拠条文", "個人情報の保護に関する法律第87条第4項"),
     "wish_granted": Place("請求者の希望（そのとおり実施できるとき）"),
     "wish_refused": Place("請求者の希望（そのとおり実施できないとき）"),

@@ -34,9 +34,8 @@ _STATUTE = (
 )
 _STATUTE_WORD = re.compile("|".join(sorted(_STATUTE.split(), key=len, reverse=True)))
 _OTHER_WORD = re.compile(r"[一-龥々ァ-ヶーA-Za-z0-9]{2,}")
-_ASK_FOR_FACTS = (
-    "条文や結論の繰り返しになっています。どの情報が、なぜ該当するのか、この請求の具体的な事実を記載してください。"
-)
+_IN_THE_CASE = "請求のページで理由に記載してください。決定の後は、先に決定を取り消します。"
+_ASK_FOR_FACTS = f"条文や結論の繰り返しになっています。どの情報が、なぜ該当するのかを、{_IN_THE_CASE}"
 
 
 def worded(phrase: str, facts: str, article: str = "") -> list[str]:
@@ -72,7 +71,7 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
     if result in _GROUNDS and letter.case.regime == Regime.ACT and not is_outside_the_act(letter.case, letter.organ):
         pattern, ground = _GROUNDS[result]
         if not pattern.search(reason):
-            yield f"理由に、根拠の条文がありません。{ground}を記載してください。"
+            yield f"理由に、根拠の条文がありません。{ground}を、{_IN_THE_CASE}"
     if says_nothing(reason):
         yield f"理由が、{_ASK_FOR_FACTS}"
     if result == OutcomeKind.EXISTENCE_REFUSED and _names_a_document(letter, texts):

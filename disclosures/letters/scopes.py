@@ -16,7 +16,7 @@ _REQUEST = "name requester receipt received_on kind act data subject ward hall i
 _REQUEST_MAYBE = (
     "postcode address requester_address requester_phone principal request_article transferred_from transferred_on "
     "ward_address ward_telephone due first_due extension_days extension_article extension_reason mass_article "
-    "mass_reason part_by rest_by whole_by apply_by apply_article wish_open online"
+    "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online"
 )
 _DECISION = "decided_on part reason"
 _SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused copy_cost payment reduction"

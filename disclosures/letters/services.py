@@ -22,10 +22,10 @@ from disclosures.appeals.services.parties import notify_party
 from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import WrongDay, locked, require_day
-from disclosures.deadlines.notices import ACTS, is_of_earlier_term
+from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term
 from disclosures.deadlines.services.notices import set_left_on
 from disclosures.deadlines.terms import WrongTerm
-from disclosures.decisions.services.deciding import notify_outcome
+from disclosures.decisions.services.deciding import follow_notice, notify_outcome
 from disclosures.decisions.services.transfers import require_transferred
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters import carrying, drafting, offer, sendings, sources, waiting
@@ -56,8 +56,7 @@ HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")
 class NothingToTell(DomainError):
     """もとになる事実なし: what the letter would tell is not registered, or was taken back."""
 
-    def __init__(self) -> None:
-        super().__init__("この通知書の基になる決定などが、登録されていないか、取り消されています。")
+    default_message = "この通知書の基になる決定などが、登録されていないか、取り消されています。"
 
 
 class NoLongerDraft(errors.NoLongerDraft):
@@ -128,8 +127,7 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
             return correct_dispatch(dispatch, on=max(paper_day, dispatch.returned_days[-1][1]), actor=actor)
     letter, words = _new_letter(case, subject, paper_day, actor)
     _seal(letter, words)
-    letter.full_clean()
-    return letter.save_as(actor, action="draft_letter")
+    return letter.store_as(actor, action="draft_letter")
 
 
 def draft_first_notice(outcome: Outcome, *, on: date, actor: Actor) -> Letter:
@@ -168,8 +166,7 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
         words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
     _seal(new, words)
-    new.full_clean()
-    new.save_as(actor, action="redraft_letter")
+    new.store_as(actor, action="redraft_letter")
     if replaced is not None:
         note_correction(Letter.PAPER_KIND, new, replaced, actor)
     return new
@@ -197,8 +194,7 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
     _open_offer(words, old.paper_day if is_resent else on, on)
     words["lead"] = f"{sentence}\n{words['lead']}"
     _seal(new, words)
-    new.full_clean()
-    return new.save_as(actor, action="draft_letter")
+    return new.store_as(actor, action="draft_letter")
 
 
 def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
@@ -320,9 +316,7 @@ def issue_letter(
     reason = _checked(row, harmless, actor)
     _require_tellable(row, on, actor, tries_step=not is_sent_as_dated)
     with issues.issue(Letter.PAPER_KIND, row, issued_on=row.paper_day, on=on, actor=actor, particulars=particulars):
-        row.status, row.issued_on = LetterStatus.ISSUED, row.paper_day
-        row.full_clean()
-        row.save_as(actor, action="issue_letter", reason=reason)
+        row.store_as(actor, action="issue_letter", reason=reason, status=LetterStatus.ISSUED, issued_on=row.paper_day)
     issued.keep(SHEET, row, actor=actor, key=row.case.key)
     return row
 
@@ -499,6 +493,7 @@ def follow_sending(letter: Letter, before: date | None, now: date | None, on: da
         _take_step(letter, day, on, actor)
     else:
         write(row, actor, "record_sending", {name: day}, {})
+        follow_notice(letter.case, actor, "record_sending")
 
 
 def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
@@ -512,6 +507,8 @@ def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None
     """It came back, and its request is not over. Its day stays only where a later step rests on it."""
     if letter.case.status == RequestStatus.CLOSED:
         letter.case = reopen_request(letter.case, reason="通知書等の返戻のため", actor=actor)
+    if letter.kind in TERMS and letter.case.status == RequestStatus.DECIDED:
+        return  # the decision was made within that term
     with suppress(ValidationError, WrongTerm), transaction.atomic():
         follow_sending(letter, sent_on, None, on, actor)
 

@@ -9,12 +9,14 @@ from difflib import SequenceMatcher
 
 from disclosures.appeals import decisions, papers
 from disclosures.cases.holders import is_outside_the_act
+from disclosures.deadlines.notices import TERMS
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
 from disclosures.letters.facts import apply_by, facts_of
 from disclosures.letters.places import PLACES
+from disclosures.letters.sendings import replaced_by
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import Letter, LetterStatus
+from disclosures.models import Letter, LetterKind, LetterStatus
 from disclosures.redaction import letters as redaction
 from disclosures.redaction.marks import quoted
 from disclosures.requesters.services.people import person_of
@@ -23,7 +25,7 @@ from history.facts import ChangedFact, Fact, changes, snapshot
 from organization.municipality import organ_name, signature
 from printing.errors import BrokenLayout, NoLayout
 from printing.prose.cleaning import BAR, clean
-from printing.prose.filling import letters
+from printing.prose.filling import is_unfilled, letters
 from web.obstacles import Obstacle
 
 # These follow the letter's date, or are the office's own details, which a caution covers.
@@ -33,9 +35,11 @@ _FIXED = (
     "due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost",
     "apply_by", "special", "transferred_to",
 )  # fmt: skip
+_REASONS = ("reason", "special_reason", "extension_reason", "mass_reason")
 _VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
 _DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
-_SLIP, _SLIP_LENGTH = 0.75, 5  # a text this similar, and at most so much longer, is the same one, mistyped
+_SLIP_SHARE, _SLIP_LENGTH = 0.25, 5  # a text that differs in no more characters is the same one, mistyped
+_SENSE, _WORD = re.compile(r"\d+|な[いくか]|ません|ず|[不非未無]"), re.compile("[一-龠]{2}")
 _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
 
 
@@ -62,10 +66,11 @@ def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Wo
         printed |= {"postcode", "address"}
     stored = snapshot(fact for fact in present_facts(letter, words, person) if fact.name in printed)
     words = words | {carrying.FACTS: stored}
+    reasons = _REASONS if letter.kind in (LetterKind.DECISION, *TERMS) else ()  # an appeal's papers argue further
     fixed = {
         name: one["key"]
         for one in words["sections"]
-        for name in (*_FIXED, "documents", "withheld", "part")
+        for name in (*_FIXED, "documents", "withheld", "part", *reasons)
         if name in placed.get(one["key"], ()) and ((known := _known(letter, words, name)) or name == "part")
         if (name != "copy_cost" or "円" in known) and _says(letter, name, known, one["text"])
     }
@@ -102,6 +107,15 @@ def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
     return changes(words[carrying.FACTS], [one for one in facts if one.name in ("name", "postcode", "address")])
 
 
+def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
+    """Of an issued notice of a decision: the sheets and the cost that the copies have now."""
+    is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
+    if not is_issued or carrying.FACTS not in words or not letter.case.copies.exists():
+        return []
+    facts = present_facts(letter, words, person_of(letter.case))
+    return changes(words[carrying.FACTS], [one for one in facts if one.name in ("documents", "copy_cost")])
+
+
 def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> Iterator[str]:
     """A draft of an earlier release has no snapshot, only digests of some of its parts."""
     with suppress(NoLayout, BrokenLayout):
@@ -129,17 +143,24 @@ def departures(letter: Letter, words: Words) -> Iterator[Obstacle]:
 
 
 def rewordings(words: Words) -> Iterator[str]:
-    """A sentence for each table that names a document or a withheld part in other words than the request."""
-    for one in words["sections"]:
-        for name in ("documents", "withheld"):
-            if words.get("fixed", {}).get(name) == one["key"]:
-                names = [cells[1] for cells in _rows(words[carrying.FACTS][name][1])]
-                if any(known not in letters(one["text"]) for known in names):
-                    yield f"「{one['heading']}」の記載が、請求の登録内容と異なります。誤記の訂正に限ってください。"
+    """A sentence for each section that has a document, a withheld part or a reason in other words than the request."""
+    sections = {one["key"]: one for one in words["sections"]}
+    for name, key in words.get("fixed", {}).items():
+        if name in ("documents", "withheld", "reason"):
+            known, typed, heading = words[carrying.FACTS][name][1], sections[key]["text"], sections[key]["heading"]
+            tables = [[["", "", "", letters(text)]] if name == "reason" else _rows(text) for text in (known, typed)]
+            if any(
+                ours[1] not in theirs[1] or (ours[3] not in ("", theirs[3]) and not is_unfilled(ours[3]))
+                for ours, theirs in zip(*tables, strict=False)
+            ):
+                yield f"「{heading}」の記載が、請求の登録内容と異なります。誤記の訂正に限ってください。"
 
 
 def _says(letter: Letter, name: str, known: str, text: str) -> bool:
-    """A table has the same rows; a reason may be reworded, and a title mended or cleared of blacked-out words."""
+    """A table has the same rows; a title or a reason may be mended, or cleared of blacked-out words."""
+    if name in _REASONS:  # only a refusal's takes no further sentence, which would be a further ground
+        is_added_to = name != "reason" and letters(known) in letters(text)
+        return is_added_to or _is_same_reason(letter, letters(known), letters(text))
     if name in _FIXED:
         return letters(known) in letters(text)
     if name == "part":
@@ -148,13 +169,24 @@ def _says(letter: Letter, name: str, known: str, text: str) -> bool:
     return [cells[0] for cells in ours] == [cells[0] for cells in typed] and all(
         _is_same(letter, *(re.sub(r"^\d+ページ", "", cells[1]) for cells in (one, other)))
         and (one[2] == other[2] if name == "documents" else _is_same_article(letter, one[2], other[2]))
+        and (letter.kind != LetterKind.DECISION or _is_same_reason(letter, one[3], other[3]))
         for one, other in zip(ours, typed, strict=True)
     )
 
 
 def _is_same(letter: Letter, known: str, typed: str) -> bool:
-    is_slip = len(typed) - len(known) <= _SLIP_LENGTH and SequenceMatcher(None, known, typed).ratio() >= _SLIP
+    """A slip is a few characters, and no figure or negation. A word is mended in the request until it was told."""
+    steps = SequenceMatcher(None, known, typed, autojunk=False).get_opcodes()
+    edits = [(known[a:b], typed[c:d]) for tag, a, b, c, d in steps if tag != "equal"]
+    is_short = sum(max(map(len, one)) for one in edits) <= min(_SLIP_LENGTH, len(known) * _SLIP_SHARE)
+    has_new_word = any(_WORD.search(" ".join(one)) for one in edits) and replaced_by(letter) is None
+    is_slip = is_short and not has_new_word and _SENSE.findall(known) == _SENSE.findall(typed)
     return is_slip or bool(known and quoted(letter.case, known))
+
+
+def _is_same_reason(letter: Letter, known: str, typed: str) -> bool:
+    """What the request leaves open is the writer's."""
+    return not known or is_unfilled(known) or _is_same(letter, known, typed)
 
 
 def _is_same_article(letter: Letter, known: str, typed: str) -> bool:
@@ -164,4 +196,4 @@ def _is_same_article(letter: Letter, known: str, typed: str) -> bool:
 
 
 def _rows(table: str) -> list[list[str]]:
-    return [[*map(letters, line.split(BAR)), "", ""] for line in clean(table).splitlines() if letters(line)]
+    return [[*map(letters, line.split(BAR)), "", "", ""] for line in clean(table).splitlines() if letters(line)]

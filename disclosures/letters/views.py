@@ -97,6 +97,7 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
         "new_addressee": sources.new_addressee(letter, letter.opened_words),
+        "new_figures": sources.new_figures(letter, letter.opened_words),
         "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
         **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),
     }

@@ -17,6 +17,7 @@ from disclosures.models.choices import (
 )
 from disclosures.models.ends import EndReminder, EndStep, Erasure
 from disclosures.models.handling import Document, Outcome, Referral, RequestCorrection, Withholding
+from disclosures.models.handovers import Handover
 from disclosures.models.letters import Letter, LetterKind, LetterStatus
 from disclosures.models.name_searches import NameSearch
 from disclosures.models.ordinances import ClosedDay, ExecutionPolicy, FeeSchedule
@@ -71,6 +72,7 @@ __all__ = [
     "FeeSchedule",
     "Finding",
     "Ground",
+    "Handover",
     "Intake",
     "Letter",
     "LetterKind",

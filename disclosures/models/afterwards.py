@@ -6,8 +6,10 @@ from django.db.models import F, Q
 from common.validators import MAX_REASON, reason_text
 from disclosures.models.choices import Finding, Method, OutcomeKind, PartyRole, Ruling, SpecialBasis
 from disclosures.models.handling import Document, Outcome
-from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from disclosures.models.requests import AboutRequest, DisclosureRequest
+from history.keyed_texts import KeyedTextField
 from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from history.sealed import SealedField
 from organization.models import Department
 
@@ -208,7 +210,7 @@ class RecipientNotice(AboutRequest, TrackedModel):
     )
     name = models.CharField("提供先の名称", max_length=200)
     notified_on = models.DateField("通知した日", null=True, blank=True)
-    needless_reason = models.TextField("通知しない理由", blank=True, validators=[reason_text])
+    needless_reason = KeyedTextField("通知しない理由", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()

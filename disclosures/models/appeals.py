@@ -8,8 +8,9 @@ from common.validators import MAX_REASON
 from disclosures.models.afterwards import Appeal
 from disclosures.models.handling import Document
 from disclosures.models.reference import Ground
-from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from history.sealed import SealedField
 
 

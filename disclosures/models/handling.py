@@ -4,14 +4,15 @@ from collections.abc import Iterable
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import MAX_REASON
 from disclosures.models.choices import ENDINGS, OutcomeKind, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
-from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.locking import CountedSaves
 from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from history.sealed import SealedField
 from organization.models import Department
 
@@ -51,7 +52,7 @@ class RequestCorrection(AboutRequest, TrackedModel):
         return f"{self.case.number}の補正"
 
 
-class Referral(CountedSaves, AboutRequest, TrackedModel):
+class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
     """所管課への照会: a department looks for the documents and says what of them may be shown."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="referrals", verbose_name="開示等請求")
@@ -96,10 +97,6 @@ class Referral(CountedSaves, AboutRequest, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.case.number}の照会（{self.department.name}）"
-
-    def get_absolute_url(self) -> str:
-        """Its own page, where the department answers."""
-        return reverse("view_referral", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
@@ -165,7 +162,7 @@ class Outcome(AboutRequest, TrackedModel):
         return "取消し後の決定" if self.revision == Revision.REVOCATION else self.get_revision_display()
 
 
-class Document(AboutRequest, TrackedModel):
+class Document(AboutRequest, TrackedModel, HasPage):
     """対象文書: one document that a department found, with the decision about it."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="documents", verbose_name="開示等請求")
@@ -193,10 +190,6 @@ class Document(AboutRequest, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.case.number}の文書{self.position + 1}"
-
-    def get_absolute_url(self) -> str:
-        """The page of its originals and its copy."""
-        return reverse("view_document", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

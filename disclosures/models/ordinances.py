@@ -6,8 +6,9 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator
 from django.db import models
 
-from disclosures.models.dated import Dated, in_force
+from disclosures.models.dated import Dated
 from history.models import TrackedModel
+from history.periods import in_force
 
 _LEAP_YEAR = 2024
 

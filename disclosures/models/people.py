@@ -5,9 +5,10 @@ from typing import Self
 from django.db import models
 
 from disclosures.models.reference import ProofKind
-from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.casekeys import CaseKey, WardKeyMissing
 from history.models import TrackedModel, TrackedQuerySet
+from history.removal import StandingQuerySet
 from history.sealed import STAND_IN, SealedField
 from history.sealed_rows import SealableCharField, SealableRow
 

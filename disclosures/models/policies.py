@@ -14,7 +14,8 @@ from common.regime import Regime
 from disclosures.kinds import ACT_BEGINS, KINDS, RequestKind
 from disclosures.models.ordinances import ClosedDay
 from history.errors import DomainError
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 _REGIMES = [(regime.value, regime.label) for regime in KINDS]
 _DAYS = (
@@ -46,12 +47,8 @@ class NoTermPolicy(DomainError):
         )
 
 
-class TermPolicyQuerySet(TrackedQuerySet):
+class TermPolicyQuerySet(PeriodQuerySet):
     """Reads of the policies."""
-
-    def as_of(self, day: date | models.OuterRef) -> Self:
-        """基準日: the policies in force on `day`; at most one of a kind, while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
     def at_statutory_maximum(self) -> Self:
         """Those of which `TermPolicy.is_statutory_maximum` holds."""
@@ -112,11 +109,7 @@ class TermPolicy(TrackedModel):
         verbose_name_plural = "期限の方針"
         ordering = ["kind", F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="termpolicy_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("termpolicy"),
             models.CheckConstraint(
                 name="termpolicy_days_are_positive",
                 condition=Q(days__gt=0),
@@ -178,9 +171,7 @@ class TermPolicy(TrackedModel):
                 wrong[f"{name}_article"] = "日数の根拠を入力してください。"
         if self.mass_days and not self.mass_article:
             wrong["mass_article"] = "日数の根拠を入力してください。"
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if TermPolicy.objects.filter(later, earlier, kind=self.kind).exclude(pk=self.pk).exists():
+        if TermPolicy.objects.overlapping(self).filter(kind=self.kind).exists():
             wrong["valid_from"] = "この種類の他の方針と、適用する期間が重なっています。"
         if wrong:
             raise ValidationError(wrong)

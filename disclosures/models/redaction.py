@@ -10,8 +10,9 @@ from common.validators import MAX_REASON
 from disclosures.models.afterwards import Appeal, Execution
 from disclosures.models.dated import Dated
 from disclosures.models.handling import Document
-from disclosures.models.requests import AboutRequest, DisclosureRequest, StandingQuerySet
+from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from history.sealed import SealedField
 
 
@@ -146,6 +147,10 @@ class CopyState(models.TextChoices):
     WAITING = "waiting", "確認待ち"
     APPROVED = "approved", "承認済"
     RETURNED = "returned", "差戻し"
+
+
+# The copies that left the office. `Copy.execution` is the last execution, and the only one of an earlier release.
+HANDED = Q(execution__is_removed=False) | Q(handovers__execution__is_removed=False)
 
 
 class Copy(AboutRequest, TrackedModel):

@@ -6,11 +6,11 @@ from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common import fiscal_year, regime
 from common.expressions import FirstDayOfFiscalYear
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.regime import Regime
 from common.validators import MAX_REASON, MAX_TEXT, reason_text
 from disclosures.kinds import RequestKind
@@ -19,6 +19,7 @@ from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import RequesterKind
 from disposal.models import DisposalItem
 from history.casekeys import CaseKey
+from history.keyed_texts import KeyedTextField
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from history.sealed import HoldsSealed, SealedField
@@ -98,8 +99,10 @@ _LOOKS = {
 }
 
 
-class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedModel):
+class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """開示等請求: what a person asks about their own data. In code a `case`: a request is what a browser sends."""
+
+    is_statutory_maximum: bool  # annotated by `with_statutory_maximum`
 
     fiscal_year = models.PositiveSmallIntegerField("年度", editable=False)
     serial = models.PositiveIntegerField("受付番号", editable=False)
@@ -140,10 +143,10 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     extended_on = models.DateField("延長を通知した日", null=True, blank=True)
     # Null: all the days that the policy allows.
     extension_days = models.PositiveSmallIntegerField("延長する日数", null=True, blank=True)
-    extension_reason = models.TextField("延長の理由", blank=True, validators=[reason_text])
+    extension_reason = KeyedTextField("延長の理由", blank=True, validators=[reason_text])
     mass_notified_on = models.DateField("期限の特例を通知した日", null=True, blank=True)
     rest_by = models.DateField("残りの期限", null=True, blank=True)
-    mass_reason = models.TextField("期限の特例の理由", blank=True, validators=[reason_text])
+    mass_reason = KeyedTextField("期限の特例の理由", blank=True, validators=[reason_text])
     # Both are about the extension or the notice of 84条 (disclosures.deadlines.notices).
     is_notice_unsent = models.BooleanField("延長・期限の特例の通知が未送付", null=True, blank=True)
     term_entered_on = models.DateField("延長・期限の特例の登録日", null=True, blank=True, editable=False)
@@ -235,9 +238,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
         """One key for each request."""
         return self.key
 
-    def get_absolute_url(self) -> str:
-        """The request's own page."""
-        return reverse("view_disclosurerequest", args=[self.pk])
+    text_key = case_key
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
@@ -256,16 +257,10 @@ class AboutRequest(HoldsSealed, DepartmentScoped):
         """That of the request."""
         return self.case.key  # type: ignore[attr-defined]
 
+    text_key = case_key
+
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """As the request itself."""
         cases = DisclosureRequest.objects.filter(DisclosureRequest.owned_by(departments))
         return Q(case__in=cases.values("pk"))
-
-
-class StandingQuerySet(TrackedQuerySet):
-    """Reads of rows that can be taken back."""
-
-    def standing(self) -> Self:
-        """Without those taken back."""
-        return self.filter(is_removed=False)

@@ -5,7 +5,7 @@ are looked up in it at every check, so a mark in another document counts at once
 """
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ from files.blackout.characters import PageText
 from files.blackout.copies import Compared
 from files.blackout.geometry import Box, around, turned
 from files.blackout.layout import Layout
-from files.blackout.words import occurrences, readings
+from files.blackout.words import occurrences, readings, spoken
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
 LEAKS = {
@@ -102,15 +102,16 @@ def compared_pages(copy: Copy) -> dict[int, Compared]:
     }
 
 
-def findings_of(copy: Copy, words: Sequence[str] | None = None) -> list[Finding]:
+def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) -> list[Finding]:
     """Page by page, with the confirmed ones. With `words`, only where these and their readings are left."""
     compared = compared_pages(copy)
     pages = OriginalPage.objects.in_bulk(compared)
     numbers = {pk: number for number, pk in enumerate(compared, 1)}
     found = list(_faults(compared)) if words is None else []
-    wanted = sorted(hidden_words(copy.case) if words is None else words, key=len, reverse=True)
-    for page, text in storage.texts_of(pages.values()):
-        left = left_legible(text, compared[page.pk].black, wanted)
+    hidden = hidden_words(copy.case) if words is None else words
+    wanted, kana = (sorted({one[at] for one in hidden}, key=lambda text: (-len(text), text)) for at in (0, 1))
+    for page, layout in storage.layouts_of(pages[pk] for pk in compared if pk in pages):
+        left = left_legible(layout, compared[page.pk].black, wanted, kana)
         found += [Finding(page.pk, numbers[page.pk], *one) for one in left if words is None or one[0] != "character"]
     originals = {None, *(page.original_id for page in pages.values())}
     confirmed = [one for one in confirmations_of(copy) if one.original in originals]
@@ -125,7 +126,11 @@ def findings_of(copy: Copy, words: Sequence[str] | None = None) -> list[Finding]
     def place(finding: Finding) -> str:
         page = pages[finding.page]
         box = turned(around(finding.content.boxes), size_of(page), page.turn)
-        return f"左から{box.left / MM:.0f}mm・上から{box.top / MM:.0f}mm"
+        return (
+            "全体"
+            if finding.content.boxes[0] == (0, 0, *size_of(page))
+            else f"左から{box.left / MM:.0f}mm・上から{box.top / MM:.0f}mm"
+        )
 
     return sorted((one._replace(place=place(one), reason=reason(one)) for one in found), key=lambda one: one.number)
 
@@ -138,13 +143,17 @@ def _faults(compared: Mapping[int, Compared]) -> Iterator[Finding]:
             yield Finding(pk, number, kind, Content([box], text), reason="墨塗りにより不開示" if is_withheld else "")
 
 
-def left_legible(text: PageText, black: Sequence[Box], words: Sequence[str]) -> Iterator[tuple[str, Content]]:
-    """Each legible character once, with the longest word that has it."""
-    layout, told = Layout(text), set[int]()
+def left_legible(
+    layout: Layout, black: Sequence[Box], words: Sequence[str], kana: Sequence[str] = ()
+) -> Iterator[tuple[str, Content]]:
+    """Each legible character once, with the longest word that has it. `kana`: the readings known from elsewhere."""
+    text, told = layout.page, set[int]()
     hits = [("word", hit) for word in words for hit in occurrences(layout, word)]
     hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]
+    for one in (*kana, *sorted(spoken(layout, words), reverse=True)):
+        hits += [("reading", hit) for hit in occurrences(layout, one, is_reading=True)]
     for kind, hit in hits:
-        places = [at for at in hit.places if kind == "word" or text.characters[at].text != "・"]  # or dust on a scan
+        places = [at for at in hit.places if text.characters[at].text != "・"]  # or dust on a scan
         legible = [at for at in places if not covers(black, [text.characters[at].box])]
         if not told.issuperset(legible):
             told.update(legible)

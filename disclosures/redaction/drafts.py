@@ -10,8 +10,10 @@ from django.db.models import Count
 from django.urls import reverse
 from django.utils import timezone
 
+from common import municipality
 from disclosures.appeals.decisions import in_force
 from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, LetterStatus, MarkState, Reading
+from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Finding, findings_of
 from disclosures.redaction.marks import keyed, marks_of, pages_of
 from disclosures.redaction.parts import Basis, basis_of
@@ -193,7 +195,7 @@ class Draft:
     @property
     def handed(self) -> list[Copy]:
         """The versions that left the office."""
-        return list(self.document.copies.filter(execution__is_removed=False).select_related("execution"))
+        return list(self.document.copies.filter(HANDED).distinct().select_related("execution"))
 
     @property
     def state(self) -> tuple[str, str]:
@@ -228,6 +230,8 @@ class Draft:
         """Whether the copy waits for this person, given that the permission table admits them."""
         if self.copy is None or self.copy.state != CopyState.WAITING:
             return False
+        if municipality.current().has_one_officer:
+            return True
         policy = CopyPolicy.objects.as_of(timezone.localdate()).last()
         return bool(policy and policy.is_check_waived) or not self.is_own_work(actor)
 
@@ -236,7 +240,7 @@ class Draft:
         if self.basis.obstacle:
             return self.basis.obstacle
         if self.copy is None and self.latest is not None:
-            return "写しの作成後に、墨塗りまたは決定が変更されました。改めて確認を依頼してください。"
+            return "写しの作成後に、墨塗りまたは決定が変更されました。改めて写しを作成してください。"
         if self.copy is None or self.copy.state != CopyState.APPROVED:
             return "承認済みの写しがありません。"
         if (outcome := self.document.outcome) is None:

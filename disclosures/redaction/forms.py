@@ -1,18 +1,16 @@
 """The forms of 写しの作成. Those of the editor are sent by buttons and by its script, so most fields are hidden."""
 
 import unicodedata
-from datetime import date
 from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
 
-from disclosures.cases.forms.parts import phrases_of, text_box
+from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.decisions.services.documents import Held, grounds_of
-from disclosures.execution.services.fees import schedule_on
 from disclosures.letters.reasons import worded
-from disclosures.models import Document, Ground, Method, Outcome, Phrase, Tone
+from disclosures.models import Document, Ground, Outcome, Phrase, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
@@ -21,11 +19,10 @@ from files.blackout.geometry import TURNS, Box
 from files.errors import TooLarge
 from files.kinds import MEGABYTE
 from printing.prose.filling import TO_FILL
-from web.forms import StepForm
+from web.forms import StepForm, text_box
 
 _GARBLED = "送信された内容を読み取れません。ページを再読込みして、もう一度操作してください。"
 _MOST = 2**62
-_WITHOUT_PAPER = (Method.READING, Method.ONLINE)
 _PAGE_CHANGES: dict[str, dict[str, Any]] = {
     "check": {"is_checked": True},
     "uncheck": {"is_checked": False},
@@ -235,9 +232,9 @@ class MarkWordsForm(WordsForm):
 
 
 class PreparedCopyMixin(forms.Form):
-    """For 開示の実施: a copy that is here already, in place of an upload, with its sheets and their cost."""
+    """For 開示の実施: a copy that is here already, in place of an upload."""
 
-    def offer_copies(self, outcome: Outcome, user: Any, on: date) -> None:
+    def offer_copies(self, outcome: Outcome, user: Any) -> None:
         """Add the field `prepared` where there is any. An approved copy is chosen; a flattened one may be another's."""
         self.drafts = handover.drafts_of(outcome)
         self.offers = {one.copy.digest: one for one in reversed(list(handover.offers(self.drafts, user)))}
@@ -253,12 +250,7 @@ class PreparedCopyMixin(forms.Form):
         self.order_fields(["method", "prepared"])
         self.optional_notes = getattr(self, "optional_notes", {}) | {"file": "上の写しを使用しないとき"}
         if approved := next((one for one in self.offers.values() if one.copy.is_approved), None):
-            self.fields["prepared"].initial, self.fields["sheets"].initial = approved.copy.digest, approved.sheets
-            if others := outcome.documents.standing().count() - len(self.drafts):
-                self.fields["sheets"].help_text = f"原本を添付していない{others}文書の枚数と費用は、加算してください。"
-            if (schedule := schedule_on(on)) and (fee := schedule.sheet_cost * approved.sheets):
-                self.fields["fee"].help_text = f"紙の写しは、{approved.sheets}枚で{fee:,}円です。"
-                self.fields["fee"].initial = None if outcome.case.wished_method in _WITHOUT_PAPER else fee
+            self.fields["prepared"].initial = approved.copy.digest
 
     def prepared_values(self) -> dict[str, Any]:
         """What the chosen copy gives in place of `file` and of empty `sheets`. Raises ValidationError."""

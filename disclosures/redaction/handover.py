@@ -7,12 +7,11 @@ from typing import NamedTuple
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
-from disclosures.models import Copy, Execution, Outcome
+from disclosures.models import Copy, Document, Outcome
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.drafts import Draft
 from files.private import LIFETIME, Expired, PrivateFolder
 from files.storage import digest_of
-from history.writing import Actor
 from organization.models import User
 
 
@@ -33,10 +32,7 @@ def drafts_of(outcome: Outcome) -> list[Draft]:
 def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[Offer]:
     """The approved copies as one, then the outside PDFs that the user has flattened and confirmed."""
     if copies := _deliverable(drafts):
-        sheets = sum(copy.sheets for copy in copies)
-        yield Offer(
-            FitCopy(_digest(copies), is_approved=True), sheets, f"承認済みの写し（{len(copies)}文書、{sheets}枚）"
-        )
+        yield Offer(FitCopy(_digest(copies), is_approved=True), sum(one.sheets for one in copies), "承認済みの写し")
     if user is None:
         return
     for key in cache.get(_flattened(user), []):
@@ -53,15 +49,20 @@ def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
     cache.set(_flattened(user), list(keys)[:20], LIFETIME.total_seconds())
 
 
-def hand_over(execution: Execution, given: FitCopy, actor: Actor) -> None:
-    """Tie the approved copies to the execution of a locked request.
+def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Document] | None) -> tuple[list[Copy], str]:
+    """The approved copies that leave with `documents` (None: with any), and the digest to record.
 
-    An uploaded file is refused where it is known to show too much: an earlier version, or an original itself.
-    Raises ValidationError.
+    Each is compared with its original once more, and an open finding stops its document on paper too. An uploaded file
+    is refused where it is known to show too much: an earlier version, or an original itself. Raises ValidationError.
     """
-    case = execution.case
-    execution.outcome.case = case
-    drafts = drafts_of(execution.outcome)
+    drafts = drafts_of(outcome)
+    is_approved = given is not None and given.is_approved
+    for draft in (one for one in drafts if one.document in (documents or ())):
+        if why := draft.why_not_deliverable() if is_approved else draft.open_findings:
+            raise ValidationError(f"{draft.document}は交付できません。{why}")
+    if given is None:
+        return [], ""
+    case = outcome.case
     current = _deliverable(drafts)
     is_all = bool(current) and given.digest == _digest(current)
     copies = current if is_all else [copy for copy in current if copy.digest == given.digest]
@@ -70,10 +71,12 @@ def hand_over(execution: Execution, given: FitCopy, actor: Actor) -> None:
     withholding = [draft.document for draft in drafts if draft.basis.parts]
     if any(one.opened("digest") == given.digest for one in case.originals.standing().filter(document__in=withholding)):
         raise ValidationError("このPDFは、墨塗りの前の原本です。墨塗りした写しを選択してください。")
-    for copy in copies:
-        if copy.execution_id != execution.pk:
-            copy.execution = execution
-            copy.save_as(actor, action="execute_disclosure")
+    if not copies or documents is None:
+        return copies, given.digest
+    copies = [copy for copy in copies if copy.document in documents]
+    if not copies and not is_approved:
+        raise ValidationError("このPDFは、選択していない文書の写しです。文書またはPDFを選択し直してください。")
+    return copies, _digest(copies) if copies else ""
 
 
 def _deliverable(drafts: Sequence[Draft]) -> list[Copy]:

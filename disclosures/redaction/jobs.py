@@ -32,8 +32,7 @@ def _burn(job: Job, progress: Progress, document: int, fingerprint: str) -> None
 
 
 def _document(pk: int) -> Document:
-    document: Document = Document.objects.select_related("case__key", "outcome").get(pk=pk)
-    return document
+    return Document.objects.select_related("case__key", "outcome").get(pk=pk)
 
 
 def _step(job: Job, progress: Progress, done: int, total: int) -> None:

@@ -3,12 +3,12 @@
 Pages are named once all of a document's pages are checked. Until then the notice goes without, and waits for nothing.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
 from disclosures.cases.holders import Holders
-from disclosures.models import Document, Ground, Letter, LetterKind
+from disclosures.models import Copy, Document, Ground, Letter, LetterKind
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.marks import quoted
 from disclosures.redaction.parts import part_key
@@ -24,6 +24,12 @@ def page_list(numbers: Iterable[int]) -> str:
     return "、".join(
         f"{run[0]}～{run[-1]}" if len(run) >= _SHORTEST_RANGE else "、".join(map(str, run)) for run in runs
     )
+
+
+def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
+    """枚数: that of the current copy, whatever was typed."""
+    copied = set(Copy.objects.filter(document__in=documents).values_list("document", flat=True))
+    return {one: copy.sheets if one.pk in copied and (copy := Draft(one).pending) else one.pages for one in documents}
 
 
 def pages_told(letter: Letter) -> list[list[int]]:

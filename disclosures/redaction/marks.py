@@ -5,16 +5,17 @@ from collections.abc import Sequence
 from itertools import pairwise, product
 from typing import NamedTuple
 
-from django.db.models import Min, QuerySet
+from django.db.models import QuerySet
 
 from disclosures.models import DisclosureRequest, Document, Mark, MarkState, OriginalPage
-from files.blackout.characters import folded
+from files.blackout.characters import comparable, folded
 from files.blackout.geometry import Box, Size
 from history.casekeys import CaseKey
 
 MM = 72 / 25.4
 _LONGEST_TEXT = 200
 _WORD_LENGTHS = range(2, 61)  # a single character stands everywhere, and a passage nowhere else
+_SHORT_READING = 5  # kana, which may be part of any sentence
 _SLACK = 0.25  # points: a box is burnt in with one more dot on each side
 
 
@@ -26,13 +27,14 @@ class Content(NamedTuple):
     before: str = ""
     after: str = ""
     kind: str = ""
+    reading: str = ""  # of the words, which is withheld with them wherever it stands
 
     def columns(self, key: CaseKey) -> dict[str, object]:
         """The values of a mark that says this."""
         boxes = [[round(edge, 2) for edge in box] for box in self.boxes]
         words = folded(self.text)
         return {
-            "content": key.encrypt(json.dumps([boxes, self.text[:_LONGEST_TEXT], self.before, self.after, self.kind])),
+            "content": key.encrypt(json.dumps([boxes, self.text[:_LONGEST_TEXT], *self[2:]])),
             "words_key": keyed(key, "words", words) if len(words) in _WORD_LENGTHS else None,
         }
 
@@ -85,17 +87,17 @@ def marks_in(case: DisclosureRequest) -> QuerySet[Mark]:
     return _standing().filter(case=case)
 
 
-def hidden_words(case: DisclosureRequest) -> list[str]:
-    """The words that are blacked out anywhere in the request, each once."""
-    marks = _standing().filter(case=case, state=MarkState.ACCEPTED).exclude(words_key=None)
-    firsts = marks.order_by().values("words_key").annotate(first=Min("pk")).values("first")
-    return [content_of(mark, case.key).text for mark in Mark.objects.filter(pk__in=firsts)]
+def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
+    """The words that are blacked out anywhere in the request, with each reading that a mark knows, or with ""."""
+    marks = _standing().filter(case=case, state=MarkState.ACCEPTED).exclude(words_key=None).only("content")
+    return {(one.text, one.reading) for one in (content_of(mark, case.key) for mark in marks)}
 
 
 def quoted(case: DisclosureRequest, text: str) -> list[str]:
     """The hidden words that `text` gives away. What the requester has written tells them nothing."""
-    written = folded(text)
-    found = [words for words in hidden_words(case) if folded(words) in written]
+    written, hidden = comparable(folded(text)), hidden_words(case)
+    found = sorted({word for word, _ in hidden if folded(word) in folded(text)})
+    found += sorted({kana for _, kana in hidden if len(kana) > _SHORT_READING and comparable(folded(kana)) in written})
     return [words for words in found if folded(words) not in folded(case.opened("subject"))]
 
 

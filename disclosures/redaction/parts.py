@@ -15,7 +15,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, Document, Ground, OutcomeKind
 from disclosures.redaction.marks import keyed
 
-_NOT_DISCLOSED = "この文書は開示しないため、写しは作成できません。"
+NOT_DISCLOSED = "この文書は開示しないため、写しは作成できません。"
 _NO_NEW_DECISION = "裁決に基づく決定と、その開示しない部分を入力すると、新しい版の写しを作成できます。"
 
 
@@ -46,15 +46,15 @@ def part_key(document: Document, text: str, ground: Ground | None) -> int:
 def basis_of(document: Document) -> Basis:
     """Before the decision, the parts as they are typed."""
     if document.case.kind != RequestKind.DISCLOSURE:
-        return Basis([], obstacle=_NOT_DISCLOSED)
+        return Basis([], obstacle=NOT_DISCLOSED)
     appeal = _last_ruling(document)
     if appeal is None:
         is_shown = document.outcome is None or document.outcome.kind in SHOWING
-        return Basis(typed_parts(document), obstacle="" if is_shown else _NOT_DISCLOSED)
+        return Basis(typed_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
     kind = decisions.new_kind_of(appeal)
     if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
         return Basis(_of(document, decisions.parts_before(appeal)), appeal, _NO_NEW_DECISION)
-    return Basis(_of(document, decisions.parts_after(appeal)), appeal, "" if kind in SHOWING else _NOT_DISCLOSED)
+    return Basis(_of(document, decisions.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED)
 
 
 def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:

@@ -1,14 +1,15 @@
 """Where the same words stand in a document."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from disclosures.models import Document, MarkState
 from disclosures.redaction import storage
-from disclosures.redaction.marks import Content, content_of, covers, marks_of, pages_of
+from disclosures.redaction.marks import Content, content_of, covers, hidden_words, marks_of, pages_of
+from files.blackout.characters import folded
 from files.blackout.geometry import Box
-from files.blackout.layout import Layout
-from files.blackout.words import occurrences, with_readings
+from files.blackout.words import READING_NOTE, occurrences, spoken, with_readings
 
 
 class Found(NamedTuple):
@@ -25,15 +26,25 @@ class Found(NamedTuple):
         return f"{self.page}:{box.left:.0f}:{box.top:.0f}"
 
 
-def hits_in(document: Document, *phrases: str) -> Iterator[Found]:
-    """On the pages that go into the copy and could be read. A place includes its reading."""
-    black = black_boxes(document)
-    for page, text in storage.texts_of(pages_of(document).filter(is_excluded=False)):
-        layout = Layout(text)
-        for hit in (hit for words in phrases for hit in occurrences(layout, words)):
-            boxes, note = with_readings(layout, hit)
-            content = Content(boxes, hit.text, hit.before, hit.after, note)
+def hits_in(document: Document, words: str) -> Iterator[Found]:
+    """On the pages that go into the copy and could be read. A place includes its reading; then follow lone readings."""
+    black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
+    kana = {reading for word, reading in hidden_words(document.case) if folded(word) == folded(words)}
+    listed: defaultdict[int, list[Box]] = defaultdict(list)
+    for page, layout in storage.layouts_of(pages):
+        kana |= spoken(layout, [words])
+        for hit in occurrences(layout, words):
+            boxes, reading = with_readings(layout, hit)
+            kana.add(reading)
+            listed[page.pk] += boxes
+            content = Content(boxes, hit.text, hit.before, hit.after, reading and READING_NOTE.format(reading), reading)
             yield Found(page.pk, content, covers(black.get(page.pk, ()), boxes))
+    for page, layout in storage.layouts_of(pages if any(kana) else ()):
+        for hit in (hit for reading in sorted(kana) for hit in occurrences(layout, reading, is_reading=True)):
+            if not covers(listed[page.pk], hit.boxes):
+                listed[page.pk] += hit.boxes
+                content = Content(hit.boxes, hit.text, hit.before, hit.after, "読み仮名")
+                yield Found(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from io import BytesIO
-from itertools import groupby
+from itertools import chain, groupby, pairwise
 
 from django.core.files.base import ContentFile
 from django.db import transaction
@@ -18,7 +18,8 @@ from django.utils import timezone
 from disclosures.models import DisclosureRequest, Document, OriginalPage
 from files import issued, purposes, sealing, services
 from files.blackout import originals
-from files.blackout.texts import PageText
+from files.blackout.characters import PageText
+from files.blackout.layout import EDGE, Layout
 from files.kinds import FileType
 from files.models import StoredFile
 from files.storage import store
@@ -56,6 +57,13 @@ def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, Page
         texts = json.loads(issued.unsealed(StoredFile.objects.get(pk=stored)))
         for page in group:
             yield page, PageText.from_json(texts[str(page.pk)])
+
+
+def layouts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, Layout]]:
+    """The same to look for words in, each between its neighbours."""
+    read = chain([(OriginalPage(), PageText())], texts_of(pages), [(OriginalPage(), PageText())])
+    for ((_, before), (page, text)), (_, (_, after)) in pairwise(pairwise(read)):
+        yield page, Layout(text, before.lines()[-EDGE:], after.lines()[:EDGE])
 
 
 def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> bytes:

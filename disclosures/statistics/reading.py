@@ -23,10 +23,10 @@ from disclosures.models import (
     RequestStatus,
     TermPolicy,
 )
-from disclosures.models.dated import in_force
 from disclosures.statistics.counting import Case, Decided
 from disclosures.statistics.tables import Figures, figures
 from disclosures.statistics.words import appeal_words
+from history.periods import in_force
 
 
 class Basis(NamedTuple):

@@ -17,7 +17,7 @@ from common.wareki import format_date
 from dispatches import kinds
 from dispatches.errors import NotApprover, OtherStage
 from dispatches.kinds import Options, PaperKind
-from dispatches.models import Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.services.rows import describe, locked, of_draft, save
 from history.errors import DomainError, ReasonRequired
 from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
@@ -30,7 +30,7 @@ from organization.municipality import organ_name
 from printing.prose.filling import letters
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
-LAPSE, LAPSED = "lapse_approval", "lapsed"
+LAPSE = "lapse_approval"
 _LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
 _RETURN_IT = "差し戻して、改めて依頼を受けてください。"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
@@ -285,16 +285,18 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
 
 def present_stage(stage: str, dispatch: int | None) -> str:
     """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
-    one = dispatch and stage == Approval.APPROVED and Dispatch.objects.filter(pk=dispatch, key__erased_at=None).first()
-    if not one:
-        return stage
-    return LAPSED if Standing.of(one.paper_kind, one.paper_kind.get(one.row)).is_void else stage
+    one = dispatch and stage == Approval.APPROVED and Dispatch.objects.to_issue().filter(pk=dispatch).first()
+    return LAPSED if one and is_void(one) else stage
+
+
+def is_void(dispatch: Dispatch) -> bool:
+    """`Standing.is_void` of a draft, read without a lock."""
+    return Standing.of(dispatch.paper_kind, dispatch.paper_kind.get(dispatch.row)).is_void
 
 
 def lapse_changed(now: datetime) -> None:
-    """Each hour, so that an approver is notified though nobody touches the paper."""
-    approved = Dispatch.objects.filter(status=Status.DRAFT, approval=Approval.APPROVED, key__erased_at=None)
-    failures.each(list(approved), lapse_if_changed)
+    """Each hour, for what no request has changed: a job, a command, or the passing of a day."""
+    failures.each(list(Dispatch.objects.to_issue()), lapse_if_changed)
 
 
 def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:

@@ -8,9 +8,9 @@ from django.utils.safestring import SafeString
 
 from common.templatetags.ui import chip
 from dispatches import kinds
-from dispatches.models import UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.models import LAPSED, UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.register import with_same_number
-from dispatches.services.approvals import LAPSED, Standing, present_stage
+from dispatches.services.approvals import Standing, present_stage
 from dispatches.steps import awaits_request
 from organization import rules
 

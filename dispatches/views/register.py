@@ -7,10 +7,10 @@ from django.db.models import Q, QuerySet
 from django.utils.html import format_html
 
 from dispatches import kinds
-from dispatches.models import OUT, Approval, Dispatch, Status
+from dispatches.models import HAS_LAPSED, OUT, Approval, Dispatch, Status
 from dispatches.register import marks_of, reused_numbers
 from dispatches.templatetags.dispatches import stage_chips
-from organization import rules
+from organization import modules, rules
 from web.columns import DATE, Column
 from web.filters import ChipFilter, SearchFilter, SelectFilter, YearParameter
 from web.lists import ListView
@@ -47,19 +47,19 @@ class DispatchListView(ListView):
     ]
 
     def kind_choices(self) -> list[tuple[str, str]]:
-        return [(kind.code, kind.label) for kind in kinds.every() if kind.ways]
+        return [(kind.code, kind.label) for kind in kinds.every() if kind.ways and modules.is_on(kind.action)]
 
     def organ_choices(self) -> list[tuple[str, str]]:
         return list(self.get_queryset().order_by("organ").values_list("organ", "organ").distinct())
 
     def filter_queryset(self, rows: Any) -> Any:
         if self.values.get("status") != _WAITING:
-            rows = rows.filter(status__in=OUT, kind__in=dict(self.kind_choices()))
+            rows = rows.filter(status__in=OUT, kind__in=[kind.code for kind in kinds.every() if kind.ways])
         return super().filter_queryset(rows)
 
     def filter_status(self, rows: QuerySet, value: str) -> QuerySet:
         unfinished = Q(approval__in=(Approval.REQUESTED, Approval.RETURNED, Approval.OWED))
-        waiting = unfinished | Q(status=Status.DRAFT, approval=Approval.APPROVED)
+        waiting = unfinished | HAS_LAPSED | Q(status=Status.DRAFT, approval=Approval.APPROVED)
         return rows.filter(waiting if value == _WAITING else Q(status=value))
 
     def present(self, rows: Iterable[Any]) -> list[Any]:

@@ -22,6 +22,7 @@ from files.using import in_use
 from history.bulk import save_all_as
 from history.errors import DomainError
 from history.writing import Actor
+from organization import paper_approvals
 from printing.caching import CACHE as PRINTS
 
 ACTION = "decide_disposal"
@@ -30,15 +31,13 @@ ACTION = "decide_disposal"
 class NothingDue(DomainError):
     """廃棄する文書なし."""
 
-    def __init__(self) -> None:
-        super().__init__("廃棄する文書がありません。")
+    default_message = "廃棄する文書がありません。"
 
 
 class ListChanged(DomainError):
     """確かめたあとの変更: a department extended something, or took an extension back, while the page was read."""
 
-    def __init__(self) -> None:
-        super().__init__("確認中に一覧が更新されました。件数をもう一度確認してください。")
+    default_message = "確認中に一覧が更新されました。件数をもう一度確認してください。"
 
 
 class InUseAgain(DomainError):
@@ -73,6 +72,7 @@ def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) ->
     still = {key for key, found in run_out(disposal).items() if found.years is not None}
     if again := [item for item in items if (item.kind, item.document) not in still]:
         raise InUseAgain(again)
+    note = paper_approvals.note_of(actor, ACTION)
     for item in items:
         kind = kinds.get(item.kind)
         for stored in kind.erased_files(item.document) if kind.erased_files else ():
@@ -83,9 +83,7 @@ def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) ->
     _discard_files(items, actor)
     save_all_as(items, actor, action=ACTION)
     transaction.on_commit(caches[PRINTS].clear)  # what was printed before may show what is destroyed
-    disposal.status, disposal.decided_on = DisposalStatus.DECIDED, on
-    disposal.full_clean()
-    disposal.save_as(actor, action=ACTION)
+    disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.DECIDED, decided_on=on)
     issued.keep(CODE, disposal, actor=actor)
     return disposal
 

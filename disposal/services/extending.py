@@ -25,8 +25,7 @@ def extend_retention(item: DisposalItem, *, years: int, reason: str, actor: Acto
     if not 1 <= years <= MOST_YEARS:
         raise ValidationError({"years": f"延長は、1年から{MOST_YEARS}年までです。"})
     item.status, item.again_in, item.reason = ItemStatus.EXTENDED, item.disposal.fiscal_year + years, reason
-    item.full_clean()
-    return item.save_as(actor, action="extend_retention", reason=reason)
+    return item.store_as(actor, action="extend_retention", reason=reason)
 
 
 @transaction.atomic
@@ -34,8 +33,7 @@ def take_back_retention(item: DisposalItem, *, reason: str, actor: Actor) -> Dis
     """延長の取消し: the document is to be destroyed after all. Raises AlreadyDecided, ReasonRequired."""
     item = _locked(item, actor, "take_back_retention")
     item.status, item.again_in, item.reason = ItemStatus.DUE, None, ""
-    item.full_clean()
-    return item.save_as(actor, action="take_back_retention", reason=reason)
+    return item.store_as(actor, action="take_back_retention", reason=reason)
 
 
 def _locked(item: DisposalItem, actor: Actor, action: str) -> DisposalItem:

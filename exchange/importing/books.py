@@ -1,6 +1,7 @@
 """Runs the reader over the files of one import, and keeps what it did and what it leaves open."""
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
@@ -9,7 +10,7 @@ from common.tables.assembling import odd_characters
 from common.tables.sheets import Aside, AsideKind, Book
 from exchange.columns import Column
 from exchange.departments import DepartmentName
-from exchange.importing import single_forms
+from exchange.importing import shapes, single_forms
 from exchange.importing.entries import Block, EntryReader, OpenCells
 from exchange.importing.headers import find_header
 from exchange.importing.headings import ALIKE, ASIDE, CHOSEN, GUESSED, SYNONYM, Headings
@@ -28,6 +29,7 @@ PUBLIC_COPY = "公表用のCSVです。公表しない内容が省かれてい�
 WHICH_SIDE = (
     "列「{heading}」が、利用する側と保有する側のどちらのものか分かりません。「{label}」でよいか確認してください。"
 )
+_OF_SHAPE = (Kind.HEADING, Kind.SWAP, Kind.FORM, "")
 _PUBLIC_FRAME = {"識別子", "アドレス"}  # docs/open-data.md
 _EXAMPLE_SHEET = re.compile("記入例|記載例|入力例|作成例")
 _TITLE = re.compile(
@@ -95,7 +97,12 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
         limits.check_rows(sum(len(block.records) for block in reader.blocks))
     found.loose, found.open = found.loose + reader.loose, reader.open
     for layout in found.layouts:
-        _asides(found, layout, [block for block in reader.blocks if block.layout is layout], headings)
+        blocks = [block for block in reader.blocks if block.layout is layout]
+        _asides(found, layout, blocks, headings)
+        if layout.doubt and not layout.why:
+            found.loose.insert(0, OpenCells(layout.doubt, Place(layout.name, 0)))
+            for record in (record for block in blocks for record in block.records if layout.doubt.is_risky):
+                record.questions.insert(0, layout.doubt)
     for block in reader.blocks:
         _add_surroundings(block, headings, options, has_sheets=len(found.layouts) > 1)
         _take(block, headings, found)
@@ -114,12 +121,17 @@ class _Proposer:
     def propose(self, layout: Layout) -> set[str]:
         """The register's columns that the sheet has."""
         rows, headings = layout.rows, self.headings
-        start, _, across = find_header(rows, headings, self.options.header_row)
+        start, _, across = header = find_header(rows, headings, self.options.header_row)
         is_table = across > 1 and across >= len(filled(rows[start]))  # a row of nothing but headings
         is_table = is_table and not headings.required.isdisjoint(map(headings.label_of, rows[start].cells))
         down = set() if is_table or self.options.header_row else single_forms.labels_down(rows, headings)
         goes_on = bool(down and self.form) and across < 2 and down.isdisjoint(self.form)
         is_turned = goes_on or (len(down) > max(across, 1) and not down.isdisjoint(headings.required))
+        is_told = self.options.header_row or any(one.kind in _OF_SHAPE for one in layout.operations)
+        if not (is_turned or is_told or (self.table and len(self.table.labels) > 1)):
+            layout.doubt = shapes.doubt(rows, header, headings)
+        is_form = layout.doubt is shapes.FORM or layout.is_form
+        is_turned = is_turned if is_form is None else is_form
         layout.divide(single_forms.bands(rows, headings) if is_turned else [])
         for at in () if LeftOut.HIDDEN in self.options.taken else sorted(layout.sheet.hidden_columns):
             if at < limits.MAX_COLUMNS and any(row.at(at) for row in rows):
@@ -130,7 +142,7 @@ class _Proposer:
             layout.propose(Kind.CONTINUE, Range(rows[0].number, 0, rows[0].number))
         labels, self.form = set(self.form if goes_on else ()), set()
         for area in layout.areas:
-            area.is_form = area.is_turned and single_forms.is_form(area.rows, headings)
+            area.is_form = area.is_turned and (is_form or single_forms.is_form(area.rows, headings))
             if area.is_turned:
                 single_forms.propose_margins(area, headings, self.options)
             if area.is_form:
@@ -197,7 +209,9 @@ def _asides(found: Understood, layout: Layout, blocks: list[Block], headings: He
     paragraphs = []
     for aside in () if layout.why else layout.sheet.asides:
         place, text = Place(layout.name, max(aside.row, 1)), " ".join(aside.text.split())[:80]
-        if not aside.kind.is_shown or (aside.column is None and _TITLE.fullmatch(text)):
+        if aside.kind.is_unread:
+            _ask_about_cell(layout, aside, text)
+        elif not aside.kind.is_shown or (aside.column is None and _TITLE.fullmatch(text)):
             why = LeftOut.TITLE if aside.kind.is_shown else LeftOut.HIDDEN
             found.omitted += [Omitted(place, why, f"{aside.kind}「{text}」")] * (aside.kind != AsideKind.RUBY)
         elif aside.kind in (AsideKind.PARAGRAPH, AsideKind.TEXT_BOX) and len(records) == 1:
@@ -211,13 +225,28 @@ def _asides(found: Understood, layout: Layout, blocks: list[Block], headings: He
         records[0].cells[OUTSIDE] = "\n".join(paragraphs)
 
 
+def _entry_at(layout: Layout, row: int, column: int) -> tuple[Record | None, Source | None]:
+    area = next((one for one in layout.areas if one.rows[-1].number >= row), layout.areas[-1])
+    record, columns = area.lines.get(column + 1 if area.is_turned else row, (None, {}))
+    return record, columns.get(bisect_left(area.rows, row, key=lambda one: one.number) if area.is_turned else column)
+
+
+def _ask_about_cell(layout: Layout, aside: Aside, text: str) -> None:
+    """What the reader could not render matters in a cell that is stored."""
+    if aside.column is None or layout.mask(Kind.LEAVE, aside.row) >> aside.column & 1:
+        return
+    record, source = _entry_at(layout, aside.row, aside.column)
+    if record and source and source.target and not source.is_ignored:
+        words = f"{aside.kind}「{text}」は、表示どおりに読み取れません。元のファイルと比べて、値を確認してください。"
+        record.questions.append(Question(source.target, words, is_risky=True))
+
+
 def _ask_about(found: Understood, layout: Layout, aside: Aside, place: Place, text: str) -> None:
     """A circle or an unknown mark on an entry may be its answer."""
     words = f"{aside.kind}「{text}」は取り込みません。必要な内容は、登録される値に入力してください。"
     record = None
     if aside.kind in (AsideKind.PICTURE, AsideKind.SYMBOL) and aside.column is not None:
-        area = next((one for one in layout.areas if one.rows[-1].number >= aside.row), layout.areas[-1])
-        record = area.lines.get(aside.column + 1 if area.is_turned else aside.row, (None,))[0]
+        record = _entry_at(layout, aside.row, aside.column)[0]
     question = Question("", words, is_risky=record is not None, topic=aside.kind)
     if record is not None:
         record.questions.append(question)

@@ -1,6 +1,6 @@
 """The forms of the review page. Each gives `services.review` what it adds to the import's options."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
@@ -8,11 +8,12 @@ from django.core.exceptions import ValidationError
 
 from common.forms import WardForm
 from common.limits import MAX_TEXT
+from exchange.columns import Column
 from exchange.importing.open_cells import ACCEPT
 from exchange.importing.operations import Kind, Operation, Range
 from exchange.rows import correction_words
 
-UNDO, TARGET, CHOICE = "undo", "target", "choice"
+UNDO, TARGET, CHOICE, ALL, EACH, COLUMNS = "undo", "target", "choice", "all", "each", "columns"
 ANSWERED = "この確認事項は、既に回答済みか、内容が変わっています。現在の確認事項に回答してください。"
 
 
@@ -92,22 +93,33 @@ class AnswerForm(WardForm):
 
     question = forms.CharField(label="確認事項", max_length=64)
     answer = forms.CharField(label="回答", max_length=20)
-    choice = forms.CharField(label="選択", max_length=200, required=False)
+    choice = forms.CharField(label="選択", max_length=2_000, required=False)
 
-    def __init__(self, *args: Any, questions: Sequence[dict[str, Any]], labels: Sequence[str], **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, questions: Sequence[dict[str, Any]], columns: Mapping[str, Column], **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
-        self.questions, self.labels = {one["key"]: one for one in questions}, labels
+        self.questions, self.columns = {one["key"]: one for one in questions}, columns
         self.added: dict[str, Any] = {}
 
     def clean(self) -> None:
         """Only what the question offers."""
         asked = self.questions.get(self.cleaned_data.get("question"), {})
-        answer, choice = self.cleaned_data.get("answer"), self.cleaned_data.get("choice")
-        if answer in asked.get("answers", ()):
-            self.added = (
-                {"accepted": [asked["key"]]} if answer == ACCEPT else {"operations": asked["answers"][answer][1]}
-            )
-        elif "heading" in asked and (answer == Kind.LEAVE or (answer == TARGET and choice in self.labels)):
+        answer, choice = self.cleaned_data.get("answer"), self.cleaned_data.get("choice", "")
+        if answer == ACCEPT and answer in asked.get("answers", ()):
+            self.added = {"accepted": [asked["key"]], "lasting": asked.get("lasting", [])}
+        elif answer in asked.get("answers", ()):
+            self.added = {"operations": asked["answers"][answer][1]}
+        elif answer == COLUMNS:
+            harmless = [one for one in self.questions.values() if "heading" in one and not one.get("is_sensitive")]
+            self.added = {"columns": {one["heading"]: "" for one in harmless}}
+        elif asked.get("is_empty") and answer in (ALL, EACH):
+            if answer == ALL and not choice:
+                raise ValidationError(f"{asked['column']}に設定する値を入力してください。")
+            text = choice if answer == ALL else ""
+            self.columns[asked["column"]].check_constant(text)
+            self.added = {"constants": {asked["column"]: text}}
+        elif "heading" in asked and (answer == Kind.LEAVE or (answer == TARGET and choice in self.columns)):
             self.added = {"columns": {asked["heading"]: choice if answer == TARGET else ""}}
         elif answer == CHOICE and choice in asked.get("choices", ()):
             self.added = {"values": {asked["column"]: {asked["value"]: choice}}}
@@ -119,6 +131,21 @@ class AnswerForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """As `clean` has found them."""
         return self.added | {"note": "確認事項への回答"}
+
+
+class FillForm(WardForm):
+    """Values for empty cells, row by row. `cells`: a field's name → the place of its row, and its `column`."""
+
+    def __init__(self, *args: Any, cells: Mapping[str, dict[str, Any]], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.cells = cells
+        for name, cell in cells.items():
+            self.fields[name] = forms.CharField(label=correction_words(cell), max_length=MAX_TEXT, required=False)
+
+    def arguments(self) -> dict[str, Any]:
+        """A correction for each that is filled in."""
+        corrections = [self.cells[name] | {"text": text} for name, text in self.cleaned_data.items() if text]
+        return {"corrections": corrections, "note": f"空欄の{len(corrections)}か所に入力"}
 
 
 class CorrectionForm(WardForm):

@@ -15,7 +15,7 @@ from common.tables.sheets import Book, Covered, Merge, Sheet, SheetRow
 from common.text import name_key
 from exchange.importing.operations import LAST_COLUMN, Kind, Operation, Range
 from exchange.options import LeftOut
-from exchange.questions import digest
+from exchange.questions import Question, digest
 from exchange.rows import Omitted, Place, Record, Source
 
 MOST_TURNED = 1_000  # rows that one swap makes columns of
@@ -58,6 +58,17 @@ class Layout:
         self.lasting: list[Operation] = []
         self.areas: list[Area] = []
         self.why: LeftOut | None = None
+        self.doubt: Question | None = None  # about its shape
+
+    @property
+    def is_form(self) -> bool | None:
+        """The clerk's last word on whether the sheet is a 単票, unless a swap or an undo of all has followed."""
+        said = [
+            one
+            for one in self.operations
+            if one.kind == Kind.FORM or (one.kind in (Kind.SWAP, "") and one.range == Range())
+        ]
+        return not said[-1].undoes if said and said[-1].kind == Kind.FORM else None
 
     def within(self, cells: Range) -> list[SheetRow]:
         """The rows that a range touches."""
@@ -87,7 +98,9 @@ class Layout:
         """Settle which rows are swapped, and then apply the clerk's other operations."""
         bands = list(proposed)
         for one in self.operations:
-            if one.kind == Kind.SWAP:
+            if one.kind == Kind.FORM:
+                bands = list(proposed)
+            elif one.kind == Kind.SWAP:
                 bands = [band for band in bands if not _overlap(band, one.range)] + [one.range] * (not one.undoes)
             elif not one.kind:
                 bands = [band for band in bands if len(self.within(_common(band, one.range))) < len(self.within(band))]
@@ -101,7 +114,7 @@ class Layout:
         self.areas = [area for area in (*self.areas, Area(self, self.rows[done:])) if area.rows]
         for one in self.operations:
             self.lasting.append(self._lasting(one))
-            for cells in self._ranges(one) if one.kind != Kind.SWAP else ():
+            for cells in self._ranges(one) if one.kind not in (Kind.SWAP, Kind.FORM) else ():
                 self._apply(replace(one, range=cells, like=()))
 
     def _ranges(self, one: Operation) -> Iterator[Range]:
@@ -146,7 +159,7 @@ class Layout:
         """The next file has other rows in these places: a range stays only where it is a part of the shape."""
         cells, rows = one.range, self.within(one.range)
         area = next((area for area in self.areas if rows and area.rows[-1].number >= rows[0].number), None)
-        if area is None or one.like or one.kind == Kind.HEADING:
+        if area is None or one.like or one.kind in (Kind.HEADING, Kind.FORM):
             return one
         if one.kind == Kind.SWAP:
             return replace(one, range=cells._replace(bottom=LAST_ROW)) if rows[-1] is self.rows[-1] else one

@@ -20,6 +20,9 @@ from exchange.options import Options
 from exchange.registers import Register
 from history.writing import Actor
 
+_TURNS = (Kind.SWAP, Kind.FORM)
+MOST_ANSWERS = 500
+
 
 def recall(register: Register, books: Sequence[Book], options: Options) -> tuple[str, Options]:
     """The signature of the files' shape, and `options` over what is remembered for it."""
@@ -33,13 +36,19 @@ def recall(register: Register, books: Sequence[Book], options: Options) -> tuple
         one for one in candidates.order_by("-pk") if (_told_signature(books, one.operations) or key) == one.signature
     ]
     kept = max(fitting, key=lambda one: bool(one.operations), default=None)
-    if kept is None or not (kept.columns or kept.values or kept.operations):
+    if kept is None or not (kept.columns or kept.values or kept.operations or kept.accepted):
         return key, options
     values = {
         label: kept.values.get(label, {}) | options.values.get(label, {}) for label in kept.values | options.values
     }
     said = {"columns": kept.columns | options.columns, "operations": kept.operations + options.operations}
-    return kept.signature, replace(options, values=values, is_remembered=True, **said)
+    return kept.signature, replace(options, values=values, is_remembered=True, lasting=kept.accepted, **said)
+
+
+def last_constants(register: str, key: str) -> dict[str, str]:
+    """The values for all rows that a file of this shape was last given. They may be another's, so they are offered."""
+    kept = ImportMatching.objects.filter(register=register, signature=key)
+    return kept.values_list("constants", flat=True).first() or {}
 
 
 def _signature(words: Iterable[str]) -> str:
@@ -65,7 +74,7 @@ def _told_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> 
     for layout in layouts_of(books, Options(operations=operations)) if operations else ():
         told = [one for one in layout.operations if not one.undoes]
         ranges = [one.range for one in told if one.kind == Kind.HEADING]
-        for cells in ranges or [one.range._replace(right=one.range.left) for one in told if one.kind == Kind.SWAP]:
+        for cells in ranges or [one.range._replace(right=one.range.left) for one in told if one.kind in _TURNS]:
             rows = layout.within(cells)[:MOST_TURNED]
             words += [
                 f"{at} {text}" for row in rows for at, text in enumerate(row.cells) if text and cells.mask >> at & 1
@@ -85,10 +94,11 @@ def lasting(found: Understood) -> list[dict[str, Any]]:
 def remember(
     register: str, key: str, options: Options, *, actor: Actor, reason: str, operations: list[Any] | None = None
 ) -> None:
-    """Not a value for all rows, a correction or leave to overwrite: those hold for one file."""
+    """Not a correction or leave to overwrite: those hold for one file."""
     kept = ImportMatching.objects.filter(register=register, signature=key).first()
     kept = kept or ImportMatching(register=register, signature=key)
     said = (options.columns, options.values, kept.operations if operations is None else operations)
-    if (kept.columns, kept.values, kept.operations) != said:
-        kept.columns, kept.values, kept.operations = said
+    answers = (options.lasting[-MOST_ANSWERS:], kept.constants | options.constants)
+    if (kept.columns, kept.values, kept.operations, kept.accepted, kept.constants) != (*said, *answers):
+        kept.columns, kept.values, kept.operations, kept.accepted, kept.constants = *said, *answers
         kept.save_as(actor, action="import_register", reason=reason)

@@ -4,14 +4,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from exchange.drafts import Draft
-from exchange.importing import report
+from exchange.importing import report, shapes
 from exchange.importing.books import OUTSIDE, Understood
 from exchange.importing.entries import OpenCells
 from exchange.importing.fates import Fate, Fates, Spot
 from exchange.importing.layouts import Layout
 from exchange.importing.operations import Kind, Operation, Range
 from exchange.options import LeftOut, Options
-from exchange.questions import Question
+from exchange.questions import Question, wording
 from exchange.rows import Place
 
 LISTED = 30  # questions on the page; the next come as these are answered
@@ -19,6 +19,9 @@ PLACES = 5  # named for one question
 MOST_RANGES = 50  # that one answer operates on
 PROPOSALS = 30
 ACCEPT = "accept"
+MOST_CHOICES = 200  # beside a question; 値の対応 has all
+MISSING = "ファイルに列がありません。該当する列の取込先を選択するか、値を入力してください。"
+_SHAPES = (("list", "一覧（1行が1件）"), (Kind.FORM, "単票（1枚が1件）"), (Kind.SWAP, "横の一覧（1列が1件）"))
 _DONE = {
     Kind.HEADING: "見出しとしました。",
     Kind.CARRY: "空欄に上の値を引き継ぎました。",
@@ -31,21 +34,27 @@ def of_draft(draft: Draft) -> list[Question]:
     """What a row asks: a cell that cannot be read is open too."""
     asked = {(question.column, question.message) for question in draft.questions}
     faults = [fault for fault in draft.faults if fault.column and (fault.column, fault.message) not in asked]
-    return [
-        *draft.questions,
-        *(Question(one.column, one.message, True, f"{one.value}\n{one.message}") for one in faults),
-    ]
+    unknown = {one.column: one.value for one in draft.unknown}
+    topics = (wording(one.message) + unknown.get(one.column, "" if one.value else "\n") for one in faults)
+    return [*draft.questions, *(Question(one.column, one.message, True, next(topics)) for one in faults)]
 
 
-def as_json(found: Understood, drafts: Sequence[Draft], fates: Fates, options: Options) -> dict[str, Any]:
+def as_json(
+    found: Understood, drafts: Sequence[Draft], fates: Fates, options: Options, missing: Sequence[str] = ()
+) -> dict[str, Any]:
     """For the review page: the questions, the sheets with the numbers of their fates, and what the reader did."""
     groups = _Groups(found, fates)
-    for draft in drafts:
-        groups.add_draft(draft)
-    for question in report.column_questions(found, options):
-        groups.add_column(question)
-    for cells in found.loose:
-        groups.add_cells(cells)
+    if doubted := [one for one in found.loose if one.question.topic == shapes.TOPIC]:
+        groups.add_shape(doubted)  # all else follows from its answer
+    else:
+        for question in report.column_questions(found, options):
+            groups.add_column(question)
+        for label in missing:
+            groups.add_missing(label)
+        for draft in drafts:
+            groups.add_draft(draft)
+        for cells in found.loose:
+            groups.add_cells(cells)
     sheets = [
         {"name": layout.name, "counts": [counts[fate] for fate in Fate.values], "why": layout.why and layout.why.label}
         for layout, counts in zip(found.layouts, fates.counts, strict=True)
@@ -75,12 +84,16 @@ class _Groups:
         self, question: Question, place: Place, spot: Spot | None, row: int = 0, **more: Any
     ) -> dict[str, Any] | None:
         key = question.key
-        self.keys.add(key)
-        if key not in self.listed and len(self.listed) == LISTED:
+        self.keys.add("columns" if "heading" in more else key)
+        if key not in self.listed and len(self.listed) >= LISTED:
             return None
         fresh = {"key": key, "column": question.column, "message": question.message, "count": 0, "places": []}
-        group = self.listed.setdefault(key, fresh | {"answers": {}} | more)
+        group = self.listed.setdefault(key, fresh | {"answers": {}, "others": [], "lasting": []} | more)
         group["count"] += 1
+        if len(group["others"]) < MOST_RANGES and question.message not in (group["message"], *group["others"]):
+            group["others"].append(question.message)
+        if len(group["lasting"]) < MOST_RANGES and question.lasting_key not in ("", *group["lasting"]):
+            group["lasting"].append(question.lasting_key)
         if len(group["places"]) < PLACES and (spot or place.number or place.sheet):
             first = spot or next(iter(self.fates.spots.get(place, {}).values()), None)
             sheet = first.sheet if first else self.sheets.get(place.sheet, 0)
@@ -108,26 +121,45 @@ class _Groups:
                 group |= {"value": question.value, "choices": list(question.choices)}
             elif cells or (not question.column and any(record.extent) and question in of_the_row):
                 _offer(group, cells or whole)
-            elif question not in draft.questions and (carry := self._carry(draft, question.column)):
-                group["answers"][Kind.CARRY] = [Kind.CARRY.label, [carry.as_json()]]
+            elif question not in draft.questions or (question.is_risky and draft.unknown):
+                self._offer_value(group, draft, question.column)
             if question in draft.questions and not question.choices:
                 group["answers"][ACCEPT] = ["1件として扱う" if cells and question.is_risky else "このままにする", []]
 
-    def _carry(self, draft: Draft, label: str) -> Operation | None:
-        """For an empty cell under a value."""
-        letters = [one.letter for one in self.found.sources.values() if one.target == label and one.letter]
-        if not letters or draft.record.cells.get(label) or draft.record is self.found.records[0]:
-            return None
-        return Operation(Kind.CARRY, Range.parse(letters[-1]), draft.record.place.sheet)
+    def _offer_value(self, group: dict[str, Any], draft: Draft, label: str) -> None:
+        """For a cell that is wrong: what an unknown value may mean; for an empty one, a value or the one above."""
+        unknown = next((one for one in draft.unknown if one.column == label and one.choices), None)
+        if unknown and group["count"] == 1:
+            near = report.nearest(unknown.value, unknown.choices)
+            group |= {"value": unknown.value, "choices": [*dict.fromkeys([*near, *unknown.choices])][:MOST_CHOICES]}
+        elif label and not unknown and not draft.record.cells.get(label):
+            group["is_empty"] = True
+            letters = [one.letter for one in self.found.sources.values() if one.target == label and one.letter]
+            if letters and draft.record is not self.found.records[0]:
+                carry = Operation(Kind.CARRY, Range.parse(letters[-1]), draft.record.place.sheet)
+                group["answers"][Kind.CARRY] = [Kind.CARRY.label, [carry.as_json()]]
+
+    def add_shape(self, doubted: Sequence[OpenCells]) -> None:
+        """Where every sheet is in doubt, the answer names none, and so holds for the next files too."""
+        is_all = len(doubted) == sum(not layout.why for layout in self.found.layouts)
+        sheets = [""] if is_all else [one.place.sheet for one in doubted]
+        group = self._group(doubted[-1].question, Place("", 0), None, is_shape=True) or {}
+        for name, label in _SHAPES:
+            said = (Operation(name.replace("list", Kind.FORM), sheet=one, undoes=name == "list") for one in sheets)
+            group["answers"][name] = [label, [one.as_json() for one in said]]
+
+    def add_missing(self, label: str) -> None:
+        if label not in {source.suggestion for source in self.found.sources.values()}:
+            self._group(Question(label, MISSING), Place("", 0), None, is_empty=True, is_missing=True)
 
     def add_column(self, question: Question) -> None:
         spot, count = self.fates.unplaced.get(question.column, (None, 1))
         source = self.found.sources[question.column]
         what = question.column if question.column == OUTSIDE else f"列「{question.column}」"
-        words = f"{what}（{self.found.examples[question.column][0]}）の取込先を選択するか、除外してください。"
+        words = f"{what}（{self.found.examples[question.column][0]}）"
         words += question.message.partition("取り込みません。")[2] * (not source.suggestion)
         if group := self._group(question, Place("", 0), spot, heading=question.column, suggestion=source.suggestion):
-            group |= {"count": count, "column": "", "message": words}
+            group |= {"count": count, "column": "", "message": words, "is_sensitive": report.SENSITIVE in words}
 
     def add_cells(self, cells: OpenCells) -> None:
         spot = cells.range and Spot(self.sheets[cells.place.sheet], cells.range.top, cells.range.left)

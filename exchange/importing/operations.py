@@ -1,4 +1,4 @@
-"""The five operations on a range of a sheet."""
+"""The operations on a range of a sheet."""
 
 import re
 import unicodedata
@@ -23,6 +23,7 @@ class Kind(models.TextChoices):
     CARRY = "carry", "下へ引き継ぐ"
     CONTINUE = "continue", "前の行の続き"
     SWAP = "swap", "行と列を入れ替える"
+    FORM = "form", "単票として読む"  # of whole sheets; undone, they are lists
 
 
 class Range(NamedTuple):

@@ -2,8 +2,9 @@
 
 import re
 from collections.abc import Sequence
-from itertools import islice, pairwise
+from itertools import pairwise
 
+from common.plausibility.neighbours import is_page_mark, is_total, running_key
 from common.tables.sheets import SheetRow
 from common.text import name_key
 from exchange.cells import Day, Lines, PartialDay
@@ -16,7 +17,7 @@ from exchange.importing.operations import Kind
 from exchange.options import LeftOut, Options
 from exchange.rows import DITTO
 
-NOTE = re.compile(r"\s*(?:[※*＊]|[（(]?(?:注|備考|出典|資料|作成)[\d０-９]*[)）:：\s]|以\s*上\s*$|以下余白)")
+NOTE = re.compile(r"\s*(?:[※*＊†¹²³⁽]|[（(]?(?:注|備考|出典|資料|作成)[\d０-９]*[)）:：\s]|以\s*上\s*$|以下余白)")
 EXAMPLE = re.compile(r"\s*(?:[（(【<＜]?(?:記入|記載|入力)?例[\d０-９]?(?:[)）】>＞:：]|\s*$)|(?:記入|記載|入力)例\s)")
 # The second line of a cell that takes one value: the end of a period, an address under a name, another box.
 SECOND_LINE = re.compile(r"\s*(?:至\s*[:：\dRH令平昭]|[～〜~]|〒|\S{1,12}[区市町村]\S{0,12}\d+[-－ー丁番])")
@@ -26,8 +27,7 @@ _TITLED = re.compile(rf"(?:(?:所管|担当|主管)[課部署名]*\s*[:：]\s*|^
 _BARE = re.compile(rf"\s*{_NAME}\s*")
 _BOX = re.compile(r"\s*[□☐■☑☒]")
 _BULLET = re.compile(r"\s*[【■●◆○〔<＜]")
-_TOTAL = re.compile(r"[【(]?(?:\S{0,10}[合小総]計|計|件数|total)[】)]?:?(?:[\d,]+\D{0,4})?|全[\d,]+\D{1,4}")
-_FIGURE = re.compile(r"[\d,.]+\D{0,4}|=.*|[-ー―]")
+_PAGE_HEAD = re.compile(r"(?:[部課室簿]|一覧表?|現在)(?:[（(].*[)）])?$")
 _NUMBER = re.compile(r"(?:no\.?)?[\d-]+\.?")
 _HINT = re.compile(r"[（(][^（()）]*[)）]|※.*", re.DOTALL)
 _KEYS = ("id", "number")
@@ -141,6 +141,7 @@ class TableProposer:
         self.area, self.headings, self.options, self.table = area, headings, options, table
         self.labels: set[str] = set()
         self.page_tops: set[int] = set()  # rows under a header, which may say a department again
+        self.titles: set[str] = set()  # what stands above the first header, as `running_key`
         self.continued: list[SheetRow] = []
         self.above: SheetRow | None = None  # the first row of the entry that the next row may continue
         self.last, self.gone = 0, LeftOut.TITLE  # the last row, and why its entry is left out, if it is
@@ -215,6 +216,9 @@ class TableProposer:
         before, table = self.table, Table(header, self.headings, is_turned=self.area.is_turned)
         self.page_tops.update(row.number for row in below)
         if before and before.columns == table.columns and before.words == table.words:  # on the next printed page
+            above = self.continued[-1] if self.continued else None
+            if above and above.number == self.last and _PAGE_HEAD.search(text := summary(above)):
+                self.area.guesses[above.number] = f"「{text}」を前の行の続きとしました。表題であれば除外してください。"
             self.last = header[-1].number
             return
         # A 単票 with its headings above their values: other headings for the one entry.
@@ -228,6 +232,7 @@ class TableProposer:
 
     def _before_header(self, row: SheetRow, has_table: bool) -> None:
         if has_table and len(filled(row)) < 3 and self._say(Kind.LEAVE, row, row):
+            self.titles |= {running_key(cell) for cell in row.cells if len(cell) > 3 and cell[-1] not in "部局課室所"}
             for name in filter(None, map(department_in, row.cells)):
                 self.area.bands[row.number] = name
 
@@ -285,11 +290,20 @@ class TableProposer:
         is_hint = len(cells) > 1 and not table.entries and all(_HINT.fullmatch(row.cells[at].strip()) for at in cells)
         if is_hint or any(map(EXAMPLE.match, leading)):
             return LeftOut.EXAMPLE
-        if _is_total([row.cells[at] for at in cells]):
+        if is_total([row.cells[at] for at in cells]):
             return LeftOut.TOTAL
-        if leading[0] == "単位":
+        if leading[0] == "単位" or self._is_page_margin(table, row, cells):
             return LeftOut.TITLE
         return _why_not_alone(table, row, cells[0], goes_on=goes_on) if len(cells) == 1 else None
+
+    def _is_page_margin(self, table: Table, row: SheetRow, cells: list[int]) -> bool:
+        """A row of nothing but a page's number, the title again, or the headings of its own columns."""
+        return len(cells) < 4 and all(
+            (is_page_mark(text := row.cells[at].strip()) and not (at in table.dates and text[0].isdigit()))
+            or (at in table.sources and text == table.sources[at].heading)
+            or (bool(self.titles) and running_key(text) in self.titles)
+            for at in cells
+        )
 
     def _propose_carries(self) -> None:
         """A value that no entry repeats from the one above it is said once. An export says everything."""
@@ -343,11 +357,3 @@ def _why_not_alone(table: Table, row: SheetRow, at: int, *, goes_on: bool) -> Le
 
 def _is_unticked(text: str) -> bool:
     return text.startswith("□") and not re.search("[■☑☒✓✔]", text)
-
-
-def _is_total(texts: Sequence[str]) -> bool:
-    if not any(word in text.lower() for text in texts[:3] for word in ("計", "件", "total")):
-        return False
-    keys = (key for key in map(name_key, texts) if _TOTAL.fullmatch(key) or not _FIGURE.fullmatch(key))
-    words = list(islice(keys, 2))
-    return len(words) == 1 and bool(_TOTAL.fullmatch(words[0]))

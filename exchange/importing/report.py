@@ -14,7 +14,7 @@ from exchange.rows import Omitted, Source
 
 LISTED = 300  # rows left out that a page lists
 ASKED = 100  # unknown values that a page asks about at once
-REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応および表の操作を使いました。"
+REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応、表の操作および回答を使いました。"
 SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
 
 
@@ -37,6 +37,7 @@ def notes(found: Understood, options: Options) -> list[Note]:
     told += [
         Note(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
         for label, text in options.constants.items()
+        if text
     ]
     if counts := omitted_counts(found.omitted):
         told.append(Note("", f"取り込まない行またはシートがあります（{omitted_words(counts)}）。"))
@@ -110,8 +111,12 @@ def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
     choices = {(one.column, one.value): one.choices for draft in drafts for one in draft.unknown}
     rows = Counter((one.column, one.value) for draft in drafts for one in draft.unknown)
     for (column, value), count in rows.most_common(ASKED):
-        near = difflib.get_close_matches(value[:100], choices[column, value], n=3, cutoff=0.4)
-        yield {"column": column, "value": value, "rows": count, "near": near}
+        yield {"column": column, "value": value, "rows": count, "near": nearest(value, choices[column, value])}
+
+
+def nearest(value: str, choices: Sequence[str]) -> list[str]:
+    """What an unknown value most likely means."""
+    return difflib.get_close_matches(value[:100], choices, n=3, cutoff=0.4)
 
 
 def choices_of(drafts: Sequence[Draft]) -> dict[str, list[str]]:

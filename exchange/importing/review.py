@@ -51,6 +51,7 @@ class Value(NamedTuple):
     edits      the heading that a correction of it names; empty where it cannot be corrected
     text       what a correction starts from
     file_text  None where the file has no such cell
+    fill       the name of its field, where it is empty and must not be
     """
 
     label: str
@@ -63,6 +64,7 @@ class Value(NamedTuple):
     before: str | None
     is_corrected: bool
     is_open: bool
+    fill: str
 
 
 def values(row: ImportRow, labels: Sequence[str], columns: Mapping[str, Column]) -> list[Value]:
@@ -97,4 +99,5 @@ def _value(row: ImportRow, stored: Mapping[str, str], column: Column) -> Value:
         before=next((before for name, before, _ in row.changes if name == label), None),
         is_corrected=edits in origin.get("corrected", ()),
         is_open=bool(faults) or label in origin.get("asked", ()),
+        fill=f"fill_{row.line}_{column.attribute}" if faults and edits and not (shown or read) else "",
     )

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
+from common.plausibility.kinds import Kind, normalised
 from common.text import without_marks
 from common.values import dates, ticks
 from common.values.ticks import TICKED, UNTICKED
@@ -107,6 +108,10 @@ class Tidier:
 
     def cell(self, column: Column, text: str, remarks: list[Remark]) -> str:
         """`text` as the column's widget reads it."""
+        if (usual := normalised(text, column.kind)) != text:
+            words = f"「{text[:60]}」は、注の記号を除き、文字を通常のものにして「{usual[:60]}」と読みました。"
+            remarks.append(Remark(column.label, words))
+            text = usual
         short = text.strip()
         if not short or (len(short) < 4 and _DASH.fullmatch(short)):
             return ""
@@ -114,6 +119,8 @@ class Tidier:
             text = _day(column, short, remarks)
         elif ticks.marked(short):
             text = _ticked(column, short, remarks)
+        elif column.kind is Kind.CHOICE:  # 「有・」 is left where 無 is struck out or deleted
+            text = short.strip("・･／/、 　") or text
         return text
 
 

@@ -1,21 +1,11 @@
 """区の方針: what the ward has decided about its files, in force for a period."""
 
-from datetime import date
-from typing import Self
-
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F
 
-from history.models import TrackedModel, TrackedQuerySet
-
-
-class FilePolicyQuerySet(TrackedQuerySet):
-    """Reads of the policies."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the policy in force on `day`; at most one while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class FilePolicy(TrackedModel):
@@ -31,18 +21,14 @@ class FilePolicy(TrackedModel):
     proposal_office = models.TextField("提案を受ける組織の名称および所在地（14）", blank=True)
     anonymised_office = models.TextField("作成後の提案を受ける組織の名称および所在地（16）", blank=True)
 
-    objects = FilePolicyQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "個人情報ファイルの方針"
         verbose_name_plural = "個人情報ファイルの方針"
         ordering = [F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="filepolicy_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("filepolicy"),
             models.UniqueConstraint(
                 name="filepolicy_one_per_start",
                 fields=["valid_from"],
@@ -55,7 +41,5 @@ class FilePolicy(TrackedModel):
 
     def clean(self) -> None:
         """Periods must not overlap (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if FilePolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
+        if FilePolicy.objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "他の方針と適用期間が重複しています。"})

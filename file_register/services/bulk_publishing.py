@@ -32,15 +32,13 @@ _NAMED = 3  # files in a message
 class NothingToPublish(DomainError):
     """No migrated file waits for its publication."""
 
-    def __init__(self) -> None:
-        super().__init__("公表の対象になるファイルがありません。")
+    default_message = "公表の対象になるファイルがありません。"
 
 
 class SelectionChanged(DomainError):
     """The files that would be published are no longer those that the page showed."""
 
-    def __init__(self) -> None:
-        super().__init__("画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。")
+    default_message = "画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。"
 
 
 @dataclass(frozen=True)

@@ -24,7 +24,7 @@ from registry.procedure.effects import Effect, named
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
 from registry.signals import row_rewriting
-from registry.transfers.services import move_revived
+from registry.transfers.services import forget_move, move_revived
 
 
 class Files(Register):
@@ -57,6 +57,14 @@ class Files(Register):
         if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from):
             day = format_date(first.published_on)
             raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
+
+    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+        """A file that was no longer held on the day of a transfer did not go with it."""
+        while last.moved and on <= last.valid_from:
+            forget_move(last, last.valid_from, write)
+            store(last, write, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            last = self.last(last)
+        return last
 
 
 FILES = Files()

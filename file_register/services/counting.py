@@ -11,6 +11,7 @@ from file_register.models import FileCount, PersonalFile
 from file_register.services.locks import locked_file
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 
 COUNTED_AHEAD = "本日より後の日付です。調査した日を入力してください。"
 
@@ -22,8 +23,7 @@ def count_personal_file(file: PersonalFile, *, counted_on: date, text: str, acto
     Sent twice with the same figure (a double click) it gives the first one back. Raises NotPermitted, ValidationError
     for an unreadable text, a day ahead of today or a day that already has another figure.
     """
-    file = locked_file(file)
-    rules.require(actor, "count_personal_file", file)
+    file = locked(file, actor, "count_personal_file")
     _refuse_ahead(counted_on)
     found = _read(text)
     earlier = FileCount.objects.filter(file=file, counted_on=counted_on, text=found.text, note=note).first()
@@ -32,8 +32,7 @@ def count_personal_file(file: PersonalFile, *, counted_on: date, text: str, acto
     count = FileCount(
         file=file, counted_on=counted_on, text=found.text, lowest=found.lowest, highest=found.highest, note=note
     )
-    count.full_clean()
-    return count.save_as(actor, action="count_personal_file")
+    return count.store_as(actor, action="count_personal_file")
 
 
 @transaction.atomic
@@ -51,8 +50,7 @@ def correct_file_count(
     count.counted_on = counted_on
     found = _read(text)
     count.text, count.lowest, count.highest, count.note = found.text, found.lowest, found.highest, note
-    count.full_clean()
-    return count.save_as(actor, action="correct_file_count", reason=reason)
+    return count.store_as(actor, action="correct_file_count", reason=reason)
 
 
 def _refuse_ahead(day: date) -> None:

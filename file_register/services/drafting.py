@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from file_register.defaults import starting_values
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from file_register.services.locks import locked_version
 from file_register.services.published_copies import keep_published_words
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
 from registry.models import Activity
 
@@ -45,12 +45,10 @@ def create_personal_file(
     if existing is not None:
         return existing
     file = PersonalFile(token=token)
-    file.full_clean()
-    file.save_as(actor, action="create_personal_file")
+    file.store_as(actor, action="create_personal_file")
     filled = starting_values(department, timezone.localdate()) | only_editable(values)
     version = PersonalFileVersion(file=file, department=department, source_note=source_note, **filled)
-    version.full_clean()
-    version.save_as(actor, action="create_personal_file")
+    version.store_as(actor, action="create_personal_file")
     link_activities(version, activities, actor=actor, action="create_personal_file")
     return version
 
@@ -68,8 +66,7 @@ def edit_personal_file(
 
     Raises NotPermitted, ValidationError, StaleEdit when somebody saved in between.
     """
-    version = locked_version(version)
-    rules.require(actor, "edit_personal_file", version)
+    version = locked(version, actor, "edit_personal_file", ["file", "replaces"])
     version.check_lock(lock)
     for name, value in only_editable(values).items():
         setattr(version, name, value)
@@ -94,8 +91,7 @@ def link_activities(
             link.save_as(actor, action=action, reason=reason)
     for activity in wanted.values():
         link = FileActivity(version=version, activity=activity)
-        link.full_clean()
-        link.save_as(actor, action=action, reason=reason)
+        link.store_as(actor, action=action, reason=reason)
 
 
 def only_editable(values: dict[str, Any]) -> dict[str, Any]:

@@ -56,8 +56,7 @@ def correct_entry_days(
     refuse_overlap(entry)
     entry.save_as(actor, action=ACTION, reason=reason)
     for state in moved:
-        state.full_clean()
-        state.save_as(actor, action=ACTION, reason=reason)
+        state.store_as(actor, action=ACTION, reason=reason)
     return entry
 
 

@@ -16,57 +16,49 @@ class FileIncomplete(Incomplete):
 class ChangeUnderWay(DomainError):
     """手続中の変更: at most one undecided version at a time."""
 
-    def __init__(self) -> None:
-        super().__init__("このファイルには手続中の変更があります。")
+    default_message = "このファイルには手続中の変更があります。"
 
 
 class AlreadyChanged(DomainError):
     """変更済みの版: a step starts from the newest registered version."""
 
-    def __init__(self) -> None:
-        super().__init__("この内容は、既に変更されています。最新の内容から手続をしてください。")
+    default_message = "この内容は、既に変更されています。最新の内容から手続をしてください。"
 
 
 class Abolished(DomainError):
     """廃止済み: nothing more is written to a file that the ward no longer holds."""
 
-    def __init__(self) -> None:
-        super().__init__("このファイルは、既に廃止されています。")
+    default_message = "このファイルは、既に廃止されています。"
 
 
 class NoSuccessor(DomainError):
     """承継先でない組織: the file's own department still exists on that day, or another does its work."""
 
-    def __init__(self) -> None:
-        super().__init__("その日に、このファイルの所管課を引き継いでいる組織ではありません。")
+    default_message = "その日に、このファイルの所管課を引き継いでいる組織ではありません。"
 
 
 class NotInForce(DomainError):
     """効力のない日: there is no registered version to be published on that day."""
 
-    def __init__(self) -> None:
-        super().__init__("その日に効力のある登録がありません。")
+    default_message = "その日に効力のある登録がありません。"
 
 
 class SectionGone(DomainError):
     """所管課の改正: what is published names the department that does the work on that day."""
 
-    def __init__(self) -> None:
-        super().__init__("所管課が組織改正で変わっています。先に「名称を変更」を行ってください。")
+    default_message = "所管課が組織改正で変わっています。先に「名称を変更」を行ってください。"
 
 
 class NotPublished(DomainError):
     """未公表: no open entry of this file stands in a public register."""
 
-    def __init__(self) -> None:
-        super().__init__("このファイルは公表されていません。")
+    default_message = "このファイルは公表されていません。"
 
 
 class NothingToCorrect(DomainError):
     """修正なし: the entry already says what is in force."""
 
-    def __init__(self) -> None:
-        super().__init__("公表した内容は、その日に効力のある登録と同じです。")
+    default_message = "公表した内容は、その日に効力のある登録と同じです。"
 
 
 class CorrectedLater(DomainError):

@@ -25,10 +25,10 @@ from file_register.services.errors import (
     OrdinanceRegisterClosed,
     SectionGone,
 )
-from file_register.services.locks import locked_file
 from history.errors import ReasonRequired
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
 
@@ -43,8 +43,7 @@ def publish_file_entry(
     gives the first entry back. Raises NotPermitted, NotInForce, SectionGone, MustNotBePublished, AgainstRule,
     ReasonRequired, OrdinanceRegisterClosed, ValidationError for a day ahead or while another entry is open.
     """
-    file = locked_file(file)
-    rules.require(actor, "publish_file_entry", file)
+    file = locked(file, actor, "publish_file_entry")
     refuse_ahead("on", on)
     version = in_force(file, on)
     again = PublicEntry.objects.filter(file=file, register=register, published_on=on, removed_on=None).first()
@@ -73,8 +72,7 @@ def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicE
     Raises NotPermitted, NotPublished, NotInForce, NothingToCorrect, SectionGone, MustNotBePublished, CorrectedLater for
     a day before the last correction, ValidationError for a day ahead or before the publication.
     """
-    file = locked_file(file)
-    rules.require(actor, "correct_file_entry", file)
+    file = locked(file, actor, "correct_file_entry")
     refuse_ahead("on", on)
     entry, version = _open_entry(file), in_force(file, on)
     if entry.version_id == version.pk:
@@ -83,9 +81,7 @@ def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicE
     refuse_forbidden(file, on)
     if entry.corrected_on is not None and on < entry.corrected_on:
         raise CorrectedLater(entry.corrected_on)
-    entry.version, entry.corrected_on = version, on
-    entry.full_clean()
-    entry.save_as(actor, action="correct_file_entry")
+    entry.store_as(actor, action="correct_file_entry", version=version, corrected_on=on)
     _says(entry, since=on, actor=actor, action="correct_file_entry")
     return entry
 
@@ -96,13 +92,10 @@ def remove_file_entry(file: PersonalFile, *, on: date, reason: str, actor: Actor
 
     Raises NotPermitted, NotPublished, ReasonRequired, ValidationError for a day ahead or before the publication.
     """
-    file = locked_file(file)
-    rules.require(actor, "remove_file_entry", file)
+    file = locked(file, actor, "remove_file_entry")
     refuse_ahead("on", on)
     entry = _open_entry(file)
-    entry.removed_on = on
-    entry.full_clean()
-    return entry.save_as(actor, action="remove_file_entry", reason=reason)
+    return entry.store_as(actor, action="remove_file_entry", reason=reason, removed_on=on)
 
 
 def refuse_ahead(field: str, day: date | None) -> None:
@@ -162,8 +155,7 @@ def _is_against(decision: Decision | None, register: str) -> bool:
 def _says(entry: PublicEntry, *, since: date, actor: Actor, action: str, reason: str = "") -> None:
     """What the entry says from `since` on: the public pages show by it what was changed when."""
     state = PublishedState(entry=entry, version=entry.version, since=since)
-    state.full_clean()
-    state.save_as(actor, action=action, reason=reason)
+    state.store_as(actor, action=action, reason=reason)
 
 
 def _open_entry(file: PersonalFile) -> PublicEntry:

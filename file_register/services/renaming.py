@@ -10,10 +10,10 @@ from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.drafting import EDITABLE, link_activities
 from file_register.services.errors import NoSuccessor
-from file_register.services.locks import locked_file, locked_version
+from file_register.services.locks import locked_file
 from file_register.services.steps import refuse_unless_newest
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from organization.models import Department
 from organization.models.departments import successors_on
 
@@ -38,15 +38,12 @@ def rename_file_section(
     AlreadyChanged, Abolished, ReasonRequired, ValidationError, also for the full name of another department.
     """
     file = locked_file(version.file)
-    version = locked_version(version)
-    rules.require(actor, ACTION, version)
+    version = locked(version, actor, ACTION, ["file", "replaces"])
     refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
     if department not in successors(version, on):
         raise NoSuccessor
     names = _checked_names(department, section_name, organ_name)
-    version.valid_to = on
-    version.full_clean()
-    version.save_as(actor, action=ACTION, reason=reason)
+    version.store_as(actor, action=ACTION, reason=reason, valid_to=on)
     kept = {name: getattr(version, name) for name in EDITABLE}
     renamed = PersonalFileVersion(
         **kept | names,
@@ -58,8 +55,7 @@ def rename_file_section(
         registered_on=on,
         source_note=version.source_note,
     )
-    renamed.full_clean()
-    renamed.save_as(actor, action=ACTION, reason=reason)
+    renamed.store_as(actor, action=ACTION, reason=reason)
     link_activities(renamed, version.activities, actor=actor, action=ACTION, reason=reason)
     return renamed
 

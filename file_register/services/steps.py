@@ -16,6 +16,7 @@ from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnder
 from file_register.services.locks import locked_file, locked_version
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from organization.models.departments import heir_for
 from registry.procedure import steps
 from registry.procedure.registers import notify_departments
@@ -38,8 +39,7 @@ def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date
 
     Raises NotPermitted, FileIncomplete.
     """
-    version = locked_version(version)
-    rules.require(actor, "submit_personal_file", version)
+    version = locked(version, actor, "submit_personal_file", ["file", "replaces"])
     required = required_on(on or timezone.localdate())
     return steps.submit(version, Write(actor, "submit_personal_file", ""), required, FileIncomplete)
 
@@ -47,8 +47,7 @@ def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date
 @transaction.atomic
 def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの差戻し: back to a draft, with the reason for the department."""
-    version = locked_version(version)
-    rules.require(actor, "return_personal_file", version)
+    version = locked(version, actor, "return_personal_file", ["file", "replaces"])
     return steps.send_back(version, Write(actor, "return_personal_file", reason))
 
 
@@ -58,8 +57,7 @@ def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: 
 
     A first draft leaves a file that never was. Raises NotPermitted, ReasonRequired.
     """
-    version = locked_version(version)
-    rules.require(actor, "withdraw_personal_file", version)
+    version = locked(version, actor, "withdraw_personal_file", ["file", "replaces"])
     return steps.withdraw(version, Write(actor, "withdraw_personal_file", reason))
 
 
@@ -71,8 +69,7 @@ def register_personal_file(
 
     Raises NotPermitted, ValidationError when it would start before what it replaces.
     """
-    version = locked_version(version)
-    rules.require(actor, "register_personal_file", version)
+    version = locked(version, actor, "register_personal_file", ["file", "replaces"])
     return steps.register(version, Write(actor, "register_personal_file", reason), on=on, registered_on=registered_on)
 
 
@@ -85,8 +82,7 @@ def revise_personal_file(version: PersonalFileVersion, *, reason: str, actor: Ac
     ChangeUnderWay, AlreadyChanged, Abolished.
     """
     locked_file(version.file)
-    version = locked_version(version)
-    rules.require(actor, "revise_personal_file", version)
+    version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
     under_way = version.file.versions.filter(status__in=UNDECIDED).first()
     if under_way and steps.is_second_click(
         under_way, version, actor=actor, action="revise_personal_file", reason=reason
@@ -99,8 +95,7 @@ def revise_personal_file(version: PersonalFileVersion, *, reason: str, actor: Ac
         setattr(draft, name, getattr(version, name))
     if department != version.department:
         draft.organ_name, draft.section_name = organ_name(department), department.full_name
-    draft.full_clean()
-    draft.save_as(actor, action="revise_personal_file", reason=reason)
+    draft.store_as(actor, action="revise_personal_file", reason=reason)
     link_activities(draft, version.activities, actor=actor, action="revise_personal_file", reason=reason)
     return draft
 
@@ -117,12 +112,9 @@ def abolish_personal_file(version: PersonalFileVersion, *, on: date, reason: str
     version.file = file  # the locked row, so that the caller sees what was written
     rules.require(actor, "abolish_personal_file", version)
     refuse_unless_newest(version, file.versions.filter(status__in=UNDECIDED).first())
-    version.valid_to = on
-    version.full_clean()
-    version.save_as(actor, action="abolish_personal_file", reason=reason)
+    version.store_as(actor, action="abolish_personal_file", reason=reason, valid_to=on)
     file.abolished_on, file.abolition_reason = on, reason.strip()
-    file.full_clean()
-    file.save_as(actor, action="abolish_personal_file", reason=reason)
+    file.store_as(actor, action="abolish_personal_file", reason=reason)
     text = f"個人情報ファイル「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
     notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
     return version

@@ -10,15 +10,16 @@ from typing import Any, Literal, NamedTuple
 
 import jaconv
 
+from common.text import without_radicals
 from files.blackout.geometry import Box, Rule, around
 
 MOST_RULES = 1500  # more are a drawing
 How = Literal["text", "ocr", "unread"]
 # Old forms of 漢字, and the Chinese ones that the OCR writes.
 _VARIANTS = str.maketrans(
-    "髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯·",
+    "髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯·‧戶",
     "高崎崎辺辺斎斉沢広浜浜桜国恵徳瀬島富吉真黒歩恵栄竜浅晩増沢辺浜桜瀬島橋東馬長門岡宮県郷豊練戸稲緒愛優涼"
-    "--------〇〇・",
+    "--------〇〇・・戸",
 )
 _UNSEEN = re.compile("[\\s\u200b-\u200f\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 
@@ -51,6 +52,12 @@ class PageText:
         characters = [Character(text, Box(*sides), line) for text, *sides, line in data["characters"]]
         return cls(characters, data["how"], data["reason"], [Rule(*ends) for ends in data.get("rules", ())])
 
+    def lines(self) -> list[str]:
+        """Folded; only those that run as the first does, so not the upright headings of a form."""
+        runs = ["".join(one.text for one in run) for _, run in groupby(self.characters, lambda one: one.line)]
+        upright = [box.height > 1.5 * box.width for box in self.boxes(range(len(self.characters)))]
+        return [folded(run) for run, way in zip(runs, upright, strict=True) if way == upright[0] or len(run) == 1]
+
     def boxes(self, places: Iterable[int]) -> list[Box]:
         """One box for each line of the characters at these places."""
         lines = groupby((self.characters[at] for at in places), lambda one: one.line)
@@ -60,7 +67,7 @@ class PageText:
 @cache
 def folded_character(character: str) -> str:
     """Without its width and variant; nothing for a space."""
-    return _UNSEEN.sub("", unicodedata.normalize("NFKC", character)).translate(_VARIANTS)
+    return _UNSEEN.sub("", unicodedata.normalize("NFKC", without_radicals(character))).translate(_VARIANTS)
 
 
 def folded(text: str) -> str:
@@ -69,5 +76,5 @@ def folded(text: str) -> str:
 
 
 def comparable(text: str) -> str:
-    """A folded text in one case and one kind of kana, of the same length."""
-    return "".join(letter.lower()[0] for letter in jaconv.hira2kata(text))
+    """A folded text in one case and one kind and size of kana (a bank writes キヨウコ), of the same length."""
+    return "".join(letter.lower()[0] for letter in jaconv.enlarge_smallkana(jaconv.hira2kata(text)))

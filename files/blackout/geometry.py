@@ -58,6 +58,10 @@ class Box(NamedTuple):
         """In other units."""
         return Box(self.left * x, self.top * y, self.right * x, self.bottom * y)
 
+    def placed(self, x0: float, y0: float, x1: float, y1: float) -> "Box":
+        """Where a rectangle in a PDF's own places, with y upwards, lies in this part of its sheet."""
+        return Box(x0 - self.left, self.bottom - y1, x1 - self.left, self.bottom - y0)
+
     def within(self, size: Size) -> "Box":
         """What lies on the page, to a hundredth of a point."""
         limits = (*size, *size)

@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, product, takewhile
 from statistics import median, median_low
 
 from files.blackout.characters import PageText, comparable, folded, folded_character
@@ -18,6 +18,7 @@ from files.blackout.geometry import Box, Size, around, turned
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
 KANA = KATAKANA + HIRAGANA
+EDGE = 3  # cells at each end of a page, of which one may run over: the others are its number and heading
 _SPACED = re.compile(rf"(?<![{KANJI}{KATAKANA}])[{KANJI}{KANA}](?: [{KANJI}{KANA}]){{2,}}")
 _SPREAD = 5  # em between two letters of a spaced word, at most
 _APART = 1.6  # em between two cells; a full-width space stays inside one
@@ -45,6 +46,11 @@ class Cell:
     def em(self) -> float:
         """The size of its characters."""
         return max(1.0, median(box.height for box in self.boxes))
+
+    def next_lines(self) -> Iterator[list["Cell"]]:
+        """The rows below in which its text may go on."""
+        reach = self.box.middle[1] + _NEXT_LINE * self.em
+        return takewhile(lambda row: row[0].box.middle[1] <= reach, self.rows_below())
 
     def rows_below(self) -> Iterator[list["Cell"]]:
         """From the next one down."""
@@ -78,12 +84,12 @@ class Passage:
 
 
 class Layout:
-    """Of one page."""
+    """Of one page. `tails` are the last lines of the page before it, `heads` the first of the next."""
 
-    def __init__(self, page: PageText) -> None:
-        self.page = page
+    def __init__(self, page: PageText, tails: Sequence[str] = (), heads: Sequence[str] = ()) -> None:
+        self.page, self._tails, self._heads = page, tails, heads
         self.letters = folded("".join(one.text for one in page.characters))
-        self.alphabet = set(comparable(self.letters))
+        self.alphabet = set(comparable("".join((self.letters, *tails, *heads))))
 
     @cached_property
     def cells(self) -> list[Cell]:
@@ -109,6 +115,13 @@ class Layout:
     def whole(self) -> Passage:
         """The page as one text, without its ruby."""
         return self.passage([cell for cell in self.cells if cell not in self.ruby])
+
+    @cached_property
+    def overleaf(self) -> list[Passage]:
+        """Its first and last cells, each joined to a line of the other page, whose letters have no places."""
+        own = [self.alone[cell] for cell in self.cells if cell.turn == self.cells[0].turn]
+        joins = (*product(self._tails, own[:EDGE], [""]), *product([""], own[-EDGE:], self._heads))
+        return [Passage(a + one.text + b, [*[()] * len(a), *one.places], one.cells) for a, one, b in joins]
 
     @cached_property
     def upright(self) -> list[Passage]:
@@ -238,9 +251,7 @@ def _stretches(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
 
 def _under(cell: Cell, ruby: set[Cell]) -> Cell | None:
     box, em = cell.box, cell.em
-    for row in cell.rows_below():
-        if row[0].box.middle[1] - box.middle[1] > _NEXT_LINE * em:
-            break
+    for row in cell.next_lines():
         lines = (one for one in row if one not in ruby)
         if near := [one for one in lines if one.box.left < box.right - em and one.box.right > box.left - em / 2]:
             return min(near, key=lambda one: abs(one.box.left - box.left))

@@ -1,12 +1,17 @@
 """人名・地名の辞書: SudachiPy where it is installed. Without it, no word is known."""
 
+import re
 from functools import cache, lru_cache
 from importlib.util import find_spec
 from typing import Any, NamedTuple
 
+from files.blackout.characters import comparable
+
 SURNAME, GIVEN, PERSON, PLACE = "姓", "名", "人名", "地名"
 NAMES = frozenset({SURNAME, GIVEN, PERSON})
 UNKNOWN, ACTION = "未知語", "サ変可能"
+# Takes from katakana what a compound changes: 沢 is サワ or ザワ, 鶴 is ツル, ヅル or ズル.
+UNVOICED = str.maketrans("ガギグゲゴザジズゼゾダヂヅデドバビブベボツ", "カキクケコサシスセソタシステトハヒフヘホス")
 _AT_ONCE = 10_000  # characters
 
 
@@ -50,7 +55,8 @@ class Lexicon:
         if self._tokenizer is None:
             return []
         return [
-            Word(at + one.begin(), at + one.end(), _kind(one))
+            # Sudachi counts kana in brackets as part of the word before them.
+            Word(at + one.begin(), at + one.end() - len("".join(one.surface()[1:].partition("(")[1:])), _kind(one))
             for at in range(0, len(text), _AT_ONCE)
             for one in self._tokenizer.tokenize(text[at : at + _AT_ONCE])
         ]
@@ -58,6 +64,16 @@ class Lexicon:
     def _kinds(self, text: str) -> frozenset[str]:
         """Every sense of one word."""
         return frozenset(map(_kind, self._dictionary.lookup(text)) if self._dictionary is not None and text else ())
+
+
+@lru_cache(maxsize=4000)
+def sounds(word: str) -> re.Pattern[str]:
+    """Every unvoiced way to read the word, whole or piece by piece: the dictionary lacks many surnames."""
+    ways = []
+    for at in range(len(word), 0, -1) if is_installed() else ():
+        if kana := {comparable(one.reading_form()).translate(UNVOICED) for one in _dictionary().lookup(word[:at])}:
+            ways.append(f"(?:{'|'.join(map(re.escape, sorted(kana)[::-1]))}){word[at:] and sounds(word[at:]).pattern}")
+    return re.compile(f"(?:{'|'.join(ways) or '(?!)'})")
 
 
 @cache

@@ -57,12 +57,14 @@ _NO_NAME = re.compile(
     rf"お?(?:{_ROLES})|お?(?:皆|客|奥|子|嬢|坊|宅|隣|疲れ|互い|同|両|彼|各位?|仕|模|多|異|貴|諸|赤|利用|ご?家族|ご?本人|ご?両親|旦那|近所|先方|相手)|"
     "みな|たく|お[かとばじねに][あういえ]?|[ばじ][あい]|あか|[そこあど]の|氏名|名前|住所|電話|番号|続柄|関係|生年月日|性別|年齢|備考|[男女]性?|"
     "[市区町村]|民生|児童|教育|一人|不明|なし|同[上左居]|別居|記載|記入|省略|[昭平令][和成]|職員|自署|署名|印|フリガナ|ふりがな|"
-    f".*(?:[区市町村]長|[課係局]|会社|[事務相談]所|センター|{_K}屋)"
+    f".*(?:[区市町村]長|[課係局]|会社|[事務相談]所|センター|{_K}屋|ワーカー|カウンセラー|コーディネーター|スタッフ)|"
+    "ボランティア|パート|アルバイト|氏名(?:カナ|かな|フリガナ|ふりがな)"
 )
 # Words after 「母の」 that the dictionary also knows as somebody's name.
 _THINGS = re.compile(
     "[家話声顔車元方名件分死命心体手足目頭金職歳年間前後上下中他次今朝昼夜]|希望|実家|自宅|[都意]向|了[解承]|同意|[現近]状|安[全心否定]|健康|将来|"
-    "[通入退来]院|来[所庁]|生活|仕事|[収年預貯]金|世話|[自一]身|一[人方時部]|[進成]学|成長|[本昨先今来][日年月]|ため|こと|もの|ほう|とき|もと"
+    "[通入退来]院|来[所庁]|生活|仕事|[収年預貯]金|世話|[自一]身|一[人方時部]|[進成]学|成長|"
+    "[本昨先今来当同翌前毎][日年月]|午[前後]|ため|こと|もの|ほう|とき|もと"
 )
 _STOP = rf"(?![{KANJI}{KATAKANA}])|(?={_HONORIFIC}|{_TITLE})"
 _KANA_STOP = rf"(?!{_H})|(?=[はがをにとものへや]|から|より|です|{_HONORIFIC})"
@@ -73,7 +75,16 @@ def names(text: str, lexicon: Lexicon) -> Iterator[Span]:
     for finder in (_by_dictionary, _by_honorific, _after_role, _by_shape):
         for start, end in finder(text, lexicon):
             if start < end and not _NO_NAME.fullmatch(text[start:end]):
-                yield start, end
+                yield _surname_start(text, start, end, lexicon), end
+
+
+def _surname_start(text: str, start: int, end: int, lexicon: Lexicon) -> int:
+    """Of a rare surname the dictionary knows only the end: 沢 of 見本沢. A role or a day before a name is none."""
+    head = re.search(rf"(?<![{KANJI}\d]){_K}{{1,2}}$", text[max(0, start - 3) : start])
+    if not head or _NO_NAME.fullmatch(head[0]) or _THINGS.fullmatch(head[0]) or ACTION in lexicon.kinds(head[0]):
+        return start
+    halves = lexicon.split(text[start:end].replace(" ", ""))
+    return start - len(head[0]) if halves and len(head[0] + halves[0]) < 4 else start
 
 
 def is_name_shaped(text: str) -> bool:
@@ -113,7 +124,9 @@ def parts_of(name: str, lexicon: Lexicon) -> tuple[str, ...]:
     """Surname and given name, as far as they can be told."""
     parts = tuple(filter(None, re.split("[ ・=,]", name)))
     is_whole = len(parts) == 1 and len(name) > 2 and not lexicon.kinds(name) & NAMES
-    return (lexicon.split(name) if is_whole else ()) or parts
+    given = (lexicon.split(name) or lexicon.split(name[1:]) or lexicon.split(name[2:]))[1:] if is_whole else ()
+    surname = name.removesuffix("".join(given))
+    return (surname, *given) if given and (lexicon.is_name(surname) or not lexicon.kinds(surname)) else parts
 
 
 def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]:
@@ -126,15 +139,21 @@ def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]
                     yield match.span()
 
 
+def is_own_word(text: str, start: int, end: int) -> bool:
+    """Whether these kana or Latin letters are a word of their own."""
+    word, before = text[start:end], text[max(0, start - 6) : start]
+    if re.fullmatch(f"{_H}+", word):
+        is_free = not re.search(f"(?![のはがとをにやも]){_H}$", before)
+        return len(word) > 1 and is_free and bool(re.compile(_KANA_STOP).match(text, end))
+    return len(word) > 1 and not re.search(f"{_A}|[A-Za-z]", before[-1:] + text[end : end + 1])
+
+
 def _stands_alone(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     word, before = text[start:end], text[max(0, start - 6) : start]
     if _INSTITUTION.match(text, end) and not _ADDRESSED.match(text, end):
         return False
-    if re.fullmatch(f"{_H}+", word):
-        is_free = not re.search(f"(?![のはがとをにやも]){_H}$", before)
-        return len(word) > 1 and is_free and bool(re.compile(_KANA_STOP).match(text, end))
-    if re.fullmatch(f"{_A}+|[A-Za-z]+", word):
-        return len(word) > 1 and not re.search(f"{_A}|[A-Za-z]", before[-1:] + text[end : end + 1])
+    if re.fullmatch(f"{_H}+|{_A}+|[A-Za-z]+", word):
+        return is_own_word(text, start, end)
     if len(word) == 1:
         is_free = not re.search(rf"[{KANJI}\d]$", before) or bool(re.search(f"(?:{_ROLES})$", before))
         follows = re.compile(rf"[はがをにとものへ、。() ]|から|より|$|{_HONORIFIC}").match(text, end)
@@ -170,7 +189,7 @@ def _whole(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
     elif (rest := re.compile(rf"{_K}(?:{_STOP})").match(text, end)) and not _ADDRESSED.match(text, end):
         end += rest[0] not in "等宛他及又様"
     if first.kind != SURNAME and (before := re.search(rf"({_SURNAME}) ?$", text[max(0, start - 6) : start])):
-        surname = _without_role(before[1])
+        surname = "" if len(before[1]) == 2 and _THINGS.fullmatch(before[1]) else _without_role(before[1])
         if surname and not _NO_NAME.fullmatch(surname) and (len(surname) < 3 or _can_be_surname(surname, lexicon)):
             start -= len(before[0]) - len(before[1]) + len(surname)
     return start, end
@@ -230,7 +249,8 @@ def _trimmed(name: str, lexicon: Lexicon) -> str:
     ):
         name = tail
     if re.fullmatch(f"{_K}{{4,}}", name) and not lexicon.is_name(name):
-        return next((name[at:] for at in range(1, len(name) - 1) if lexicon.is_name(name[at:])), name[-6:])
+        cuts = range(2 if _THINGS.fullmatch(name[:2]) else 1, len(name) - 1)
+        return next((name[at:] for at in cuts if lexicon.is_name(name[at:])), name[-6:])
     return name
 
 

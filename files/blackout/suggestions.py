@@ -38,6 +38,7 @@ class Known(NamedTuple):
     requester: Sequence[str] = ()
     staff: Sequence[str] = ()
     third_parties: Sequence[str] = ()
+    withheld: Collection[tuple[str, str]] = ()  # the words that are blacked out so far, each with its reading or ""
 
 
 class Suggestion(NamedTuple):
@@ -53,6 +54,7 @@ class Suggestion(NamedTuple):
     before: str = ""
     after: str = ""
     note: str = ""
+    reading: str = ""
 
 
 class _Find(NamedTuple):
@@ -66,7 +68,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
     """In reading order. A name that is found on one page is looked for on all; requester and staff are left out."""
     lexicon = Lexicon()
     parties = _Parties(known, lexicon)
-    years = (patterns.year_of(date) for page in pages for date in patterns.DATE.finditer(_text(page)))
+    years = (patterns.year_of(date) for page in pages for date in patterns.DATE.finditer(Layout(page).letters))
     latest = max((year for year in years if year < 2100), default=0)
     found = []
     for at, page in enumerate(pages):  # a layout is made twice rather than kept: there may be 500
@@ -75,18 +77,23 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
         found.append(_with_spaced(list(_finds(layout, latest, lexicon)), layout, (), lexicon))
         for one in _resolved(found[-1], page, without=parties.places(layout)):
             if one.kind is Kind.NAME and not parties.is_own(one, page):
-                parties.wanted.update(names.parts_of(one.text, lexicon))
+                parties.wanted.update(parts := names.parts_of(one.text, lexicon), ["".join(parts)])
+                parties.readings.add(words.with_readings(layout, words.hit_at(page, one.places))[1])
     suggestions = []
     for at, page in enumerate(pages):
         progress.report(len(pages) + at, 2 * len(pages))
         layout = Layout(page)
         finds = [*found[at], *_repeats(layout, parties.wanted, lexicon), *parties.details(layout)]
         finds = _with_spaced(finds, layout, parties.wanted, lexicon)
-        for one in _resolved(finds, page, without=parties.places(layout)):
-            if not parties.is_own(one, page):
-                hit = words.hit_at(page, one.places)
-                boxes, note = words.with_readings(layout, hit) if one.kind is Kind.NAME else (hit.boxes, "")
-                suggestions.append(Suggestion(at, one.kind, hit.text, boxes, hit.before, hit.after, note or one.doubt))
+        finds = [one for one in _resolved(finds, page, parties.places(layout)) if not parties.is_own(one, page)]
+        hits = {one: words.hit_at(page, one.places) for one in finds}
+        kana = (reading for one in finds if one.kind is Kind.NAME for reading in words.readings(layout, hits[one]))
+        included = {place for reading in kana for place in reading.places}  # decided with their names
+        for one, hit in hits.items():
+            if not included.issuperset(one.places):
+                boxes, reading = words.with_readings(layout, hit) if one.kind is Kind.NAME else (hit.boxes, "")
+                note = words.READING_NOTE.format(reading) if reading else one.doubt
+                suggestions.append(Suggestion(at, one.kind, hit.text, boxes, hit.before, hit.after, note, reading))
     return suggestions
 
 
@@ -98,8 +105,10 @@ class _Parties:
             spaced = (" ".join(map(folded, unicodedata.normalize("NFKC", one).split())) for one in people)
             return [names.parts_of(one, lexicon) for one in spaced if names.is_name_shaped(one)]
 
-        requester, staff, others = map(halves, known)
+        requester, staff, others = map(halves, known[:3])
         self.wanted = {word for name in others for word in (*name, "".join(name))}
+        self.wanted |= {folded(word) for word, _ in known.withheld if names.fullness(folded(word), (), lexicon)}
+        self.readings = {reading for _, reading in known.withheld}
         self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
         # Half a name means the requester, whose record it is.
         self._names = {jaconv.hira2kata(word) for word in self._whole.union(*requester)}
@@ -123,7 +132,10 @@ class _Parties:
         }
 
     def details(self, layout: Layout) -> Iterator[_Find]:
-        """The addresses and numbers of third parties, as the case has them."""
+        """The addresses and numbers of third parties, as the case has them, and the readings of their names."""
+        for reading in sorted(self.readings | words.spoken(layout, self.wanted)):
+            hits = words.occurrences(layout, reading, is_reading=True)
+            yield from (_Find(Kind.NAME, hit.places, folded(hit.text)) for hit in hits)
         for passage in layout.passages:
             for detail in self._others:
                 kind = Kind.EMAIL if "@" in detail else Kind.PHONE if detail.isascii() else Kind.ADDRESS
@@ -151,10 +163,6 @@ def _plain(text: str) -> str:
     if not re.search("[^-ー〒()\\d〇一二三四五六七八九]", text):
         return re.sub(r"\D", "", patterns.in_figures(text))
     return text if text.isascii() else addresses.plain(text)
-
-
-def _text(page: PageText) -> str:
-    return folded("".join(one.text for one in page.characters))
 
 
 def _passages(layout: Layout) -> Iterator[tuple[Passage, bool]]:

@@ -8,8 +8,8 @@ from typing import Any
 import pikepdf
 from PIL import Image, ImageChops, ImageFilter
 
-from files.blackout.characters import MOST_RULES, Character
-from files.blackout.geometry import Box, Rule
+from files.blackout.characters import MOST_RULES, Character, folded_character
+from files.blackout.geometry import Box, Rule, around
 from files.blackout.sources import PdfSource
 from files.redaction import rasters
 from files.redaction.glyphs import Font, Glyph
@@ -23,6 +23,7 @@ _WRITTEN = 0.06  # of a window's dots are edges, the rules left out
 _MARGIN, _SHORTEST_RULE = 0.5, 9  # points
 # ASCII, signs, kana and 漢字. A font without a table of its characters gives anything else.
 _SENSIBLE = re.compile("[ -~¥§°±×÷\u2010-\u9fff\uf900-\ufaff\ufe00-\uffef\U00020000-\U0003ffff\U000e0100-\U000e01ef]+")
+_RADICAL = re.compile("[\u2027\u2e80-\u2fdf]")  # a font has one glyph for it and for the 漢字 that was typed
 _SENSELESS = re.compile("[\x00-\x1f\x7f-\x9f\ue000-\uf8ff\ufffd]")
 
 
@@ -41,8 +42,12 @@ class _InkFont(Font):
 
     def _glyph(self, code: int) -> Glyph:
         glyph = super()._glyph(code)
-        if self.is_vertical or "/CharProcs" in self._spec:
+        if self.is_vertical:
             return glyph
+        if "/CharProcs" in self._spec:  # its box is that of the ink: a black 一 could be read
+            em = glyph.advance * (2 if "ｦ" <= glyph.text <= "ﾟ" else 1)
+            square = around([Box(*glyph.sides), Box(0.0, -0.12 * em, glyph.advance, 0.87 * em)])
+            return glyph._replace(sides=square) if square.height < 1.2 * em else glyph
         bottom = -0.29 if set(glyph.text) & set("gjpqyQ@_,;()[]ｇｊｐｑｙ") else -0.12
         return glyph._replace(sides=(0.0, bottom, glyph.sides[2], 0.87))
 
@@ -89,10 +94,7 @@ def _rules(painting: Painting, shown: Box) -> list[Rule]:
     """Thin shapes, and the sides of larger ones."""
     rules = set()
     for piece in (one for mark in painting.marks if mark.kind in (Kind.PLAIN, Kind.OUTLINE) for one in mark.pieces):
-        x0, y0, x1, y1 = piece.box.sides
-        box = Box(
-            *(float(round(side)) for side in (x0 - shown.left, shown.bottom - y1, x1 - shown.left, shown.bottom - y0))
-        )
+        box = Box(*(float(round(side)) for side in shown.placed(*piece.box.sides)))
         x, y = box.middle
         if box.width > _SHORTEST_RULE:
             rules |= {Rule(box.left, at, box.right, at) for at in ((y,) if box.height < 4 else (box.top, box.bottom))}
@@ -127,8 +129,7 @@ def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iter
     line, run = 0, list[Box]()
     seen: set[tuple[str, int, int]] = set()
     for piece in pieces:
-        x0, y0, x1, y1 = piece.box.sides
-        box = Box(x0 - shown.left, shown.bottom - y1, x1 - shown.left, shown.bottom - y0).grown(_MARGIN).within(size)
+        box = shown.placed(*piece.box.sides).grown(_MARGIN).within(size)
         x, y = (round(2 * side) for side in box.middle)
         is_copy = any((piece.text, x + across, y + down) in seen for across in (-1, 0, 1) for down in (-1, 0, 1))
         if is_copy or min(box.width, box.height) <= _MARGIN:
@@ -137,7 +138,7 @@ def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iter
         if run and not _goes_on(run, box):
             line, run = line + 1, []
         run.append(box)
-        yield Character(piece.text, box, line)
+        yield Character(_RADICAL.sub(lambda one: folded_character(one[0]), piece.text), box, line)
 
 
 def _goes_on(run: Sequence[Box], box: Box) -> bool:

@@ -10,16 +10,13 @@ from typing import TYPE_CHECKING
 
 from files.blackout import lexicon
 from files.blackout.characters import Character, How, PageText
-from files.blackout.geometry import Box, unturned
+from files.blackout.geometry import unturned
 from files.blackout.layout import in_reading_order
 from files.blackout.originals import TooSlow, from_source
-from files.blackout.words import occurrences
 
 if TYPE_CHECKING:
     from files.blackout.sources import Source
     from files.blackout.text_layer import TextLayer
-
-__all__ = ["Character", "PageText", "missing_extras", "occurrences", "read_pages", "text_in"]
 
 _SECONDS = 300  # a page
 _LOOK = "目視で確認してください。"
@@ -60,11 +57,6 @@ def read_pages(
         except TooSlow:
             del waiting[:1]
             yield PageText([], "unread", _INTRICATE)
-
-
-def text_in(page: PageText, boxes: Sequence[Box]) -> str:
-    """The characters whose middles the boxes cover."""
-    return "".join(one.text for one in page.characters if any(Box(*box).holds(*one.box.middle) for box in boxes))
 
 
 def _read(source: "Source", numbers: Sequence[int], turns: Mapping[int, int], ocr: bool) -> Iterator[PageText]:

@@ -105,8 +105,7 @@ class Undrawn:
         assert isinstance(painting, _Painting)  # noqa: S101
 
         def placed(box: findings.Box) -> Box:
-            sides = box.x0 - shown.left, shown.bottom - box.y1, box.x1 - shown.left, shown.bottom - box.y0
-            return Box(*sides).within(size)
+            return shown.placed(*box.sides).within(size)
 
         def joined(kind: str, pieces: Sequence[Piece], text: str) -> list[Found]:
             return [(kind, around(placed(one.box) for one in pieces), text)] if pieces else []

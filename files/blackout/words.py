@@ -1,20 +1,19 @@
-"""Where a word stands on a page, and where its reading does: for the search, the suggestions and the comparison.
-
-To ask about many words on one page, pass its `Layout`, which is then worked out once.
-"""
+"""Where a word stands on a page, and where its reading does: for the search, the suggestions and the comparison."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from files.blackout import names
-from files.blackout.characters import Character, PageText, comparable, folded
+from files.blackout import lexicon, names
+from files.blackout.characters import PageText, comparable, folded
 from files.blackout.geometry import Box, Size, around, turned
 from files.blackout.layout import KANA, Cell, Layout
-from files.blackout.patterns import KANJI, KATAKANA
+from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
+READING_NOTE = "ふりがな「{}」を含む"
 _CONTEXT = 15  # characters
-_LABEL = r"\(?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"
+_SHORTEST_LINE = 8  # characters; a shorter one is an entry of a list, and 山田 over 中村 is no 田中
+_LABEL = r"\(?(?:氏名)?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"
 _READING = rf"(?P<kana>[{KANA}][{KANA} ・]*)"
 _LINE = re.compile(rf"(?P<label>{_LABEL}[ :]+|フリガナ|ふりがな)?(?P<bracket>\()? ?{_READING}\)?")
 _REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # of the name, when the word is its first half
@@ -22,6 +21,11 @@ _IN_BRACKETS = re.compile(rf"{_REST}[(〔\[【《〈<] ?(?:{_LABEL}[ :]+)?{_READ
 _AFTER = re.compile(rf"{_REST}(?:{_LABEL}[ :]+|(?<= )(?=[{KATAKANA} ]{{4,}}$)){_READING}")
 _AFTER_LABEL = re.compile(rf"(?:^|\|){_LABEL}((?:\|[{KANA} ]+)*)$")  # of cells; a form may have one for each kana
 _BEFORE_BRACKETS = re.compile(rf"(?P<kana>[{KATAKANA}][{KATAKANA} ・]+)\($")
+_HAS_SOUND = re.compile(f"(?=.*[{KANJI}])[{KANJI}{KANA}]{{3,8}}")
+_COULD_BE_PROSE = re.compile(f"[{HIRAGANA}]{{1,5}}|..?")  # of a reading, inside other words
+_OVERREACH = re.compile(  # what a box takes in beside its word
+    rf"^[、。「『(（]+|(?<=[{KANJI}{KATAKANA}])(?:さん|様|氏|くん|ちゃん)?(?:[(（【][{KANA}ｦ-ﾟ・･]*)?[)）】」』]?[はがをにとのへでも]?[、。]?$"
+)
 
 
 class Hit(NamedTuple):
@@ -32,7 +36,6 @@ class Hit(NamedTuple):
     text: str
     after: str
     places: tuple[int, ...]
-    characters: list[Character]
 
 
 def hit_at(page: PageText, places: Sequence[int]) -> Hit:
@@ -40,26 +43,54 @@ def hit_at(page: PageText, places: Sequence[int]) -> Hit:
     first, last, characters = places[0], places[-1] + 1, [page.characters[place] for place in places]
     parts = page.characters[max(0, first - _CONTEXT) : first], characters, page.characters[last : last + _CONTEXT]
     before, text, after = ("".join(one.text for one in part) for part in parts)
-    return Hit(page.boxes(places), before, text, after, tuple(places), characters)
+    return Hit(page.boxes(places), before, text, after, tuple(places))
 
 
-def occurrences(page_text: PageText | Layout, word: str) -> list[Hit]:
-    """Wherever the word stands, in any width and kind of kana: spaced, upright, or over a line's end."""
-    layout, wanted = _layout(page_text), comparable(folded(word))
+def occurrences(layout: Layout, word: str, *, is_reading: bool = False) -> list[Hit]:
+    """Wherever the word stands, in any width and kind of kana: spaced, upright, or over the end of a line or page."""
+    wanted = comparable(folded(word))
+    is_kana = re.fullmatch(f"[{KANA}・]+", wanted)
+    wanted = wanted.replace("・", "") if is_kana else wanted
     if not wanted or not layout.alphabet.issuperset(wanted):  # spares most pages their layout
         return []
-    pattern = re.compile(" ?".join(map(re.escape, wanted)))
+    pattern = re.compile(("[ ・]*" if is_kana or len(wanted) > 2 else " ?").join(map(re.escape, wanted)))
     found = {
         passage.at(*match.span())
-        for passage in [*layout.passages, layout.whole, *layout.upright]
+        for passage in [*layout.passages, layout.whole, *layout.upright, *layout.overleaf]
         for match in pattern.finditer(passage.comparable)
+        if not (is_reading and _COULD_BE_PROSE.fullmatch(passage.text, *match.span()))
+        or names.is_own_word(passage.text, *match.span())
     }
-    return [hit_at(layout.page, places) for places in sorted(found)]
+    if not (is_reading and _COULD_BE_PROSE.fullmatch(folded(word))):
+        for places in _wrapped(layout, wanted):
+            if not set(places) <= set().union(*found):
+                found.add(places)
+    hits = (hit_at(layout.page, places) for places in sorted(found) if places)
+    return [hit._replace(text=word) if len(folded(hit.text)) < len(wanted) else hit for hit in hits]
 
 
-def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
+def _wrapped(layout: Layout, word: str) -> Iterator[tuple[int, ...]]:
+    """Over the end of a line in one of several columns, where the other columns' text stands between its halves."""
+    for cell, line in layout.alone.items():
+        if word[0] not in line.comparable or (len(word) < 3 and len(cell.places) < _SHORTEST_LINE):
+            continue
+        for cut in range(1, len(word)):
+            head, tail = (" ?".join(map(re.escape, half)) for half in (word[:cut], word[cut:]))
+            for end in re.finditer(f"{head}(?![^ ])", line.comparable):
+                for below in (layout.alone[one] for row in cell.next_lines() for one in row):
+                    starts = re.finditer(f"(?<![^ ]){tail}", below.comparable)
+                    yield from (line.at(*end.span()) + below.at(*start.span()) for start in starts)
+
+
+def spoken(layout: Layout, words: Iterable[str]) -> set[str]:
+    """The kana on the page that sound like one of the words, wherever they stand. Fewer than five may be any word."""
+    kana = comparable(layout.letters).replace("・", "")
+    plain, wanted = kana.translate(lexicon.UNVOICED), filter(_HAS_SOUND.fullmatch, map(folded, words))
+    return {kana[slice(*one.span())] for word in wanted for one in lexicon.sounds(word).finditer(plain) if one[0][4:]}
+
+
+def readings(layout: Layout, place: Hit) -> list[Hit]:
     """What tells how the word at this place is read: its ruby, kana in brackets, a フリガナ line or column."""
-    layout = _layout(page_text)
     if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
         return []
     beside = (one for line in layout.lines_of(place.places) for one in _beside(layout, line))
@@ -67,15 +98,22 @@ def readings(page_text: PageText | Layout, place: Hit) -> list[Hit]:
     return [hit for hit in hits if not names.is_no_name(text := folded(hit.text)) and not re.fullmatch(_LABEL, text)]
 
 
-def with_readings(page_text: PageText | Layout, place: Hit) -> tuple[list[Box], str]:
-    """The boxes that hide the word and its reading, and a note for the clerk if it has one."""
-    found = readings(page_text, place)
-    note = f"ふりがな「{''.join(one.text for one in found)}」を含む" if found else ""
-    return [box for one in (place, *found) for box in one.boxes], note
+def with_readings(layout: Layout, place: Hit) -> tuple[list[Box], str]:
+    """The boxes that hide the word and its reading, and that reading if it has one."""
+    found = readings(layout, place)
+    reading = "".join({comparable(folded(one.text)): one.text for one in found}.values())
+    return [box for one in (place, *found) for box in one.boxes], reading
 
 
-def _layout(page_text: PageText | Layout) -> Layout:
-    return page_text if isinstance(page_text, Layout) else Layout(page_text)
+def word_at(page: PageText, boxes: Sequence[Box]) -> tuple[str, str]:
+    """The word that these boxes withhold, and its reading, whether that is under them or not."""
+    layout = Layout(page)
+    places = [at for at, one in enumerate(page.characters) if any(box.holds(*one.box.middle) for box in boxes)]
+    places = [at for at in places if layout.cell_at.get(at) not in layout.ruby] or places
+    text = "".join(page.characters[at].text for at in places)
+    word = bare if len(bare := _OVERREACH.sub("", text)) > 1 else text
+    own = (hit for hit in occurrences(layout, word) if hit.places[0] in places)
+    return word, next((with_readings(layout, hit)[1] for hit in own), "")
 
 
 def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:

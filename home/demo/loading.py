@@ -11,6 +11,7 @@ from django.db import transaction
 from django.utils import timezone
 from django_tasks import task
 
+from administration.layouts.services import edit_layout
 from audits.models import TrailCheck
 from audits.services.trail_checks import check_trail
 from dispatches.models import ApprovalPolicy, Mode
@@ -25,6 +26,7 @@ from notices.models import Notice
 from organization.demo import SAMPLE
 from organization.models import Ward
 from organization.services import save_ward
+from printing.models import SheetLayout
 from records.demo.demo import load_ward
 from records.models import LeadTime
 
@@ -53,6 +55,7 @@ def load_samples(ward: str, today: date) -> None:
     scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
         _give_address(scenario)
+        _number_forms(scenario)
         LeadTime(days=14, basis=SAMPLE).save_as(SYSTEM, action="load_demo")
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)
@@ -98,6 +101,16 @@ def _give_address(scenario: Scenario) -> None:
     ward = Ward.objects.get()
     ward.address, ward.telephone = (scenario.data["ward"][name] for name in ("address", "telephone"))
     save_ward(ward, actor=SYSTEM)
+
+
+def _number_forms(scenario: Scenario) -> None:
+    """As the office would enter them: the defaults have no numbers since the Act."""
+    numbers, today = scenario.data["form_numbers"], scenario.today
+    for layout in SheetLayout.objects.as_of(today).filter(code__in=numbers):
+        texts = {**layout.as_mapping(), "form_label": numbers[layout.code]}
+        edit_layout(
+            layout, texts=texts, valid_from=layout.valid_from, lock=layout.lock, reason=SAMPLE, actor=SYSTEM, on=today
+        )
 
 
 def scenario_of(ward: str, today: date) -> Scenario:

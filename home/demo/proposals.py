@@ -85,7 +85,7 @@ def _values_of_kind(scenario: Scenario, item: Mapping[str, Any]) -> dict[str, An
         "continues_from": start,
         "providing_number": provider.activity.number,
         "providing_department": provider.department,
-        "providing_department_name": provider.department.full_name.replace(" ", drafting.SHEET_SPACE),
+        "providing_department_name": provider.department.sheet_name,
         "providing_activity_name": provider.name,
         "kinds": ["family_register"],
         "grounds": [ActGround.INTERNAL.value],

@@ -1,12 +1,8 @@
 """見本の区の事故: kinds, policies and the cases of the yearly table, from fixtures/demo/<ward>-incidents.json."""
 
-import json
 from collections.abc import Mapping
 from datetime import date
-from pathlib import Path
 from typing import Any
-
-from django.conf import settings
 
 from common import fiscal_year
 from common.fields import to_partial_date
@@ -22,7 +18,7 @@ from incidents.models import (
     LeakPolicy,
 )
 from organization import rules
-from organization.demo import SAMPLE
+from organization.demo import SAMPLE, read_fixture, write
 from records.demo.demo import DemoWard
 
 # Channel and recipient stand only where the source's own words say them.
@@ -32,20 +28,19 @@ _AS_TOLD = ("occurred_on", "channel", "recipient", "actor", "actor_note", "summa
 def load_incidents(ward: DemoWard) -> None:
     """事故: kinds, policies, and the cases as the office closed them; where `source` is empty all is sample."""
     rules.require_action(SYSTEM, "load_demo")
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward.key}-incidents.json"
-    if not path.exists():
+    data = read_fixture(f"{ward.key}-incidents")
+    if not data:
         return
-    data = json.loads(path.read_text(encoding="utf-8"))
     note = f"出典：{data['sources'][data['source']]}" if data["source"] else SAMPLE
     kinds = {}
     for place, name in enumerate(data["kinds"]):
-        kinds[name] = _write(IncidentKind(name=name, position=place, source_note=f"{note}。{data['note']}"[:300]))
+        kinds[name] = write(IncidentKind(name=name, position=place, source_note=f"{note}。{data['note']}"[:300]))
     causes = {
-        name: _write(CauseCode(name=name, position=place, source_note=f"{data['cause_note']}（{note}）"[:300]))
+        name: write(CauseCode(name=name, position=place, source_note=f"{data['cause_note']}（{note}）"[:300]))
         for place, name in enumerate(data["cause_codes"])
     }
     for item in data["leak_policies"]:
-        _write(LeakPolicy(**item | {"valid_from": date.fromisoformat(item["valid_from"])}))
+        write(LeakPolicy(**item | {"valid_from": date.fromisoformat(item["valid_from"])}))
     departments = {department.name: department for department in ward.departments.values()}
     for number, item in enumerate(data["incidents"], start=1):
         rows = {"kind": kinds[item["kind"]], "cause_code": causes[item["cause_code"]]}
@@ -66,10 +61,10 @@ def _load(
         published_on=item.get("published_on", ""),
         **{name: item[name] for name in _AS_TOLD},
     )
-    incident = _write(case.incident)
+    incident = write(case.incident)
     for row in (*case.shares, *case.quantities):
         row.incident = incident
-        _write(row)
+        write(row)
     return incident
 
 
@@ -77,9 +72,3 @@ def _year(item: Mapping[str, Any]) -> int:
     """年度 of the table in which the case stands: an import of that table finds it by its number."""
     day = to_partial_date(item["occurred_on"])
     return fiscal_year.of_span(day.start, day.end) if day.start else 0
-
-
-def _write(row: Any) -> Any:
-    row.full_clean()
-    row.save_as(SYSTEM, action="load_demo")
-    return row

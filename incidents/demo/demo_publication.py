@@ -1,14 +1,11 @@
 """見本の区の公表: the criteria of the ward, and the yearly table as it was issued."""
 
-import json
 from datetime import date
-from pathlib import Path
-
-from django.conf import settings
 
 from history.writing import SYSTEM
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.publication.sheets import as_it_stands
+from organization.demo import read_fixture
 from records.demo.demo import DemoWard
 
 
@@ -17,12 +14,8 @@ def load_publication(ward: DemoWard) -> None:
     for item in ward.data.get("publication_policies", []):
         starts = date.fromisoformat(item["valid_from"]) if item["valid_from"] else None
         policy = PublicationPolicy(**item | {"valid_from": starts})
-        policy.full_clean()
-        policy.save_as(SYSTEM, action="edit_reference")
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward.key}-incidents.json"
-    if not path.exists():
-        return
-    data = json.loads(path.read_text(encoding="utf-8"))
+        policy.store_as(SYSTEM, action="edit_reference")
+    data = read_fixture(f"{ward.key}-incidents")
     for item in data.get("tables", []):
         note = f"出典：{data['sources'][data['source']]}　表6。{data['note']}"
         issued = date.fromisoformat(item["issued_on"])

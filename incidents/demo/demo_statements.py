@@ -4,14 +4,10 @@ From fixtures/demo/<ward>-statements.json. A case is a row of the yearly table (
 earlier year. The sheets are taken over from paper: no file is kept with them, their sections are the papers' words.
 """
 
-import json
 import uuid
 from collections.abc import Mapping
 from datetime import date
-from pathlib import Path
 from typing import Any
-
-from django.conf import settings
 
 from common.wareki import BLANK, parse
 from history.writing import SYSTEM
@@ -30,6 +26,7 @@ from incidents.models import (
     TimelineEvent,
 )
 from organization import rules
+from organization.demo import read_fixture, write
 from records.demo.demo import DemoWard
 
 _DAYS = ("occurred_on", "noticed_on", "department_knew_on", "reported_on", "published_on")
@@ -38,10 +35,9 @@ _DAYS = ("occurred_on", "noticed_on", "department_knew_on", "reported_on", "publ
 def load_statements(ward: DemoWard) -> None:
     """事故の書類: for a ward whose papers are at hand; after its incidents."""
     rules.require_action(SYSTEM, "load_demo")
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{ward.key}-statements.json"
-    if not path.exists():
+    data = read_fixture(f"{ward.key}-statements")
+    if not data:
         return
-    data = json.loads(path.read_text(encoding="utf-8"))
     for item in data["cases"]:
         incident = _row_of_the_table(item) if "row" in item else _earlier(item, ward, data["sources"])
         _load_facts(incident, item)
@@ -54,13 +50,13 @@ def _row_of_the_table(item: Mapping[str, Any]) -> Incident:
     incident = Incident.objects.get(source_note__endswith=f"表6の{item['row']}番")
     for name, value in _facts(item).items():
         setattr(incident, name, value)
-    return _write(incident)
+    return write(incident)
 
 
 def _earlier(item: Mapping[str, Any], ward: DemoWard, sources: Mapping[str, str]) -> Incident:
     departments = {department.name: department for department in ward.departments.values()}
     names = item["departments"]
-    incident = _write(
+    incident = write(
         Incident(
             kind=IncidentKind.objects.get(name=item["kind"]),
             department=departments.get(names[0]),
@@ -71,7 +67,7 @@ def _earlier(item: Mapping[str, Any], ward: DemoWard, sources: Mapping[str, str]
         )
     )
     for place, name in enumerate(names):
-        _write(IncidentDepartment(incident=incident, name=name, department=departments.get(name), position=place))
+        write(IncidentDepartment(incident=incident, name=name, department=departments.get(name), position=place))
     return incident
 
 
@@ -84,19 +80,19 @@ def _load_facts(incident: Incident, item: Mapping[str, Any]) -> None:
     place = incident.quantities.count()
     for given in item["figures"]:
         for figure in parse_figures(given["text"]):
-            _write(Quantity(incident=incident, counted=given["counted"], position=place, **figure._asdict()))
+            write(Quantity(incident=incident, counted=given["counted"], position=place, **figure._asdict()))
             place += 1
     for place, event in enumerate(item["events"]):
         day = parse(event["day"]) if event["day"] else BLANK
-        _write(TimelineEvent(incident=incident, position=place, **{**event, "day": day}))
+        write(TimelineEvent(incident=incident, position=place, **{**event, "day": day}))
     for place, measure in enumerate(item["measures"]):
-        _write(Measure(incident=incident, position=place, **measure))
+        write(Measure(incident=incident, position=place, **measure))
     for telling in item["tellings"]:
-        _write(Telling(incident=incident, **{**telling, "told_on": parse(telling["told_on"])}))
+        write(Telling(incident=incident, **{**telling, "told_on": parse(telling["told_on"])}))
 
 
 def _load_statement(incident: Incident, item: Mapping[str, Any], note: str) -> Statement:
-    statement = _write(
+    statement = write(
         Statement(
             incident=incident,
             status=StatementStatus.ISSUED,
@@ -108,11 +104,5 @@ def _load_statement(incident: Incident, item: Mapping[str, Any], note: str) -> S
         )
     )
     for place, section in enumerate(item["sections"]):
-        _write(StatementSection(statement=statement, position=place, **section))
+        write(StatementSection(statement=statement, position=place, **section))
     return statement
-
-
-def _write(row: Any) -> Any:
-    row.full_clean()
-    row.save_as(SYSTEM, action="load_demo")
-    return row

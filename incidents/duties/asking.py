@@ -9,6 +9,7 @@ from common import fiscal_year
 from common.leaks import BY_CODE, HEADS, Head, Law, first_day
 from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
+from history.periods import in_force
 from incidents.duties.facts import Suggestion, suggest
 from incidents.duties.scope import Scope, read_scope
 from incidents.models import ActorKind, DutyReply, Incident, LeakPolicy, Quantity
@@ -268,14 +269,14 @@ def likely(incident: Incident) -> list[Head]:
 def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPart:
     """The questions of `law` that are asked of a case known on `known_on`."""
     of_law = [head for head in HEADS if head.law == law]
-    in_force = [head for head in of_law if head.first <= known_on]
-    if not in_force:
+    enacted = [head for head in of_law if head.first <= known_on]
+    if not enacted:
         return LawPart(law, [], f"施行前：{format_date(first_day(law))}から適用されます。")
     if law not in read.scope.laws:
         return LawPart(law, [], read.scope.outside_68, is_binding=False)
-    names_care = any(policy.names_ordinance_care for policy in read.policies if policy.in_force(known_on))
-    asked = [head for head in in_force if names_care or not head.by_ordinance]
-    left_out = "、".join(head.article for head in in_force if head not in asked)
+    names_care = any(policy.names_ordinance_care for policy in read.policies if in_force(policy, known_on))
+    asked = [head for head in enacted if names_care or not head.by_ordinance]
+    left_out = "、".join(head.article for head in enacted if head not in asked)
     words = f"{left_out}は、条例要配慮個人情報を定める条例がないため対象外です。" if left_out else ""
     questions = [
         Question(head, suggest(head, incident, read.quantities), read.answers.get(head.code)) for head in asked

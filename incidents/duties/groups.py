@@ -33,10 +33,10 @@ class Groups:
         words = "、".join(f"{label}{number:,}人" for label, number in parts.items() if number)
         return f"本人{self.total:,}人のうち、{words}。" if self.total else "本人の数（名分）は未確定です。"
 
-    def why_not(self, reach: str, persons: int | None) -> str:
-        """A sentence where a new entry names more persons than its group has."""
+    def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
+        """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
         rooms: dict[str, int] = dict.fromkeys([Reach.TOLD, Reach.UNDELIVERED], self.reached)
-        room = (rooms | {Reach.RETURNED: self.returned}).get(reach, self.owed + self.returned + self.excused)
+        room = (rooms | {Reach.RETURNED: self.returned}).get(reach, self.owed + self.returned + self.excused) + own
         if not (self.total and reach and persons) or persons <= room:
             return ""
         return (

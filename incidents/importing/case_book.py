@@ -2,9 +2,10 @@
 
 import uuid
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
 from difflib import SequenceMatcher
+from itertools import islice
 from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
@@ -41,6 +42,7 @@ MOVED = "番号が変わった、同じ内容の事故（管理番号{key}）と
 ONLY_NUMBER = "{number}番の事故（管理番号{key}）とは内容が異なるため、別の事故として取り込みます。"
 SIMILAR = 0.6  # how much of two texts is the same where one corrects the other
 _COMPARED = 300  # characters
+_MOST_NEAR = 10  # cases of one month and department that a row is compared with
 _FACTS = frozenset({"text", "date", "departments", "kind", "cause", "figures"})
 # Kinds, causes and figures repeat all the time; these tell one case from another.
 _TELLING = frozenset({"text", "date", "departments"})
@@ -69,6 +71,10 @@ def state_of(case: Any) -> dict[str, Any]:
         "damage": Damage(case.secondary_damage, case.secondary_damage_note),
         "departments": [Shared(row.name, row.part) for row in case.shares],
     }
+
+
+def _is_similar(text: str, other: str) -> bool:
+    return SequenceMatcher(None, text[:_COMPARED], other[:_COMPARED], False).ratio() >= SIMILAR
 
 
 class CaseBook:
@@ -122,12 +128,32 @@ class CaseBook:
             if self.is_renumbered:
                 return None, {"number": [RENUMBERED.format(**told, near=case.pk)]}
             if {"text", "date"} <= shared or len(_FACTS - shared) == 1:
-                moved = Remark(NUMBER, OTHER_DEPARTMENT.format(key=case.pk), {"id": case.pk})
+                moved = Remark(NUMBER, OTHER_DEPARTMENT.format(key=case.pk), {"id": case.pk}, is_guess=True)
                 remarks += [] if "departments" in shared else [moved]
                 return case, {}
             return None, {"number": [UNSURE.format(number=row.number, key=case.pk, told=case.summary[:30])]}
         remarks.append(Remark(NUMBER, ONLY_NUMBER.format(**told), {"id": numbered[0].pk}))
         return None, {}
+
+    def near_twins(self, rows: Sequence[TableRow], taken: Collection[int]) -> Iterator[tuple[int, int, str]]:
+        """(line, key, summary) for new rows like a case of their days and department that no row has `taken`."""
+        dated = [row for row in rows if row.told and row.told.occurred_on]
+        if not dated:
+            return
+        months = sorted(row.told.occurred_on.start.replace(day=1) for row in dated)
+        span = months[0], months[-1] + timedelta(days=31)
+        cases = Incident.objects.standing().filter(occurred_on__start__range=span, departments__is_removed=False)
+        alike = defaultdict(list)
+        for key, text, day, name in cases.values_list("pk", "summary", "occurred_on", "departments__name").iterator():
+            if key not in taken:
+                alike[day.start.replace(day=1), name_key(name)[-3:]].append((key, text, day))
+        for row in dated if alike else ():
+            own, days = spelling_key(row.told.summary), row.told.occurred_on
+            near = (case for one in row.shared for case in alike[days.start.replace(day=1), name_key(one.name)[-3:]])
+            for key, text, day in islice(near, _MOST_NEAR):
+                if occurrence.overlap(days, day) and _is_similar(own, spelling_key(text)):
+                    yield row.line, key, text
+                    break
 
     def is_stranger(self, row: TableRow, case: Incident) -> bool:
         """Whether the row has neither the text of the case nor its date and departments."""
@@ -194,8 +220,7 @@ class CaseBook:
         text, known = spelling_key(row.told.summary), spelling_key(case.summary)
         departments = self.directory.are_same(row.shared, case.shares, case.occurred_on)
         facts = {
-            "text": text == known
-            or (departments and SequenceMatcher(None, text[:_COMPARED], known[:_COMPARED], False).ratio() >= SIMILAR),
+            "text": text == known or (departments and _is_similar(text, known)),
             "date": occurrence.overlap(row.told.occurred_on, case.occurred_on),
             "departments": departments,
             "kind": name_key(row.kind.name) == name_key(case.kind.name),

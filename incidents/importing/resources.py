@@ -12,12 +12,14 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from common import fiscal_year
+from common.plausibility.kinds import Kind
 from common.text import name_key
 from common.wareki import BLANK
-from exchange import registers
+from exchange import doubts, registers
 from exchange.columns import Column
 from exchange.drafts import Draft, Remark
 from exchange.lives import ACTION, Faults
+from exchange.questions import Question
 from exchange.resources import STRANGER, RegisterResource, Step, no_step
 from exchange.rows import Record
 from exchange.versioned import ID, id_text
@@ -57,6 +59,10 @@ CAUSE_CODE = "原因の分類"
 NAMED = "公表した事故です。名前と思われる語（{names}）があるため、事故の画面で修正してください。"
 NOT_YET = "{day}は、未来の日付です。令和でなければ、元号を入力してください。"
 NOT_IN_USE = "「{kind}」は、{day}には使われていない種別です。種別の適用期間を確認してください。"
+NEAR_CASE = (
+    "時期と所管が同じで、内容の近い事故（管理番号{key}、{told}）があります。"
+    "同じ事故であれば管理番号を入力するか行を除外し、別の事故であればこのままにしてください。"
+)
 UNDER_WAY = "この事故は「{state}」です。表から修正できるのは終了した事故だけです。事故の画面で修正してください。"
 LEAVES_ANSWER = "報告義務の判定と合わなくなります。{words}事故の画面で対応中に戻し、数を修正してください。"
 _AFTER = ("data_items", "responses", "damage", "measures")
@@ -69,7 +75,8 @@ _COLUMN_OF = {
 
 def _part(attribute: str, heading: str, note: str, *also: str) -> Column:
     """A column that other offices' lists have for a part of 内容."""
-    return Column(attribute, heading, PartCell(heading), note=note, also=also, exported=False)
+    kind = Kind.NAME if attribute in ("fiscal", "source") else Kind.COUNT
+    return Column(attribute, heading, PartCell(heading).of(kind), note=note, also=also, exported=False)
 
 
 class IncidentResource(RegisterResource):
@@ -216,7 +223,9 @@ class IncidentResource(RegisterResource):
         if other != draft.line and (case or read.number):
             return {"": [f"{other}行目と同じ事故です。"]}
         if other != draft.line:
-            draft.remarks.append(Remark(TOLD, f"{other}行目と同じ内容ですが、別の事故として取り込みます。"))
+            draft.remarks.append(
+                Remark(TOLD, f"{other}行目と同じ内容ですが、別の事故として取り込みます。", is_guess=True)
+            )
         return {}
 
     def settle(self, draft: Draft) -> None:
@@ -228,6 +237,13 @@ class IncidentResource(RegisterResource):
                 for one in draft.values["departments"]
                 if one.name not in known
             ]
+
+    def twins_asked(self) -> doubts.Asked:
+        """New cases that may be stored ones in other words."""
+        new = {draft.line: draft for draft in self.drafts if draft.is_new and not draft.faults}
+        taken = {draft.standing.pk for draft in self.drafts if not draft.is_new}
+        for line, key, text in self.cases.near_twins([self.rows[line] for line in new], taken):
+            yield new[line], Question(TOLD, NEAR_CASE.format(key=key, told=text[:40]), is_risky=True)
 
     def values_of(self, draft: Draft) -> dict[str, str]:
         """With what is stored though no export has it."""

@@ -85,7 +85,8 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
     if day.is_open:
         row.faults[heading] = ValueError(f"「{cell}」には終わりがありません。例：令和3年5月～7月")
     elif told.lacks_era(cell):
-        row.remarks.append(Remark(heading, f"元号のない「{cell}」を、{occurrence.display(day)}と読みました。"))
+        words = f"元号のない「{cell}」を、{occurrence.display(day)}と読みました。"
+        row.remarks.append(Remark(heading, words, is_guess=not year))
     return day
 
 
@@ -187,5 +188,6 @@ def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
     if subject is None or actor in (None, ActorKind.WARD):
         row.names_actor = ACTOR in cells
         return found
-    row.remarks.append(Remark(TOLD, f"「{subject[0]}」とあるため、発生元を「{ActorKind(actor).label}」と読みました。"))
+    words = f"「{subject[0]}」とあるため、発生元を「{ActorKind(actor).label}」と読みました。"
+    row.remarks.append(Remark(TOLD, words, is_guess=True))
     return replace(found, actor=ActorKind(actor))

@@ -102,7 +102,7 @@ def _count_undated(rows: Sequence[TableRow], heading: str) -> None:
             words = (
                 "発生日が不明のため、どの年度の一覧にも載りません。載せるときは、年度または発覚日を指定してください。"
             )
-        row.facts.remarks.append(Remark(heading, words))
+        row.facts.remarks.append(Remark(heading, words, is_guess=True))
 
 
 def number_of(cell: str) -> int:

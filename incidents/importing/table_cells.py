@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
 from common.text import name_key
 from common.wareki import PartialDate
@@ -73,6 +74,8 @@ class PartCell(TableCell):
 class OccurredCell(PartCell, PartialDay):
     """発生日; as a PartialDay it gets date serials and times resolved by the table reader."""
 
+    kind = Kind.DATE
+
 
 class NoticedCell(TableCell, PartialDay):
     """発覚日."""
@@ -91,7 +94,7 @@ class KindCell(TableCell):
     """種別: the row's own, or the heading above it; `names` (name_key → name) are set with the rows."""
 
     names: dict[str, str]
-    reads_blanks = True
+    reads_blanks, kind = True, Kind.CHOICE
 
     def options(self) -> list[str]:
         """The registered kinds."""
@@ -179,6 +182,7 @@ class DepartmentsCell(TableCell):
     """所管: one name or several, as printed; `directory` is set with the rows."""
 
     takes_parts = is_said_once = True
+    kind = Kind.ORGANISATION
 
     directory: Directory
 
@@ -229,4 +233,4 @@ def _expansion(row: TableRow, above: TableRow) -> Remark:
     crosses = row.kind.name != above.kind.name
     over = f"（種別をまたぎます：「{above.kind.name}」の行から）" if crosses else ""
     facts = {"from_row": above.line, "crosses_kinds": crosses, "kind": row.kind.name, "from_kind": above.kind.name}
-    return Remark("原因", f"「同上」を、{above.line}行目の「{row.cause.text}」と読みました{over}。", facts)
+    return Remark("原因", f"「同上」を、{above.line}行目の「{row.cause.text}」と読みました{over}。", facts, crosses)

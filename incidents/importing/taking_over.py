@@ -79,6 +79,5 @@ def correct(
     shares = name_departments(incident, shared, actor, ACTION, reason)
     if not Incident.history.filter(id=incident.pk, action="report_incident").exists():
         incident.department = shares[0].department
-    incident.full_clean()
-    incident.save_as(actor, action=ACTION, reason=reason)
+    incident.store_as(actor, action=ACTION, reason=reason)
     count(incident, figures, Counted.AFFECTED, actor, ACTION, reason)

@@ -1,8 +1,5 @@
 """報告義務: what the office answered to each head of the law, and the ward's own part of it (domain §3.5)."""
 
-from datetime import date
-from typing import Self
-
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
@@ -10,16 +7,9 @@ from django.db.models import F, Q
 from common import leaks
 from common.municipality import localize_lazy
 from common.validators import reason_text
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from incidents.models.incidents import Incident
-
-
-class PolicyQuerySet(TrackedQuerySet):
-    """Reads of policies."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the policy in force on `day`; at most one while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class Policy(TrackedModel):
@@ -29,17 +19,13 @@ class Policy(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     basis = models.CharField("根拠", max_length=300, help_text="要綱、決裁などの名称")
 
-    objects = PolicyQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         abstract = True
         ordering = [F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="%(class)s_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("%(class)s"),
             models.UniqueConstraint(
                 name="%(class)s_one_per_start",
                 fields=["valid_from"],
@@ -50,15 +36,9 @@ class Policy(TrackedModel):
     def __str__(self) -> str:
         return self.basis
 
-    def in_force(self, day: date) -> bool:
-        """Whether the policy held on `day`, as `as_of` asks the database."""
-        return (self.valid_from is None or self.valid_from <= day) and (self.valid_to is None or day < self.valid_to)
-
     def clean(self) -> None:
         """Periods must not overlap (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if type(self)._default_manager.filter(later, earlier).exclude(pk=self.pk).exists():
+        if type(self).objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "他の方針と、適用する期間が重なっています。"})
 
 

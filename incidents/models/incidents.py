@@ -7,11 +7,11 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from common import fiscal_year
 from common.fields import EndTransform, PartialDateField, StartTransform
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from common.wareki import PartialDate
 from history.locking import CountedSaves
@@ -80,7 +80,7 @@ _LOOKS = {
 }
 
 
-class Incident(CountedSaves, DepartmentScoped, TrackedModel):
+class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """事故: what happened, when who knew of it, who was at work, why, and what it concerns.
 
     The dates are kept apart: a yearly table goes by the first, the law's clocks by when the ward knew.
@@ -217,10 +217,6 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
-
-    def get_absolute_url(self) -> str:
-        """The case's own page."""
-        return reverse("view_incident", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

@@ -1,20 +1,10 @@
 """事故の種別と原因の分類: the ward's own divisions, rows with a period."""
 
-from datetime import date
-from typing import Self
-
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Q
 
-from history.models import TrackedModel, TrackedQuerySet
-
-
-class InForceQuerySet(TrackedQuerySet):
-    """Reads of rows with a period."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: what the ward distinguishes on `day`, in its order."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class IncidentKind(TrackedModel):
@@ -26,7 +16,7 @@ class IncidentKind(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects = InForceQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "事故の種別"
@@ -44,11 +34,7 @@ class IncidentKind(TrackedModel):
                 condition=Q(valid_from=None),
                 violation_error_message="この種別は既にあります。",
             ),
-            models.CheckConstraint(
-                name="incidentkind_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("incidentkind"),
         ]
 
     def __str__(self) -> str:
@@ -64,7 +50,7 @@ class CauseCode(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects = InForceQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "原因の分類"
@@ -82,11 +68,7 @@ class CauseCode(TrackedModel):
                 condition=Q(valid_from=None),
                 violation_error_message="この分類は既にあります。",
             ),
-            models.CheckConstraint(
-                name="causecode_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("causecode"),
         ]
 
     def __str__(self) -> str:

@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Case, F, Q, When
 from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -97,7 +98,7 @@ class SpreadAnswerQuerySet(TrackedQuerySet):
         return self.filter(answered_on__lte=day)
 
 
-class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel):
+class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """横展開の回答: one department, school or partner; its name stays as it was asked."""
 
     STATUS_PATH = "spread__status"
@@ -148,10 +149,6 @@ class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.name}の回答"
-
-    def get_absolute_url(self) -> str:
-        """What was asked and answered, without the case."""
-        return reverse("view_spreadanswer", args=[self.pk])
 
     @property
     def shown_state(self) -> ShownState:

@@ -8,7 +8,8 @@ from django.db import models
 from common.fields import PartialDateField
 from common.validators import reason_text
 from files.models import StoredFile
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.removal import InUseQuerySet
 from incidents.models.incidents import Incident
 
 
@@ -48,12 +49,8 @@ class Reach(models.TextChoices):
     UNDELIVERED = "undelivered", "不達（返戻など）"
 
 
-class TellingQuerySet(TrackedQuerySet):
+class TellingQuerySet(InUseQuerySet):
     """Reads of who was told."""
-
-    def in_use(self) -> Self:
-        """Without those taken out."""
-        return self.filter(is_removed=False)
 
     def as_of(self, day: date) -> Self:
         """基準日: who had been told by `day`."""

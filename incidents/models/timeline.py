@@ -10,7 +10,8 @@ from django.db.models import Q
 from common.fields import PartialDateField
 from common.municipality import localize_lazy
 from common.validators import reason_text
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.removal import InUseQuerySet
 from incidents.models.incidents import Incident
 
 
@@ -22,12 +23,8 @@ class Strand(models.TextChoices):
     RESPONSE = "response", localize_lazy("区の対応")
 
 
-class TimelineEventQuerySet(TrackedQuerySet):
+class TimelineEventQuerySet(InUseQuerySet):
     """Reads of the timeline."""
-
-    def in_use(self) -> Self:
-        """Without those taken out."""
-        return self.filter(is_removed=False)
 
     def as_of(self, day: date) -> Self:
         """基準日: what had happened by `day`."""
@@ -59,12 +56,8 @@ class TimelineEvent(TrackedModel):
         return f"{self.day.text}{self.time}　{self.text}"[:80]
 
 
-class MeasureQuerySet(TrackedQuerySet):
+class MeasureQuerySet(InUseQuerySet):
     """Reads of the measures."""
-
-    def in_use(self) -> Self:
-        """Without those taken out."""
-        return self.filter(is_removed=False)
 
     def as_of(self, day: date) -> Self:
         """基準日: the measures that were done by `day`."""

@@ -1,20 +1,19 @@
 """横展開の入力らん: whom the office asks what until when, and an answer."""
 
-import uuid
 from datetime import timedelta
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 
-from common.formfields import WholeDateField
 from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.working_days import rolled
-from incidents.models import Incident, SpreadAnswer, SpreadReply
+from incidents.models import Incident, SpreadReply
 from incidents.spreading.addressees import Whom, others_on, partners_on, units_of
 from incidents.spreading.spread_drafts import draft
-from web.forms import ECHO, CaseForm, area
+from organization import modules
+from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
 DAYS_TO_ANSWER = 14
 _LONGEST = 200  # characters of a name
@@ -24,13 +23,13 @@ class OpenSpreadForm(CaseForm):
     """横展開の照会."""
 
     title = forms.CharField(label="件名", max_length=200)
-    text = forms.CharField(
-        label="本文",
-        widget=area(12),
+    text = text_box(
+        "本文",
+        12,
         validators=[long_text],
         help_text="すべての照会先に表示されます。個人の氏名、学校や施設の名称は入力しないでください。",
     )
-    due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
+    due_on = day_box("回答期限")
     all_departments = forms.BooleanField(
         label="すべての課", required=False, help_text="事故を報告した課と、照会する課は除きます。"
     )
@@ -38,17 +37,17 @@ class OpenSpreadForm(CaseForm):
         label="部単位で選択", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
     all_partners = forms.BooleanField(label="外部委託の相手方すべて", required=False)
-    names = forms.CharField(
-        label="その他の照会先",
+    names = text_box(
+        "その他の照会先",
+        4,
         required=False,
-        widget=area(4),
         validators=[long_text],
         help_text=localize_lazy(
             "学校、相手方などを1行に1つ。課と相手方は、台帳と同じ名称で入力すると関連付けられます。"
             "課以外の回答は、情報公開課が入力します。"
         ),
     )
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -56,8 +55,9 @@ class OpenSpreadForm(CaseForm):
         sections = others_on(incident, today)
         self.fields["all_departments"].label = f"すべての課（{len(sections):,}課）"
         self.fields["all_partners"].label = f"効力のある外部委託の相手方すべて（{len(partners_on(today)):,}者）"
+        if not modules.is_on("outsourcings"):
+            del self.fields["all_partners"]
         self.fields["units"].choices = [(str(unit.pk), words) for unit, words in units_of(sections)]
-        self.fields["token"].initial = uuid.uuid4
         self.fields["due_on"].initial = rolled(today + timedelta(days=DAYS_TO_ANSWER))
         if not self.is_bound:
             self.fields["title"].initial, self.fields["text"].initial = draft(incident)
@@ -75,30 +75,23 @@ class OpenSpreadForm(CaseForm):
         whom = Whom(
             all_departments=given["all_departments"],
             units={int(unit) for unit in given["units"]},
-            all_partners=given["all_partners"],
+            all_partners=given.get("all_partners", False),
             names=given["names"],
         )
         return {name: given[name] for name in ("title", "text", "due_on", "token")} | {"whom": whom}
 
 
-class AnswerSpreadForm(CaseForm):
+class AnswerSpreadForm(LockedForm):
     """横展開への回答 by a department."""
 
     reply = forms.ChoiceField(label="同様の事態", choices=SpreadReply, widget=forms.RadioSelect)
-    note = forms.CharField(
-        label="確認内容",
+    note = text_box(
+        "確認内容",
+        5,
         required=False,
-        widget=area(5),
-        validators=[reason_text],
         help_text="「あり」のときは、いつ、どの業務で、何件・何人分かを入力します。氏名は入力しないでください。",
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     optional_notes = {"note": "「あり」のときは必須"}
-
-    @classmethod
-    def of(cls, answer: SpreadAnswer) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(answer, name) for name in ("reply", "note", "answered_on", "lock")}
 
     def clean(self) -> dict[str, Any]:
         """「あり」 needs a word."""
@@ -117,6 +110,6 @@ class EnterSpreadAnswerForm(AnswerSpreadForm):
         required=False,
         widget=forms.RadioSelect,
     )
-    answered_on = WholeDateField(label="回答日", required=False, widget=forms.TextInput(attrs=ECHO))
+    answered_on = day_box("回答日", required=False)
     field_order = ("reply", "note", "answered_on")
     optional_notes = AnswerSpreadForm.optional_notes | {"reply": "", "answered_on": "空欄の場合は本日"}

@@ -38,11 +38,10 @@ from web.obstacles import Obstacle
 class NotOwed(DomainError):
     """義務のない報告: no head of this law was found."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この法律の報告対象に該当する号がありません。先に報告義務を判定してください。"
-            "義務がなくても報告する場合は、「任意の報告」を選択して作成してください。"
-        )
+    default_message = (
+        "この法律の報告対象に該当する号がありません。先に報告義務を判定してください。"
+        "義務がなくても報告する場合は、「任意の報告」を選択して作成してください。"
+    )
 
 
 class HeadsUndecided(DomainError):

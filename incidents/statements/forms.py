@@ -1,7 +1,6 @@
 """事故の書類の入力らん."""
 
 import re
-import uuid
 from collections.abc import Iterable
 from typing import Any
 
@@ -37,10 +36,11 @@ from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from organization.models import User
+from organization.modules import is_on
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
 from printing.prose.filling import TO_FILL, is_unfilled
-from web.forms import ECHO, CaseForm, area
+from web.forms import ECHO, CaseForm, day_box, text_box, token_field
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
@@ -63,18 +63,14 @@ _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 class DraftStatementForm(CaseForm):
     """書類の作成."""
 
-    kind = forms.ChoiceField(label="種類", choices=StatementKind)
+    kind = forms.ChoiceField(label="種類", choices=lambda: [one for one in StatementKind.choices if is_on(one[0])])
     law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告の場合に選択します。")
     is_voluntary = forms.BooleanField(
         label="任意の報告",
         required=False,
         help_text="報告義務のない事故を、個人情報保護委員会に報告する場合に選択します。",
     )
-    paper_day = WholeDateField(
-        label="書類の日付",
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="この日の様式で、この日までの事故の内容から作成します。",
-    )
+    paper_day = day_box("書類の日付", help_text="この日の様式で、この日までの事故の内容から作成します。")
     others = RowsChosenField(
         label="併せて発表する事故",
         queryset=Incident.objects.none(),
@@ -82,7 +78,7 @@ class DraftStatementForm(CaseForm):
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         help_text="複数の事故を1つのプレスリリースで発表するときに選択します。",
     )
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -91,7 +87,6 @@ class DraftStatementForm(CaseForm):
         if len(owed := owed_laws(incident)) == 1 and not self.initial.get("law"):
             self.initial["law"] = owed[0].value
         self.fields["paper_day"].initial = format_date(timezone.localdate())
-        self.fields["token"].initial = uuid.uuid4
         others = self.fields["others"]
         others.queryset = candidates(incident, timezone.localdate())
         others.label_from_instance = lambda other: f"{other}（{other.occurred_on.text}）"
@@ -114,7 +109,7 @@ class StatementForm(CaseForm):
 
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
-    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    paper_day = day_box("書類の日付")
     number = forms.CharField(label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。")
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -130,10 +125,10 @@ class StatementForm(CaseForm):
             self.fields[f"heading_{section.key}"] = forms.CharField(
                 label=f"見出し（{name}）", max_length=120, required=False
             )
-            self.fields[f"text_{section.key}"] = forms.CharField(
-                label=name,
+            self.fields[f"text_{section.key}"] = text_box(
+                name,
+                2 if section.key in _SHORT else _ROWS[Style(section.style)],
                 required=False,
-                widget=area(2 if section.key in _SHORT else _ROWS[Style(section.style)]),
                 validators=[long_text],
                 help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
             )
@@ -168,7 +163,7 @@ class CompleteStatementForm(CaseForm):
     """必要事項の入力: only what keeps a draft from being issued; what reads 調査中 in a 速報 is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
-    paper_day = WholeDateField(label="書類の日付", widget=forms.TextInput(attrs=ECHO))
+    paper_day = day_box("書類の日付")
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     issuer = forms.CharField(label="発出者", max_length=200, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -214,11 +209,11 @@ class CompleteStatementForm(CaseForm):
             self._ask(section, is_fact=False)
             return "text_contact"
         lines = [line for line in self.templates[section.key] if not is_unfilled(line)]
-        self.fields["contact_lines"] = forms.CharField(
-            label=section.heading,
+        self.fields["contact_lines"] = text_box(
+            section.heading,
+            max(2, len(lines)),
             required=False,
             initial="\n".join(lines),
-            widget=area(max(2, len(lines))),
             validators=[long_text],
             help_text=_HELP["contact"],
         )
@@ -247,10 +242,10 @@ class CompleteStatementForm(CaseForm):
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
             )
             name = "二次被害の内容"
-        self.fields[f"text_{section.key}"] = forms.CharField(
-            label=name,
+        self.fields[f"text_{section.key}"] = text_box(
+            name,
+            max(2, section.text.count("\n") + 1),
             required=False,
-            widget=area(max(2, section.text.count("\n") + 1)),
             validators=[reason_text if is_fact else long_text],
             help_text=hint,
         )
@@ -297,7 +292,7 @@ class IssueForm(CaseForm):
 
     SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
 
-    issued_on = WholeDateField(label="発出日", widget=forms.TextInput(attrs=ECHO))
+    issued_on = day_box("発出日")
     allow_missing = forms.BooleanField(
         label="外字・未対応文字を〓で印刷する",
         required=False,

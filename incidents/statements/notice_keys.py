@@ -17,10 +17,10 @@ from incidents.models.statements import disposed_incidents
 class IncidentDisposed(DomainError):
     """A notice that came after the 廃棄 would never be destroyed."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この事故の書類は廃棄済みのため、本人への通知は作成できません。通知が必要な場合は、新しい事故として報告してください。"
-        )
+    default_message = (
+        "この事故の書類は廃棄済みのため、本人への通知は作成できません。"
+        "通知が必要な場合は、新しい事故として報告してください。"
+    )
 
 
 def give_key(statement: Statement) -> None:

@@ -104,9 +104,7 @@ def _note_first_report(incident: Any, before: date | None, actor: Actor, action:
     if first == noted or (noted is not None and noted != before and noted < (first or date.max)):
         return
     incident.check_lock(incident.lock)  # whoever has the case open sees that it changed
-    incident.reported_on = PartialDate.of(first) if first else BLANK
-    incident.full_clean()
-    incident.save_as(actor, action=action)
+    incident.store_as(actor, action=action, reported_on=PartialDate.of(first) if first else BLANK)
 
 
 def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> None:
@@ -122,9 +120,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
         given["name"] = Reach(reach).label
     telling = telling or Telling(**given, **RECIPIENTS[row.kind])
-    telling.told_on, telling.means = PartialDate.of(day), dispatch.way or telling.means
-    telling.full_clean()
-    telling.save_as(actor, action="edit_tellings")
+    telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)
     if dispatch.options.get("telling") != telling.pk:
         dispatch.options = {**dispatch.options, "telling": telling.pk}
         dispatch.save_as(actor, action=action)

@@ -87,8 +87,7 @@ class NoLongerDraft(errors.NoLongerDraft):
 class NoSuchSection(DomainError):
     """ない節: the layout of the paper's day has none of this key, or the sheet has none."""
 
-    def __init__(self) -> None:
-        super().__init__("この項目は、現在の様式にありません。")
+    default_message = "この項目は、現在の様式にありません。"
 
 
 class SectionRefused(DomainError):
@@ -184,16 +183,14 @@ def edit_statement(
     row.seal = row.seal if seal is None else seal
     if not row.receipt_number and has_letterhead(row):
         row.receipt_number = receipt_number_of(row.incident, actor, "edit_statement")
-    row.full_clean()
-    row.save_as(actor, action="edit_statement")
+    row.store_as(actor, action="edit_statement")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     for place, section in enumerate(sections_to_edit(row)):
         stored = (section.heading, section.text)
         given = words.get(section.key, stored)
         if section.pk is None or (stored, section.position) != (given, place):
             (section.heading, section.text), section.position = given, place
-            section.full_clean()
-            section.save_as(actor, action="edit_statement")
+            section.store_as(actor, action="edit_statement")
     if is_current:  # the issuer of the new day is no changed fact
         approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row
@@ -240,8 +237,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
         if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
             setattr(row, fact.name, fact.value)
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
-    row.full_clean()
-    row.save_as(actor, action="redraft_section")
+    row.store_as(actor, action="redraft_section")
     _take_sections(row, actor, "redraft_section")
 
 
@@ -316,8 +312,7 @@ def issue_statement(
             row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
         else:
             row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
-        row.full_clean()
-        row.save_as(actor, action="issue_statement")
+        row.store_as(actor, action="issue_statement")
     return row
 
 
@@ -367,8 +362,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     if old.issuer == form_items.signer(old):
         row.issuer = form_items.signer(row)
     give_key(row)
-    row.full_clean()
-    row.save_as(actor, action="draft_statement")
+    row.store_as(actor, action="draft_statement")
     for other in incidents_of(old)[1:]:
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
     first = StatementSection(key="replaces", text=sentence)

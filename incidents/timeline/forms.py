@@ -4,22 +4,22 @@ from typing import Any
 
 from django import forms
 
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.wareki import PartialDate
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
 from incidents.models import Strand, TimelineEvent
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
-from web.forms import CaseForm, area
+from web.forms import CaseForm, text_box
 
 
 class EnterLinesForm(CaseForm):
     """経緯を追加: 「日付 時刻 内容」, a line each."""
 
-    lines = forms.CharField(
-        label="経緯",
-        widget=area(5),
+    lines = text_box(
+        "経緯",
+        5,
         validators=[long_text],
         help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
         "日付のない行は上の行と同じ日、年のない日付は上の行と同じ年になります。氏名は使わず、「保育士Ａ」のように入力します。",
@@ -46,6 +46,8 @@ class EnterLinesForm(CaseForm):
 class EditEventForm(CaseForm):
     """経緯の編集."""
 
+    VALUES = EVENT_FIELDS
+
     day = day_box("年月日", required=True)
     time = forms.CharField(
         label="時刻",
@@ -53,12 +55,7 @@ class EditEventForm(CaseForm):
         max_length=LONGEST_TIME,
         help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
     )
-    text = forms.CharField(
-        label="内容",
-        widget=area(4),
-        validators=[reason_text],
-        help_text="氏名は使わず、「保育士Ａ」のように入力します。",
-    )
+    text = text_box("内容", 4, help_text="氏名は使わず、「保育士Ａ」のように入力します。")
     strand = forms.ChoiceField(label="区分", choices=Strand)
     is_key = forms.BooleanField(label="重要", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -74,8 +71,3 @@ class EditEventForm(CaseForm):
     def of(cls, event: TimelineEvent) -> dict[str, Any]:
         """What the boxes show."""
         return {name: getattr(event, name) for name in EVENT_FIELDS} | {"lock": stamp(event)}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data.copy()
-        return {"lock": given.pop("lock"), "values": given}

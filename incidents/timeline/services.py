@@ -47,10 +47,7 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
     """経緯の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
     event = locked_row(event, actor, "edit_event")
     check_stamp(event, lock)
-    for name, value in values.items():
-        setattr(event, name, value)
-    event.full_clean()
-    return event.save_as(actor, action="edit_event")
+    return event.store_as(actor, action="edit_event", **values)
 
 
 @transaction.atomic
@@ -91,6 +88,4 @@ def _number(rows: Sequence[TimelineEvent], actor: Actor, action: str, dated: Col
     """One position a line; only what moved, or was `dated`, is written."""
     for position, row in enumerate(rows):
         if row.pk is None or row.position != position or row.pk in dated:
-            row.position = position
-            row.full_clean()
-            row.save_as(actor, action=action)
+            row.store_as(actor, action=action, position=position)

@@ -93,8 +93,10 @@ MIDDLEWARE = [
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
     "registry.transfers.middleware.DueTransfersMiddleware",
+    "dispatches.middleware.LapsedApprovalsMiddleware",
     "web.menu_counts.MenuCountsMiddleware",
     "home.middleware.DomainErrorMiddleware",
+    "web.paper_approvals.PaperApprovalMiddleware",
     "printing.in_use.LayoutsInUseMiddleware",
     "exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
@@ -157,6 +159,7 @@ AXES_RESET_ON_SUCCESS = True
 AXES_RESET_COOL_OFF_ON_FAILURE_DURING_LOCKOUT = False  # the end of the lock does not move while somebody goes on trying
 AXES_ENABLE_ACCESS_FAILURE_LOG = True
 AXES_ENABLE_ADMIN = False
+AXES_USERNAME_CALLABLE = "signin.names.lockout_name"
 AXES_CLIENT_IP_CALLABLE = "signin.visits.address"
 ALLAUTH_TRUSTED_PROXY_COUNT = env.number("PROXIES", 0)  # how many stand in front; each adds to X-Forwarded-For
 

@@ -12,7 +12,8 @@ EXAMPLE_HOST = "privacy.example.jp"
 NGINX = "nginx.conf"
 SYSTEM_CONFIGURATION = Path("/etc")
 # What each site sets for itself says nothing about a file's age.
-_SITE_LINES = re.compile(r"(server_name|ssl_certificate\w*|allow|listen|proxy_pass)\s|OnCalendar=")
+_SITE_LINES = re.compile(r"(server_name|ssl_certificate\w*|allow|listen|proxy_pass)\s")
+_HOUR = re.compile(r"(?<=^OnCalendar=).*[\d*]")  # the time zone after it is this release's
 
 
 @dataclass(frozen=True)
@@ -51,5 +52,5 @@ class SystemFiles:
 
 def _directives(text: str) -> Counter[str]:
     """Counted, because each `location` needs its own copy of a header."""
-    lines = (" ".join(line.partition("#")[0].split()) for line in text.splitlines())
+    lines = (_HOUR.sub("…", " ".join(line.partition("#")[0].split())) for line in text.splitlines())
     return Counter(line for line in lines if line not in {"", "}"} and not _SITE_LINES.match(line))

@@ -2,20 +2,25 @@
 
 import ssl
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.core import mail
+from django.db.models import F
 from django.urls import reverse
 
 from operations.diagnosis.findings import Finding, first_line, warning
 from operations.diagnosis.machine import is_production
+from organization.models import User
+from signin import names
 from signin.ldap import directory
 
 TIMEOUT = 10  # seconds
+_NAMES_ASKED = 200  # in one filter
+_BASE_DN = "LDAP_BASE_DN、LDAP_USERNAME_ATTRIBUTE と、LDAP_BIND_DN の読取りの権限を確認してください。"
 _LOOP = "プロキシが X-Forwarded-Proto を送り、PROXY_SSL_HEADER がその名前になっているか確認してください。"
 _STATUSES: dict[int, str] = {
     HTTPStatus.MOVED_PERMANENTLY: f"転送が繰り返されます。{_LOOP}",
@@ -77,12 +82,31 @@ def check_mail() -> Iterator[Finding]:
 
 
 def check_directory() -> Iterator[Finding]:
-    """Connect with the application's own account."""
+    """Search each server with the application's own account."""
     if faults := directory.setting_faults():
         yield from map(Finding, faults)
-    elif settings.LDAP_SERVER:
+        return
+    answers, failures = [], []
+    for url in settings.LDAP_SERVER:
         try:
-            directory.find("doctor")
+            answers.append(directory.has_accounts(url=url))
         except directory.Unavailable as error:
-            remedy = "LDAP_SERVER、LDAP_CA_FILE、LDAP_BASE_DN、LDAP_BIND_DN とそのパスワードを確認してください。"
-            yield Finding(f"ディレクトリーに接続できません（{error}）。{remedy}")
+            failures.append(f"ディレクトリー（{url}）に接続できません（{error}）。")
+    remedy = "LDAP_SERVER、LDAP_CA_FILE、LDAP_BASE_DN、LDAP_BIND_DN とそのパスワードを確認してください。"
+    yield from (Finding(f"{failure}{remedy}", is_warning=bool(answers)) for failure in failures)
+    if not all(answers):
+        yield Finding(f"LDAP_BASE_DN（{settings.LDAP_BASE_DN}）の下に、利用者が見つかりません。{_BASE_DN}")
+
+
+def check_usernames() -> Iterator[Finding]:
+    """Whether a directory's names lead to this application's users, and each to one."""
+    for group in names.ambiguous_names():
+        yield Finding(
+            f"利用者名「{'」と「'.join(group)}」は、大文字と小文字だけが異なるため、認証基盤からはログインできません。"
+            "マスタ管理で、一方の利用者名を変更するか、無効にしてください。",
+            is_warning=not (settings.LDAP_SERVER or settings.OIDC_SERVER),
+        )
+    users = User.objects.filter(is_active=True).order_by(F("last_login").desc(nulls_last=True))
+    with suppress(directory.Unavailable):  # `check_directory` reports it
+        if settings.LDAP_SERVER and not directory.has_accounts([user.username for user in users[:_NAMES_ASKED]]):
+            yield warning(f"このシステムの利用者が、ディレクトリーに見つかりません。登録済みであれば、{_BASE_DN}")

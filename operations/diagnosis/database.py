@@ -37,7 +37,7 @@ def check_connection() -> Iterator[Finding]:
 
 def check_tables(*, will_migrate: bool = False) -> Iterator[Finding]:
     """Encoding and release."""
-    if refusals := newer.refusals(will_migrate=True):
+    if refusals := newer.refusals(will_migrate=True, will_upgrade=will_migrate):
         yield from map(Finding, refusals)
     elif not has_tables():
         yield Finding(

@@ -54,6 +54,7 @@ INSTALLATION = [
     Check("proxy", "プロキシ", connections.check_proxy),
     Check("mail", "メール", connections.check_mail),
     Check("directory", "Active Directory（設定時）", connections.check_directory),
+    Check("usernames", "利用者名", connections.check_usernames, "tables"),
 ]
 BEFORE_UPGRADE = [*_basics(will_migrate=True), Check("stopped", "サービスの停止", database.check_stopped, "tables")]
 

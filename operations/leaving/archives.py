@@ -33,8 +33,9 @@ from files.kinds import SUFFIXES
 from files.models import KeptPaper, StoredFile
 from files.storage import place_of, store
 from history import signing
+from history.keyed_texts import KeyedTextField, is_clear
 from history.links import Link
-from history.sealed import SealedField
+from history.sealed import STAND_IN, SealedField
 from history.snapshots import snapshot
 from operations.leaving import tables
 
@@ -92,6 +93,8 @@ def _cell(row: Any, field: Field, *, opens_sealed: bool) -> str:
     value = field.value_from_object(row)
     if isinstance(field, SealedField) and value:
         return opened(getattr(row, "instance", row), field.name, reads=True) if opens_sealed else field.in_words(value)
+    if isinstance(field, KeyedTextField) and value and not is_clear(value):
+        return str(getattr(row, field.name)) if opens_sealed else STAND_IN
     if isinstance(row, Link) and field.name == "content" and not opens_sealed and is_withheld(row):
         return ""  # the encrypted texts stand in it, and would outlive their erasure here
     return _text(value)

@@ -12,6 +12,7 @@ from common import regime
 from common.regime import Body
 from common.text import name_key
 from history.models import TrackedQuerySet
+from history.periods import PeriodQuerySet
 from history.writing import Actor
 from organization.models.changes import Cancellable, StandingManager
 from organization.models.municipality import Ward as Ward  # its first home
@@ -34,14 +35,8 @@ class DepartmentKind(models.TextChoices):
 NAMED_WITH_SECTION = (DepartmentKind.BUREAU, DepartmentKind.DIVISION)
 
 
-class DepartmentQuerySet(TrackedQuerySet):
+class DepartmentQuerySet(PeriodQuerySet):
     """Reads of the tree."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the departments that exist on `day`; an unknown start counts as always."""
-        return self.filter(Q(valid_from__isnull=True) | Q(valid_from__lte=day)).filter(
-            Q(valid_to__isnull=True) | Q(valid_to__gt=day)
-        )
 
     def sections(self) -> Self:
         """The units that file records: 課 in the sense of the rule (domain §1.1)."""
@@ -143,6 +138,11 @@ class Department(DepartmentScoped, Cancellable):
         if self.kind == DepartmentKind.SECTION and self.parent and self.parent.kind in NAMED_WITH_SECTION:
             return f"{self.parent.name} {self.name}"
         return self.name
+
+    @property
+    def sheet_name(self) -> str:
+        """所管課名 on a 記録票, where a full-width space stands between 部 and 課."""
+        return self.full_name.replace(" ", "\u3000")
 
     @property
     def lineage(self) -> list["Department"]:

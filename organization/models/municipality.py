@@ -3,8 +3,7 @@
 import json
 import re
 import unicodedata
-from datetime import date
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -13,9 +12,20 @@ from django.dispatch import Signal
 
 from common import municipality
 from common.municipality import Municipality
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
-_FACTS = ("name", "kind", "address", "telephone", "office", "it_office", "review_board", "number_format")
+_FACTS: tuple[str, ...] = (
+    "name",
+    "kind",
+    "address",
+    "telephone",
+    "office",
+    "it_office",
+    "review_board",
+    "number_format",
+)
+_FACTS += ("modules_off", "has_one_officer")
 
 # Sent with `ward` while it is validated; the apps above raise ValidationError where their rows would no longer fit.
 ward_validating = Signal()
@@ -65,6 +75,13 @@ class Ward(TrackedModel):
         default=municipality.NUMBER_FORMAT,
         help_text="数字1桁を 9、英字1字を A で入力します（例：9999-99、A-999）。空欄の場合は形式を制限しません。",
     )
+    modules_off = models.CharField("使用しない機能", max_length=400, blank=True, default="", editable=False)
+    has_one_officer = models.BooleanField(
+        "担当者が1人で、決裁は紙や文書管理システムで行う",
+        default=False,
+        help_text="担当者が、すべての課の入力を代行します。決裁日と決裁者を記録し、別の職員による承認と写しの確認は省略します。",
+    )
+    started_on = models.DateField("初期設定の日", null=True, blank=True, editable=False)
 
     class Meta:
         verbose_name = "自治体"
@@ -109,19 +126,12 @@ def facts_from(column: str | None) -> Municipality:
     return _facts(dict(zip(_FACTS, json.loads(column), strict=True))) if column else Municipality()
 
 
-def _facts(values: dict[str, str]) -> Municipality:
+def _facts(values: dict[str, Any]) -> Municipality:
     """Without a type the name tells it, as for every row that was written before there were types."""
     ending = values["name"][-1:]
     given = {name: value for name, value in values.items() if value or name == "number_format"}
-    return Municipality(**{"kind": ending if ending in municipality.KINDS else "区"} | given)
-
-
-class OrganHeadQuerySet(TrackedQuerySet):
-    """Reads of the heads."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: those in office on `day`."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+    given.setdefault("kind", ending if ending in municipality.KINDS else "区")
+    return Municipality(**given)
 
 
 class OrganHead(TrackedModel):
@@ -141,27 +151,19 @@ class OrganHead(TrackedModel):
     valid_from = models.DateField("就任日", null=True, blank=True, help_text="空欄の場合は当初から適用します。")
     valid_to = models.DateField("退任日の翌日", null=True, blank=True)
 
-    objects: ClassVar = OrganHeadQuerySet.as_manager()
+    objects: ClassVar = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "実施機関の長"
         verbose_name_plural = "実施機関の長"
         ordering = ["organ_id", F("valid_from").asc(nulls_first=True)]
-        constraints = [
-            models.CheckConstraint(
-                name="organ_head_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="退任日の翌日は、就任日より後の日にしてください。",
-            )
-        ]
+        constraints = [period_is_not_empty("organ_head", "退任日の翌日は、就任日より後の日にしてください。")]
 
     def __str__(self) -> str:
         return f"{self.title} {self.name}".strip()
 
     def clean(self) -> None:
         """An 実施機関 has one head at a time."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if other := OrganHead.objects.filter(later, earlier, organ=self.organ_id).exclude(pk=self.pk).first():
+        if other := OrganHead.objects.overlapping(self).filter(organ=self.organ_id).first():
             message = f"「{other}」と期間が重なっています。先に前任者の「退任日の翌日」を入力してください。"
             raise ValidationError({"valid_from": message})

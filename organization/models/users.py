@@ -4,16 +4,18 @@ from collections.abc import Iterable
 from copy import copy
 from datetime import date
 from functools import cached_property, lru_cache
-from typing import Any, Self
+from typing import Any
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.contrib.auth.validators import UnicodeUsernameValidator
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common import municipality
 from history.models import TrackedQuerySet, TrackedWrites, trail
+from history.periods import PeriodQuerySet
 from history.writing import ActorText
 from organization.models.changes import Cancellable, StandingManager
 from organization.models.departments import Department, Succession, each_with_predecessors
@@ -67,6 +69,8 @@ class User(AbstractBaseUser, TrackedWrites):
     objects = UserManager()
     history = trail(excluded_fields=sorted(UNTRACKED_FIELDS))
 
+    paper_approval: object = None  # that which this request names (`organization.paper_approvals`)
+
     USERNAME_FIELD = "username"
     EMAIL_FIELD = "email"
     REQUIRED_FIELDS = ["name"]
@@ -78,6 +82,14 @@ class User(AbstractBaseUser, TrackedWrites):
 
     def __str__(self) -> str:
         return self.name
+
+    def clean(self) -> None:
+        """A directory compares names regardless of case. Who bears such a name already can still be edited."""
+        super().clean()
+        alike = dict(User.objects.filter(username__iexact=self.username or "").values_list("username", "pk"))
+        if self.username not in alike and (others := [name for name, pk in alike.items() if pk != self.pk]):
+            words = f"利用者「{others[0]}」と、大文字・小文字のみ異なります。別の利用者名にしてください。"
+            raise ValidationError({"username": words})
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         """What UNTRACKED_FIELDS names is saved without a history row; everything else needs `save_as`."""
@@ -96,16 +108,22 @@ class User(AbstractBaseUser, TrackedWrites):
         """The charges of today, asked once for each request; none for who was made inactive.
 
         The municipality's facts come along, so that no page needs a query for its words. Whoever heads the office, or
-        stands in for its head, has that charge a second time, unsaved, as Post.OFFICE_HEAD.
+        stands in for its head, has that charge a second time, unsaved, as Post.OFFICE_HEAD. The only officer has
+        theirs a second time as the head of every department.
         """
         if self.pk is None or not self.is_active:
             return []
         found = sorted(_charges_on(timezone.localdate()).filter(user=self.pk), key=lambda charge: charge.pk)
         for charge in found:
             charge.user = self
-        if found:
-            municipality.remember(facts_from(found[0].facts))
-        return found + [_as_office_head(one) for one in found if one.role == Role.HEAD and one.is_of_office]
+        derived = [_derived(one, Post.OFFICE_HEAD) for one in found if one.role == Role.HEAD and one.is_of_office]
+        if found and municipality.remember(facts_from(found[0].facts)).has_one_officer:
+            derived += [_derived(one, Role.HEAD, is_proxy=True) for one in found if one.role == Role.OFFICE]
+        return found + derived
+
+    @cached_property
+    def _every_department(self) -> set[int]:
+        return set(Department.objects.values_list("pk", flat=True))
 
     @cached_property
     def _reach_today(self) -> dict[int, set[int]]:
@@ -117,7 +135,9 @@ class User(AbstractBaseUser, TrackedWrites):
 
     def departments_of(self, charges: Iterable["Assignment"]) -> set[int]:
         """The departments that some of today's charges reach: their own and those whose work these took over."""
-        return set().union(*(self._reach_today[charge.department_id] for charge in charges))
+        return set().union(
+            *(self._every_department if one.is_proxy else self._reach_today[one.department_id] for one in charges)
+        )
 
     @property
     def department_ids_today(self) -> set[int]:
@@ -153,6 +173,7 @@ class User(AbstractBaseUser, TrackedWrites):
         """
         able = self.assignments_for(action) if action in RULES else []
         charges = self.charges_used.get(action) or able or self.assignments_today
+        charges = [charge for charge in charges if not charge.is_proxy] or charges
         departments = "・".join(dict.fromkeys(charge.department.full_name for charge in charges))
         roles = "・".join(dict.fromkeys(charge.title for charge in charges))
         return ActorText(self.name, departments, roles or "役割なし")
@@ -176,16 +197,6 @@ class User(AbstractBaseUser, TrackedWrites):
         return self.is_staff
 
 
-class AssignmentQuerySet(TrackedQuerySet):
-    """Reads of charges."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the charges held on `day`; an open start counts as always."""
-        return self.filter(Q(valid_from__isnull=True) | Q(valid_from__lte=day)).filter(
-            Q(valid_to__isnull=True) | Q(valid_to__gt=day)
-        )
-
-
 class Assignment(Cancellable):
     """担当: a user's role in a department for a period, maybe in place of somebody else."""
 
@@ -198,7 +209,9 @@ class Assignment(Cancellable):
         User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="代理する相手"
     )
 
-    objects = StandingManager.from_queryset(AssignmentQuerySet)()
+    is_proxy = False  # of an unsaved copy, by which the only officer acts for every department
+
+    objects = StandingManager.from_queryset(PeriodQuerySet)()
 
     class Meta:
         verbose_name = "担当"
@@ -223,18 +236,20 @@ class Assignment(Cancellable):
     @property
     def title(self) -> str:
         """役割, with 「…の代理」 when the person stands in for somebody."""
+        if self.is_proxy:
+            return "所管課の代行"
         label = municipality.localize((Post if self.role in Post.values else Role)(self.role).label)
         return f"{label}（{self.stands_in_for.name}の代理）" if self.stands_in_for else label
 
 
-def _as_office_head(charge: Assignment) -> Assignment:
+def _derived(charge: Assignment, role: str, *, is_proxy: bool = False) -> Assignment:
     derived = copy(charge)
-    derived.role = Post.OFFICE_HEAD
+    derived.role, derived.is_proxy = role, is_proxy
     return derived
 
 
 @lru_cache(maxsize=2)
-def _charges_on(day: date) -> AssignmentQuerySet:
+def _charges_on(day: date) -> PeriodQuerySet:
     """Never evaluated itself, like the `queryset` of a generic view: each request filters a copy."""
     took_over = Succession.objects.filter(after=OuterRef("department"), on__lte=day)
     handed_over = HandOver.objects.filter(after=OuterRef("user"), on__lte=day)

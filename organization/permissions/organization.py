@@ -33,6 +33,7 @@ REFERENCE = {
     "end_master": page("マスタの終了画面", Role.ADMIN, Role.OFFICE, only=EDITS),
     "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
     "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, only=EDITS),
+    "choose_modules": Rule("使用する機能の選択", _ADMINISTRATORS, only=EDITS),
     "seed_sheet_layout": Rule("様式の版の初期登録", {Role.SYSTEM: ward()}, only=EDITS),
     "layout_list": page("様式の一覧", Role.ADMIN, Role.OFFICE),
     "edit_layout": Rule("様式の編集", _LAYOUTS, only=EDITS),

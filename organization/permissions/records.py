@@ -86,7 +86,9 @@ RECORDS = {
     "create_proposal": Rule(
         "案件の起案", {Role.CLERK: own(), Role.HEAD: own(), Role.SYSTEM: ward()}, reverse="withdraw_proposal"
     ),
-    "find_procedures": page("必要な手続を調べる", Role.CLERK, Role.HEAD, reverse="withdraw_proposal"),
+    "find_procedures": page("手続を始める", Role.CLERK, Role.HEAD, reverse="withdraw_proposal"),
+    "resume_proposal": Rule("案件の入力の再開", _SEE_PROPOSAL),
+    "answer_questions": Rule("質問への回答", _WRITE, only=EDITS),
     "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     # The number comes from the ward's document system, before or after the decision.
     "number_proposal": Rule(

@@ -29,6 +29,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["confirm_provision", "object_to_provision", "confirm_data_categories"], ()),
     "approve_renewal": ("records.RenewalLine.batch",),
     "convene_meeting": _MEETING,
+    "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),
     **dict.fromkeys(["settle_minutes", "publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
     "accept_incident": (*_INCIDENT, "incidents.TimelineEvent.incident"),
     **dict.fromkeys(["settle_severity", "publish_incident", "publish_batch", "publish_yearly_table"], _INCIDENT),

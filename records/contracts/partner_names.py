@@ -42,12 +42,8 @@ def partner_key(name: str) -> str:
     return _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], name_key(name))
 
 
-def count_legal_forms(name: str) -> int:
-    """How many legal forms a name holds; more than one suggests several partners in one cell."""
-    return len(_LEGAL_FORM.findall(partner_key(name)))
-
-
-def _bare(name: str) -> str:
+def bare_name(name: str) -> str:
+    """The key without its legal form."""
     return _LEGAL_FORM.sub("", partner_key(name))
 
 
@@ -58,7 +54,6 @@ class PartnerBook:
         rows = Partner.objects.filter(among or Q()).order_by("pk")
         self.by_pk: dict[int, Partner] = {row.pk: row for row in (rows.select_for_update() if locking else rows)}
         self._by_key: dict[str, Partner] = {}
-        self._by_bare_name: dict[str, Partner] = {}
         for partner in self.by_pk.values():
             self._index(partner)
         for partner in self.by_pk.values():
@@ -74,9 +69,9 @@ class PartnerBook:
         partner = self.find(name)
         return partner_key(partner.name if partner else name)
 
-    def similar(self, name: str) -> Partner | None:
-        """A partner whose name differs in its legal form only."""
-        return self._by_bare_name.get(_bare(name))
+    def names(self) -> list[str]:
+        """Present and former."""
+        return [name for row in self.by_pk.values() for name in (*(one["name"] for one in row.former_names), row.name)]
 
     def add(self, name: str) -> Partner:
         """An unsaved partner, which other spellings of the name find from now on."""
@@ -84,5 +79,4 @@ class PartnerBook:
 
     def _index(self, partner: Partner) -> Partner:
         self._by_key.setdefault(partner_key(partner.name), partner)
-        self._by_bare_name.setdefault(_bare(partner.name), partner)
         return partner

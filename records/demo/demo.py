@@ -52,10 +52,7 @@ _TOKENS = uuid.UUID("6d9f0f6c-5b53-4c1e-9a6e-2f1f4f4f4c1a")
 class DatabaseFilled(DomainError):
     """空でないデータベース: sample data never mixes with what somebody entered."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "データベースが空ではないため、見本データは取り込みません。空のデータベースで実行してください。"
-        )
+    default_message = "データベースが空ではないため、見本データは取り込みません。空のデータベースで実行してください。"
 
 
 def register_part(load: Callable[[DemoWard], None]) -> None:

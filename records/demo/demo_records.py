@@ -27,7 +27,6 @@ from records.models import (
     RecordVersion,
     RetentionPeriod,
 )
-from records.proposals.services.drafting import SHEET_SPACE
 from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
 from records.sheets.kinds import kind_of
 from records.states import Route, Status
@@ -73,7 +72,7 @@ def _files(departments: Iterable[Department], item: Mapping[str, Any], on: date)
     """By 所管課名 as the sheets have it."""
     retention = RetentionPeriod.objects.filter(years=3).first()
     found = {
-        _on_sheets(department): Proposal(
+        department.sheet_name: Proposal(
             title=f"{MARK}{department.name}の外部委託・電算結合",
             department=department,
             status=Status.REPORTED,
@@ -126,14 +125,10 @@ def _shared(life: Life, item: Mapping[str, Any]) -> dict[str, Any]:
         "activity": version.activity,
         "activity_number": version.activity.number,
         "activity_name": version.name,
-        "department_name": _on_sheets(life.values["department"]),
+        "department_name": life.values["department"].sheet_name,
         "responsible": life.values["responsible"],
         "purpose": life.values["purpose"],
         "sensitive_data": "yes" if version.has_sensitive or SENSITIVE_WORDS.search(version.items) else "no",
         "number_data": "specific" if NUMBER_WORDS.search(version.items) else "none",
         "partner_name": f"{item['partner']}{crc32(version.name.encode()) % item['partners'] + 1}",
     }
-
-
-def _on_sheets(department: Department) -> str:
-    return department.full_name.replace(" ", SHEET_SPACE)

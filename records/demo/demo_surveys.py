@@ -35,8 +35,7 @@ def load_survey(samples: Mapping[str, Any], departments: Mapping[str, Department
     for file in item["files"]:
         _load_file(file, item, departments, token)
     policy = SurveyPolicy(**item["policy"])
-    policy.full_clean()
-    policy.save_as(SYSTEM, action="edit_reference")
+    policy.store_as(SYSTEM, action="edit_reference")
     survey = surveying.open_survey(
         year=item["fiscal_year"],
         due_on=date.fromisoformat(item["due_on"]),
@@ -103,7 +102,7 @@ def _values(
         return values | {
             "providing_number": providing.activity.number,
             "providing_department": provider,
-            "providing_department_name": provider.full_name.replace(" ", drafting.SHEET_SPACE),
+            "providing_department_name": provider.sheet_name,
             "providing_activity_name": providing.name,
         }
     return values | {

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import TextChoices
 
+from common.plausibility.kinds import Kind
 from common.rows import Column, checked
 from common.tables.characters import same_text
 from common.text import name_key
@@ -43,6 +44,8 @@ class Words(Text):
 
 class PartnerName(Name):
     """The name of a partner, which is the same with ㈱ for 株式会社. An address in its cell goes to `address`."""
+
+    kind = Kind.ORGANISATION
 
     def __init__(self, name: str = "partner_name", address: str = "partner_address") -> None:
         super().__init__()
@@ -189,7 +192,7 @@ class _BusinessCell(Text):
     """A cell that names the business in `attribute`; `book` is set before the rows are read."""
 
     book: BusinessBook
-    is_said_once = True
+    is_said_once, kind = True, Kind.NAME
 
     def __init__(self, attribute: str) -> None:
         super().__init__()

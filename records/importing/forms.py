@@ -17,7 +17,7 @@ from records.importing.services import completing, migrating
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.records import RecordForm
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
-from web.forms import ECHO
+from web.forms import ECHO, day_box
 
 # Asked for as `business`, `department`, `start` and `end` instead.
 _REPLACED = (
@@ -81,11 +81,8 @@ class MigrateRecordForm(_PartialRecordForm):
         if kind is OUT_OF_PURPOSE:
             self.fields["providing_business"] = self._business_field("目的外利用させる業務")
         if kind is OUTSOURCING:
-            self.fields["last_inspected_on"] = WholeDateField(
-                label="前回の実地検査日",
-                required=False,
-                help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。",
-                widget=forms.TextInput(attrs=ECHO),
+            self.fields["last_inspected_on"] = day_box(
+                "前回の実地検査日", required=False, help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。"
             )
         content, other = content_fields(kind), migrating.other_side_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])

@@ -11,6 +11,7 @@ from tablib import Dataset
 
 from common.batches import batched
 from common.values.names import read_party
+from exchange import doubts
 from exchange.applying import ACTION
 from exchange.cells import plain
 from exchange.columns import Column
@@ -19,7 +20,7 @@ from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.contracts.partner_names import PartnerBook
+from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.contracts.services import partners
 from records.importing.cells import PartnerAddress, PartnerName
 from records.importing.record_resource import ANOTHER_ENTRY
@@ -102,6 +103,10 @@ class PartnerResource(RegisterResource):
                 draft.faults.append(Fault(column.label, column.show(value), words))
         draft.remarks = [Remark("名称", f"「{name}」は、{first.line}行目と同じ相手方として扱います。")]
         draft.standing, draft.state, draft.values = first.standing or first, first.state | first.values, {}
+
+    def twins_asked(self) -> doubts.Asked:
+        """Also where only the legal form differs."""
+        return doubts.of_twins(self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name)
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """Its name."""

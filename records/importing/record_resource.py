@@ -10,15 +10,16 @@ from tablib import Dataset
 
 from common.batches import batched
 from common.wareki import format_date
+from exchange import doubts
 from exchange.applying import ACTION as IMPORT
 from exchange.cells import plain
-from exchange.drafts import Draft, Fault, Remark, Unknown
+from exchange.drafts import Draft, Fault, Remark
 from exchange.lives import Faults
 from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.contracts.partner_names import PartnerBook, count_legal_forms
+from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.importing.businesses import BusinessBook
 from records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
 from records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
@@ -311,19 +312,25 @@ class RecordResource(RegisterResource):
                 )
                 draft.faults.append(Fault("", "", message))
 
+    def twins_asked(self) -> doubts.Asked:
+        """New partners, but for those that are yet to be chosen."""
+        if "partner_name" in self.fields:
+            drafts = [draft for draft in self.drafts if draft.life is not None and not draft.life.partner_is_open]
+            column, known = self.fields["partner_name"], self.partners.names()
+            yield from doubts.of_twins(drafts, column, known, key=partner_key, bare=bare_name, is_list=False)
+
     def _remarks(self, draft: Draft) -> list[Remark]:
         """What the office should know of a row that can be written."""
         record, found = draft.life, []
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
-            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record, draft)]
+            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
         if not draft.is_new:
             return found
         business = draft.values["business"]
         if not self.businesses.has_run(record.proposal.department_id, business):
             owner = self.fields["department"].widget.book.rows[business.department_id]
-            found.append(
-                Remark(self._label("department"), f"業務の所管課（{owner}）と異なります。そのまま登録します。")
-            )
+            words = f"業務の所管課（{owner}）と異なります。そのまま登録します。"
+            found.append(Remark(self._label("department"), words, is_guess=True))
         if business.abolished_on and (record.valid_to is None or record.valid_to > business.abolished_on):
             words = f"業務は{format_date(business.abolished_on)}に廃止されていますが、記録票はその後も続きます。"
             found.append(Remark(self._label("end"), words))
@@ -331,25 +338,19 @@ class RecordResource(RegisterResource):
             found.append(Remark(self._label("start"), "本日より後の日です。その日から効力が生じます。"))
         if record.in_force(self.today) and sides(record, self.partners) in self.stored_sides:
             words = "業務と相手方が同じ記録票が既にあります。内容、開始年月日または所管課が異なるため、別に登録します。"
-            found.append(Remark("", words))
+            found.append(Remark("", words, is_guess=True))
         return found
 
-    def _of_the_partner(self, record: Any, draft: Draft) -> Iterator[str]:
+    def _of_the_partner(self, record: Any) -> Iterator[str]:
         """Once for each spelling."""
         name = record.partner_name
         if record.partner_is_open or name in self.spellings:
             return
         self.spellings.add(name)
-        partner, similar = self.partners.find(name), self.partners.similar(name)
+        partner = self.partners.find(name)
         if partner is None:
             self.partners.add(name)
             yield f"「{name}」を相手方の台帳に登録します。"
-            if similar is not None:
-                yield f"「{similar}」とは法人の種類の有無または位置が異なるため、別の相手方として扱います。"
-                yield "同じ相手方のときは、「値の対応」で読み替えてください。"
-                draft.unknown = [*draft.unknown, Unknown(self._label("partner_name"), name, [similar.name])]
-            if count_legal_forms(name) > 1:
-                yield "複数の相手方と思われます。別々に登録するときは、行を分けてください。"
         elif partner.name != name:
             yield f"「{name}」は、相手方「{partner}」と同じものとして扱います。"
 

@@ -3,13 +3,13 @@
 from django.db import models
 
 from common.validators import reason_text
-from history.errors import StaleEdit
+from history.locking import CountedSaves
 from history.models import TrackedModel
 from organization.models import User
 from records.models.proposals import Proposal
 
 
-class CheckAnswer(TrackedModel):
+class CheckAnswer(CountedSaves, TrackedModel):
     """該当なしの答え: one to a rule of the pre-checks (records.checks), with its reason; on no official sheet."""
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="check_answers", verbose_name="案件")
@@ -32,9 +32,3 @@ class CheckAnswer(TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.rule} 該当なし"
-
-    def check_lock(self, lock: int) -> None:
-        """Raise StaleEdit unless `lock` is the number this row still carries; then count the coming save."""
-        if lock != self.lock:
-            raise StaleEdit(self)
-        self.lock += 1

@@ -1,13 +1,13 @@
 """審議会事前一括承認基準: its 類型 and their 事例; a closed, historical list since the Act (domain §1.11)."""
 
-from datetime import date
 from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
 
 from common.validators import long_text
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class CriterionScope(models.TextChoices):
@@ -17,12 +17,8 @@ class CriterionScope(models.TextChoices):
     PROVISION = "provision", "外部提供"
 
 
-class CriterionQuerySet(TrackedQuerySet):
+class CriterionQuerySet(PeriodQuerySet):
     """Reads of the criteria."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the criteria valid on `day`."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
     def of(self, scope: str, article: int | None, number: int | None) -> Self:
         """The criterion printed 「（{article}　{number}）」, in all its wordings, the newest first."""
@@ -62,11 +58,7 @@ class Criterion(TrackedModel):
                 condition=Q(valid_from=None),
                 violation_error_message="この類型には、適用開始日のない文言が既にあります。",
             ),
-            models.CheckConstraint(
-                name="criterion_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は、適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("criterion", "適用終了日は、適用開始日より後の日にしてください。"),
         ]
 
     def __str__(self) -> str:

@@ -1,25 +1,17 @@
 """期間の終わり: when a department is asked whether its business goes on, and what it answered."""
 
-from datetime import date, timedelta
-from typing import Self
+from datetime import timedelta
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Q
 
 from common.validators import reason_text
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from records.models.about import COLUMNS, AboutRecord, exactly_one
 
 MOST_DAYS = 366
-
-
-class ReminderDayQuerySet(TrackedQuerySet):
-    """Reads of the days."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the rows valid on `day`; None at either side: no limit."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class ReminderDay(TrackedModel):
@@ -31,18 +23,14 @@ class ReminderDay(TrackedModel):
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
-    objects = ReminderDayQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "継続の確認の時期"
         verbose_name_plural = "継続の確認の時期"
         ordering = ["-days", "pk"]
         constraints = [
-            models.CheckConstraint(
-                name="reminderday_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("reminderday"),
             models.CheckConstraint(
                 name="reminderday_within_a_year",
                 condition=Q(days__gte=1, days__lte=MOST_DAYS),

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import reason_text
 from history.models import TrackedModel
 from organization.models import Department, User
@@ -34,7 +34,7 @@ class InquiryState(models.TextChoices):
     CLOSED = "closed", "終了"
 
 
-class Inquiry(AboutPart, OfProposal, TrackedModel):
+class Inquiry(AboutPart, OfProposal, TrackedModel, HasPage):
     """照会: a question on a file, on one of its sheets or papers, or on one box of them; asked party to party."""
 
     # In place of a state: the party whose turn it is. So the table says 「情報政策課 answers what waits for it」.
@@ -80,10 +80,6 @@ class Inquiry(AboutPart, OfProposal, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.asking_words} → {self.asked_words}"
-
-    def get_absolute_url(self) -> str:
-        """The thread."""
-        return reverse("view_inquiry", args=[self.pk])
 
     @property
     def asking_words(self) -> str:

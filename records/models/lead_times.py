@@ -4,10 +4,10 @@ from typing import ClassVar
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F, Q
 
 from history.models import TrackedModel
-from records.models.endings import MOST_DAYS, ReminderDayQuerySet
+from history.periods import PeriodQuerySet, period_is_not_empty
+from records.models.endings import MOST_DAYS
 
 _KINDS = {"outsourcing": "外部委託", "linkage": "電算結合", "out-of-purpose": "目的外利用", "provision": "外部提供"}
 
@@ -31,19 +31,13 @@ class LeadTime(TrackedModel):
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
-    objects: ClassVar = ReminderDayQuerySet.as_manager()
+    objects: ClassVar = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "提出期限の定め"
         verbose_name_plural = "提出期限の定め"
         ordering = ["-days", "pk"]
-        constraints = [
-            models.CheckConstraint(
-                name="leadtime_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
-        ]
+        constraints = [period_is_not_empty("leadtime")]
 
     def __str__(self) -> str:
         return f"{self.get_kind_display() or '記録票'}は開始日の{self.days}日前まで"

@@ -9,8 +9,7 @@ from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.outsourcings import Outsourcing
 from records.models.parts import BACKWARDS_WORDS, WithPartner
-from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
-from records.states import Status
+from records.models.record_versions import RecordVersion, decided_has_day, decided_has_number, version_constraints
 
 
 class Linkage(TrackedModel):
@@ -54,10 +53,8 @@ class LinkageVersion(WithPartner, RecordVersion):
         verbose_name_plural = "電算結合記録票"
         constraints = [
             *version_constraints("linkage"),
-            models.CheckConstraint(
-                name="linkageversion_decided_has_number",
-                condition=~Q(status=Status.DECIDED) | ~Q(consultation_number="") | ~Q(change_consultation_number=""),
-                violation_error_message="決定には、諮問番号が必要です。",
+            decided_has_number(
+                "linkageversion_decided_has_number", "consultation_number", "change_consultation_number"
             ),
             decided_has_day("linkageversion_decided_has_day", "council_date", "change_council_date"),
             models.CheckConstraint(

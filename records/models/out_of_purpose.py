@@ -11,7 +11,7 @@ from history.versions import VersionQuerySet
 from organization.models import Department
 from records.models.grounds import Ground, UseForm
 from records.models.parts import GROUND_CODES, WithGrounds, WithPeriod, period_constraints
-from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
+from records.models.record_versions import RecordVersion, decided_has_day, decided_has_number, version_constraints
 from records.states import FINAL, Status
 from registry.models import Activity
 
@@ -69,11 +69,7 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
         verbose_name_plural = "目的外利用記録票"
         constraints = [
             *version_constraints("use", never_in_force=Q(consent_ends_on__isnull=False)),
-            models.CheckConstraint(
-                name="outofpurposeuse_decided_has_number",
-                condition=~Q(status=Status.DECIDED) | ~Q(consultation_number=""),
-                violation_error_message="決定には、諮問番号が必要です。",
-            ),
+            decided_has_number("outofpurposeuse_decided_has_number", "consultation_number"),
             decided_has_day("outofpurposeuse_decided_has_day", "council_date"),
             *period_constraints("outofpurposeuse"),
         ]

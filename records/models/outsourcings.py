@@ -1,7 +1,6 @@
 """外部委託: work on personal information done by others for the ward (条例第13条、規則第6条; domain §1.8)."""
 
 from django.db import models
-from django.db.models import Q
 
 from common.fields import PartialDateField
 from common.rows import RowsField
@@ -9,8 +8,7 @@ from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod, period_constraints
-from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
-from records.states import Status
+from records.models.record_versions import RecordVersion, decided_has_day, decided_has_number, version_constraints
 
 
 class Outsourcing(TrackedModel):
@@ -66,11 +64,7 @@ class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
         verbose_name_plural = "外部委託記録票"
         constraints = [
             *version_constraints("outsourcing"),
-            models.CheckConstraint(
-                name="outsourcingversion_decided_has_number",
-                condition=~Q(status=Status.DECIDED) | ~Q(consultation_number=""),
-                violation_error_message="決定には、諮問番号が必要です。",
-            ),
+            decided_has_number("outsourcingversion_decided_has_number", "consultation_number"),
             decided_has_day("outsourcingversion_decided_has_day", "council_date"),
             *period_constraints("outsourcing"),
         ]

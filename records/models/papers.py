@@ -1,31 +1,23 @@
 """資料: the narrative papers of a file, section by section, with what they promise and what is attached to them."""
 
 from collections.abc import Iterable
-from typing import Self
 
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
-from django.urls import reverse
 
 from common.municipality import localize_lazy
+from common.pages import HasPage
 from common.validators import long_text
 from files.models import StoredFile
 from history.locking import CountedSaves
-from history.models import TrackedModel, TrackedQuerySet
+from history.models import TrackedModel
+from history.removal import InUseQuerySet
 from organization.scoping import DepartmentScoped
 from records.models.partners import Partner
 from records.models.proposals import Proposal
 
 MAX_NAME = 200  # characters of an attachment's name
 MAX_ATTACHMENT = 100_000  # characters of an attachment that is kept as text
-
-
-class InUseQuerySet(TrackedQuerySet):
-    """Reads of rows that a person may take out; what was taken out stays readable."""
-
-    def in_use(self) -> Self:
-        """Without those taken out."""
-        return self.filter(is_removed=False)
 
 
 class OfProposal(DepartmentScoped):
@@ -60,7 +52,7 @@ class OfProposal(DepartmentScoped):
         return cls.supplements() & cls.owned_by(departments) & Q(**{f"{cls.PROPOSAL}__paper_due_on__isnull": False})
 
 
-class Paper(OfProposal, TrackedModel):
+class Paper(OfProposal, TrackedModel, HasPage):
     """資料: one paper of a file, in one of the layouts of its kind (domain §6.3–6.5, §6.11)."""
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="papers", verbose_name="案件")
@@ -94,10 +86,6 @@ class Paper(OfProposal, TrackedModel):
 
     def __str__(self) -> str:
         return self.title.replace("\n", "") or "資料（標題未記入）"
-
-    def get_absolute_url(self) -> str:
-        """The paper's own page."""
-        return reverse("view_paper", args=[self.pk])
 
     @classmethod
     def supplements(cls) -> Q:
@@ -166,7 +154,7 @@ class ProtectiveMeasure(TrackedModel):
         return f"{self.get_side_display()} {self.number}".strip()
 
 
-class Attachment(CountedSaves, OfProposal, TrackedModel):
+class Attachment(CountedSaves, OfProposal, TrackedModel, HasPage):
     """添付資料: what is attached, kept once however many papers name it."""
 
     proposal = models.ForeignKey(Proposal, models.PROTECT, related_name="attachments", verbose_name="案件")
@@ -199,10 +187,6 @@ class Attachment(CountedSaves, OfProposal, TrackedModel):
     def is_record(self) -> bool:
         """Whether it is one of the 記録票 of the file (also 「…（案）」): printed from the record, not from here."""
         return self.name.removesuffix("（案）").endswith("記録票")
-
-    def get_absolute_url(self) -> str:
-        """The attachment's own page."""
-        return reverse("view_attachment", args=[self.pk])
 
     @classmethod
     def supplements(cls) -> Q:
@@ -237,7 +221,7 @@ class PaperAttachment(TrackedModel):
         return str(self.attachment)
 
 
-class Checklist(CountedSaves, OfProposal, TrackedModel):
+class Checklist(CountedSaves, OfProposal, TrackedModel, HasPage):
     """別紙チェックリスト: one list that a section of the paper points to, in a layout of its own."""
 
     PROPOSAL = "paper__proposal"
@@ -254,10 +238,6 @@ class Checklist(CountedSaves, OfProposal, TrackedModel):
 
     def __str__(self) -> str:
         return "別紙チェックリスト"
-
-    def get_absolute_url(self) -> str:
-        """The checklist's own page."""
-        return reverse("view_checklist", args=[self.pk])
 
     @classmethod
     def supplements(cls) -> Q:

@@ -1,8 +1,8 @@
 """相手方の台帳: companies and bodies outside the ward, once for all kinds of records."""
 
 from django.db import models
-from django.urls import reverse
 
+from common.pages import HasPage
 from common.rows import Column, RowsField
 from common.validators import long_text
 from history.locking import CountedSaves
@@ -21,7 +21,7 @@ POLICIES = (
 )
 
 
-class Partner(CountedSaves, TrackedModel):
+class Partner(CountedSaves, TrackedModel, HasPage):
     """相手方: its present name and address; a record prints the name that it had then."""
 
     name = models.CharField(
@@ -48,7 +48,3 @@ class Partner(CountedSaves, TrackedModel):
 
     def __str__(self) -> str:
         return self.name
-
-    def get_absolute_url(self) -> str:
-        """The partner's own page."""
-        return reverse("view_partner", args=[self.pk])

@@ -7,8 +7,8 @@ from typing import NamedTuple, Self
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce, JSONObject
-from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import long_text, reason_text
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -71,7 +71,7 @@ def _kinds_there() -> JSONObject:
     return JSONObject(**{code: Exists(rows.order_by()) for code, rows in there.items()})
 
 
-class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
+class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """案件: one or more records that a department files together."""
 
     title = models.CharField("件名", max_length=200)
@@ -141,10 +141,6 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel):
         if self.transferred_to is not None and self.status in UNDECIDED:
             self.department, self.transferred_to = self.transferred_to, None
         super().save(*args, **kwargs)
-
-    def get_absolute_url(self) -> str:
-        """Its page."""
-        return reverse("view_proposal", args=[self.pk])
 
     @property
     def owner(self) -> Department:

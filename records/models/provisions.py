@@ -1,15 +1,13 @@
 """外部提供: personal information given to others outside the ward (domain §1.6)."""
 
 from django.db import models
-from django.db.models import Q
 
 from common.validators import long_text
 from history.models import TrackedModel
 from history.versions import VersionQuerySet
 from records.models.grounds import ForeignBasis
 from records.models.parts import GROUND_CODES, WithGrounds, WithPartner, WithPeriod, period_constraints
-from records.models.record_versions import RecordVersion, decided_has_day, version_constraints
-from records.states import Status
+from records.models.record_versions import RecordVersion, decided_has_day, decided_has_number, version_constraints
 
 
 class Provision(TrackedModel):
@@ -46,11 +44,7 @@ class ProvisionVersion(WithPeriod, WithPartner, WithGrounds, RecordVersion):
         verbose_name_plural = "外部提供記録票"
         constraints = [
             *version_constraints("provision"),
-            models.CheckConstraint(
-                name="provisionversion_decided_has_number",
-                condition=~Q(status=Status.DECIDED) | ~Q(consultation_number=""),
-                violation_error_message="決定には、諮問番号が必要です。",
-            ),
+            decided_has_number("provisionversion_decided_has_number", "consultation_number"),
             decided_has_day("provisionversion_decided_has_day", "council_date"),
             *period_constraints("provision"),
         ]

@@ -3,22 +3,22 @@
 from collections.abc import Iterable
 from datetime import date, timedelta
 from functools import reduce
-from operator import and_
+from operator import and_, or_
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, When
 from django.db.models.functions import Coalesce
-from django.urls import reverse
 
 from common.fields import PartialDateField
+from common.pages import HasPage
 from common.rows import Column, RowsField
 from common.validators import long_text, reason_text
 from history.versions import VersionModel
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models.grounds import NumberData, SensitiveData
-from records.states import SETTLED, UNDECIDED, WAITING, Route, Status
+from records.states import SETTLED, UNDECIDED, UNDER_REVIEW, WAITING, Route, Status
 from registry.models import Activity
 
 # 根拠文書: what obliges or allows, as the ward received it (死産届: 東京都の事務連絡; domain §5.3-4).
@@ -36,13 +36,15 @@ OWNER = Coalesce(
 )
 
 
-class RecordVersion(DepartmentScoped, VersionModel):
+class RecordVersion(DepartmentScoped, VersionModel, HasPage):
     """記録票の版: one state of a record as its sheet prints it; names stand as they were typed."""
 
     # Name of the foreign key to what the record is a version of; set by each kind.
     IDENTITY: str
     # 提供課の同意の撤回: a column of a 目的外利用 alone.
     consent_ends_on: date | None = None
+    # The office settles the route when it accepts.
+    PROPOSED_IN = {"route": (Status.DRAFT, *UNDER_REVIEW, Status.WITHDRAWN)}
 
     proposal = models.ForeignKey("records.Proposal", models.PROTECT, related_name="%(class)ss", verbose_name="案件")
     position = models.PositiveSmallIntegerField("案件内の順序", default=0)
@@ -70,6 +72,8 @@ class RecordVersion(DepartmentScoped, VersionModel):
     sensitive_data = models.CharField("要配慮個人情報", max_length=12, choices=SensitiveData, blank=True)
     number_data = models.CharField("特定個人情報", max_length=12, choices=NumberData, blank=True)
     ground_documents = RowsField("根拠文書", GROUND_DOCUMENTS)
+    # The interview's choices, as {label of the question: [labels]}. Their sentences stand in the sheet's fields.
+    answers = models.JSONField("選択式の回答", default=dict, blank=True, editable=False)
     # 終了: such a version ends the one that it replaces after this day, and is itself never in force.
     ends_on = models.DateField("終了する日", null=True, blank=True)
     end_reason = models.TextField("終了の理由", blank=True, validators=[reason_text])
@@ -85,10 +89,6 @@ class RecordVersion(DepartmentScoped, VersionModel):
 
     def __str__(self) -> str:
         return self.activity_name or f"{self._meta.verbose_name}（業務未選択）"
-
-    def get_absolute_url(self) -> str:
-        """The record's own page."""
-        return reverse(f"view_{self._meta.model_name}", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
@@ -160,6 +160,15 @@ def taken_out(model: type[RecordVersion]) -> Exists:
 def end_in_effect() -> Q:
     """終了が効いている: settled, or accepted to be reported, as with a case that is in force before its report."""
     return Q(ends_on__isnull=False) & (Q(status__in=SETTLED) | Q(status__in=WAITING, route=Route.REPORT))
+
+
+def decided_has_number(name: str, *numbers: str) -> models.BaseConstraint:
+    """決定 has its 諮問番号, in the bracket of the first decision or of the change."""
+    return models.CheckConstraint(
+        name=name,
+        condition=reduce(or_, [~Q(**{number: ""}) for number in numbers], ~Q(status=Status.DECIDED)),
+        violation_error_message="決定には、諮問番号が必要です。",
+    )
 
 
 def decided_has_day(name: str, *days: str) -> models.BaseConstraint:

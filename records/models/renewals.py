@@ -4,6 +4,7 @@ from django.db import models
 from django.urls import reverse
 
 from common import fiscal_year
+from common.pages import HasPage
 from common.validators import reason_text
 from history.locking import CountedSaves
 from history.models import TrackedModel
@@ -34,7 +35,7 @@ class RenewalChoice(models.TextChoices):
     END = "end", "終了"
 
 
-class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel):
+class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """年度更新: a department works on one at a time."""
 
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
@@ -55,10 +56,6 @@ class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{fiscal_year.label(self.fiscal_year)}の年度更新"
-
-    def get_absolute_url(self) -> str:
-        """Its page."""
-        return reverse("view_renewalbatch", args=[self.pk])
 
     @property
     def table_url(self) -> str:

@@ -1,20 +1,10 @@
 """保存年限: how long the ward keeps a document, as its own rules name the classes."""
 
-from datetime import date
-from typing import Self
-
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F
 
-from history.models import TrackedModel, TrackedQuerySet
-
-
-class RetentionPeriodQuerySet(TrackedQuerySet):
-    """Reads of the classes."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the classes that may be chosen on `day`; None at either side: no limit."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 
 
 class RetentionPeriod(TrackedModel):
@@ -26,7 +16,7 @@ class RetentionPeriod(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
-    objects = RetentionPeriodQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "保存年限"
@@ -38,11 +28,7 @@ class RetentionPeriod(TrackedModel):
                 fields=["name"],
                 violation_error_message="この名称の区分は、既にあります。",
             ),
-            models.CheckConstraint(
-                name="retentionperiod_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("retentionperiod"),
         ]
 
     def __str__(self) -> str:

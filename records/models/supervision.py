@@ -12,7 +12,7 @@ from django.db.models import Q
 from common.rows import Column, RowsField
 from common.validators import long_text
 from files.models import Scan
-from history.errors import StaleEdit
+from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from organization.scoping import DepartmentScoped
 from records.models.linkages import Linkage, LinkageVersion
@@ -69,7 +69,7 @@ class SupervisionQuerySet(TrackedQuerySet):
         return self.in_use().filter(on__lte=day)
 
 
-class SupervisionEntry(DepartmentScoped, TrackedModel):
+class SupervisionEntry(CountedSaves, DepartmentScoped, TrackedModel):
     """監督の記録: one thing on one day, of an outsourcing or a linkage through all its versions."""
 
     outsourcing = models.ForeignKey(
@@ -137,12 +137,6 @@ class SupervisionEntry(DepartmentScoped, TrackedModel):
             )
         if faults:
             raise ValidationError(faults)
-
-    def check_lock(self, lock: int) -> None:
-        """Raise StaleEdit unless `lock` is the number this row still carries; then count the coming save."""
-        if lock != self.lock:
-            raise StaleEdit(self)
-        self.lock += 1
 
     @property
     def check_counts(self) -> str:

@@ -4,17 +4,15 @@ That a 状況調査票 exists is known (監査項目カ); its form number and it
 office's own, and the sheet says that they are provisional.
 """
 
-from datetime import date
-from typing import Self
-
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common import fiscal_year
-from history.models import TrackedModel, TrackedQuerySet
+from common.pages import HasPage
+from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models.out_of_purpose import OutOfPurposeUse
@@ -23,14 +21,6 @@ from records.models.provisions import Provision
 
 MOST_PERSONS = 9_999_999_999
 MOST_TIMES = 999_999_999
-
-
-class SurveyPolicyQuerySet(TrackedQuerySet):
-    """Reads of the policies."""
-
-    def as_of(self, day: date) -> Self:
-        """基準日: the policy in force on `day`; at most one while the periods do not overlap."""
-        return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class SurveyPolicy(TrackedModel):
@@ -45,18 +35,14 @@ class SurveyPolicy(TrackedModel):
     )
     basis = models.CharField("根拠", max_length=200, help_text="要綱、決裁などの名称")
 
-    objects = SurveyPolicyQuerySet.as_manager()
+    objects = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "状況調査の方針"
         verbose_name_plural = "状況調査の方針"
         ordering = [F("valid_from").asc(nulls_first=True)]
         constraints = [
-            models.CheckConstraint(
-                name="surveypolicy_period_is_not_empty",
-                condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),
-                violation_error_message="適用終了日は適用開始日より後の日にしてください。",
-            ),
+            period_is_not_empty("surveypolicy"),
             models.CheckConstraint(
                 name="surveypolicy_jump_is_positive",
                 condition=Q(jump_percent__gt=0),
@@ -74,9 +60,7 @@ class SurveyPolicy(TrackedModel):
 
     def clean(self) -> None:
         """Periods must not overlap (ValidationError)."""
-        later = Q(valid_from=None) | Q(valid_from__lt=self.valid_to) if self.valid_to else Q()
-        earlier = Q(valid_to=None) | Q(valid_to__gt=self.valid_from) if self.valid_from else Q()
-        if SurveyPolicy.objects.filter(later, earlier).exclude(pk=self.pk).exists():
+        if SurveyPolicy.objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "他の方針と、適用する期間が重なっています。"})
 
 
@@ -87,7 +71,7 @@ class SurveyStatus(models.TextChoices):
     CLOSED = "closed", "締切済"
 
 
-class Survey(TrackedModel):
+class Survey(TrackedModel, HasPage):
     """状況調査: the yearly campaign of one fiscal year, opened and closed by the office."""
 
     fiscal_year = models.PositiveSmallIntegerField("年度", unique=True)
@@ -119,10 +103,6 @@ class Survey(TrackedModel):
     def __str__(self) -> str:
         return f"{self.year_label}の状況調査"
 
-    def get_absolute_url(self) -> str:
-        """The campaign's own page."""
-        return reverse("view_survey", args=[self.pk])
-
     @property
     def year_label(self) -> str:
         """「令和3年度」."""
@@ -142,7 +122,7 @@ class SheetStatus(models.TextChoices):
     UNANSWERED = "unanswered", "未提出のまま締切"
 
 
-class SurveySheet(DepartmentScoped, TrackedModel):
+class SurveySheet(DepartmentScoped, TrackedModel, HasPage):
     """状況調査票: the answer of one department; it keeps the department's name, whoever answers for it later."""
 
     survey = models.ForeignKey(Survey, models.PROTECT, related_name="sheets", verbose_name="状況調査")
@@ -168,10 +148,6 @@ class SurveySheet(DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.survey.year_label}　{self.department.full_name}"
-
-    def get_absolute_url(self) -> str:
-        """The sheet's own page."""
-        return reverse("view_surveysheet", args=[self.pk])
 
     @property
     def shown_state(self) -> ShownState:

@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from common.fields import PartialDateFormField
 from common.forms import WardForm
 from common.municipality import localize, localize_lazy
-from organization import rules
+from organization import modules, rules
 from organization.models import Department, User
 from records.models import ProvisionVersion
 from records.planning.procedures import PERSONS, UNKNOWN, Plan
@@ -24,6 +24,11 @@ INTENTIONS = {
     OUT_OF_PURPOSE.code: "他の業務で集めた個人情報を利用する",
     PROVISION.code: localize_lazy("区の外部に個人情報を提供する"),
 }
+
+
+def intentions() -> list[tuple[str, str]]:
+    """Those of the kinds whose module is on."""
+    return [(code, str(words)) for code, words in INTENTIONS.items() if modules.is_on(code)]
 
 
 class ActivityField(forms.ModelChoiceField):
@@ -79,7 +84,7 @@ class QuestionsForm(WardForm):
 
     kind = forms.MultipleChoiceField(
         label="1　予定していることは何ですか",
-        choices=INTENTIONS.items(),
+        choices=intentions,
         required=False,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
     )
@@ -180,7 +185,7 @@ class QuestionsForm(WardForm):
         activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
-            kinds=[KINDS[code] for code in INTENTIONS if code in codes],
+            kinds=[KINDS[code] for code, _ in intentions() if code in codes],
             activity=activity,
             activity_name=activity.name if activity else given["activity_name"],
             partner_name=given["partner_name"] if codes - {OUT_OF_PURPOSE.code} else "",

@@ -13,6 +13,7 @@ from common.municipality import localize
 from common.wareki import BLANK, PartialDate
 from file_register import publication
 from file_register.models import FilePolicy
+from organization import modules
 from organization.models import Department, User
 from records.models import Proposal, RecordVersion
 from records.planning import procedure_entries
@@ -122,7 +123,8 @@ def open_sheets(plan: Plan) -> list[tuple[str, str]]:
         ),
         (LINKAGE, plan.connects, localize("回線でデータを送受信する場合は必要です。情報政策課に確認してください。")),
     ]
-    return [(kind.label, words) for kind, answer, words in questions if answer is None and kind not in plan.kinds]
+    unanswered = [(kind, words) for kind, answer, words in questions if answer is None and kind not in plan.kinds]
+    return [(kind.label, words) for kind, words in unanswered if modules.is_on(kind.code)]
 
 
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:

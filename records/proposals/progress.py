@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from common.municipality import localize
 from common.wareki import format_date
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 from records.contracts.services import contracts
 from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
@@ -75,6 +75,11 @@ def after_saving(user: User, record: RecordVersion) -> str:
     unfinished = [one for one in later if one in commented or missing_fields(one) or is_untouched(one)]
     if unfinished := unfinished or [one for one in records if missing_fields(one)]:
         return editor_url(unfinished[0])
+    return hand_on_url(user, proposal, records)
+
+
+def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> str:
+    """回答の確認, for those who may hand the draft on; else its page."""
     actions = open_actions(user, proposal, records)
     return reverse(next((action for action in HANDING_ON if action in actions), "view_proposal"), args=[proposal.pk])
 
@@ -159,7 +164,9 @@ class Progress:
             note = f"{name}は、{UNTOUCHED}"
         else:
             return Step(title, done=True, note=name)
-        return Step(title, note=note, button=Button("記録票を入力", editor_url(card.record)) if self.may_edit else None)
+        is_asked = card.missing and card.record not in self.unsaved
+        url = self._url("resume_proposal") if is_asked else editor_url(card.record)
+        return Step(title, note=note, button=Button("記録票を入力", url) if self.may_edit else None)
 
     def _return(self) -> Iterator[Step]:
         if not (self.is_draft and self.proposal.return_reason):
@@ -184,9 +191,7 @@ class Progress:
             yield Step("資料の作成", optional=True, done=True, note=f"{len(self.papers)}件")
         elif self.may_edit:
             button = Button("資料を作成", self._url("create_paper"))
-            yield Step(
-                "資料の作成（任意）", optional=True, note="審議会などで説明する場合に作成します。", button=button
-            )
+            yield Step("資料の作成（任意）", optional=True, note="会議などで説明する場合に作成します。", button=button)
 
     def _request(self) -> Step:
         if not self.is_draft:
@@ -197,7 +202,7 @@ class Progress:
         if button := self._button("request_approval", HANDING_ON["request_approval"]):
             return Step("承認依頼", note="内容を確認して、課長に承認を依頼します。", links=checks, button=button)
         if button := self._button("submit_proposal", HANDING_ON["submit_proposal"]):
-            return Step("提出", note="課長が自ら起案した案件は、直接提出できます。", links=checks, button=button)
+            return Step("提出", note="自ら起案した案件は、直接提出できます。", links=checks, button=button)
         return Step("承認依頼", note="所管課の担当が依頼します。", links=checks)
 
     def _approval(self) -> Step:
@@ -240,6 +245,7 @@ class Progress:
             links += self._links(ask_inquiry="照会") if "accept_proposal" in self.actions else []
             return Step(title, note="提供課の確認後に受理できます。", links=links)
         note = localize("情報公開課が内容を審査し、届出、報告または諮問の扱いを決めます。")
+        note = note if modules.is_on("decide_proposal") else "受理すると、記録票が台帳に登録されます。"
         return Step(title, note=note, links=links, button=self._button("accept_proposal", "受理"))
 
     def _requested_paper(self) -> Iterator[Step]:
@@ -275,13 +281,15 @@ class Progress:
             yield Step(title, note=note, button=self._button("fulfil_conditions", "対応を報告"))
 
     def _council(self) -> Iterator[Step]:
+        routes = {record.route for record in self.records}
+        if not (modules.is_on("decide_proposal") or routes & {Route.CONSULTATION, Route.REPORT}):
+            return
         waits = any(step.is_open for step in self.registrations)
         if self.status not in FINAL or self.status == Status.SUBMITTED:
             yield Step(
                 "報告・諮問", note="届出の場合は不要です。" if waits else "届出の場合は、受理で手続が完了します。"
             )
             return
-        routes = {record.route for record in self.records}
         if Route.CONSULTATION in routes:
             yield self._settling(Route.CONSULTATION, "諮問", "decide_proposal", "決定を登録")
         if Route.REPORT in routes:

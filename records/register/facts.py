@@ -11,6 +11,7 @@ from itertools import pairwise
 from types import SimpleNamespace as Row
 
 from django.db.models import Q
+from django.urls import reverse
 from django.utils import timezone
 
 from common.rows import date_in
@@ -79,7 +80,14 @@ def require_current(sheets: Sequence[RecordVersion]) -> None:
     """Raise FactsChanged for a sheet that is still to be decided and differs."""
     for sheet in (one for one in sheets if one.valid_from is None):
         if found := changes(sheet, outdated([sheet], timezone.localdate())[0]):
-            raise facts.FactsChanged(found, f"{sheet_name(sheet)}のページで「{facts.REFRESH}」を押してください。")
+            url = reverse("refresh_record", args=[kind_of(sheet), sheet.pk])
+            raise facts.FactsChanged(found, f"{sheet_name(sheet)}の「{facts.REFRESH}」を押してください。", url)
+
+
+def retitled(title: object, old: object, new: object) -> str:
+    """A 件名 that was offered for the activity `old` (`Plan.title`), for its `new` name; any other as it is."""
+    name, joint, rest = str(title).rpartition("に係る")
+    return f"{str(new)[:150]}{joint}{rest}" if joint and name == old else str(title)
 
 
 def first_day(sheet: RecordVersion, day: date) -> date | None:
@@ -168,6 +176,8 @@ class _Sources:
             former = {name_key(row.name) for row in known if row.valid_from} - {name_key(version.name)}
             if name_key(str(texts[field])) in former:
                 yield field, version.name
+                if "subject" in texts and _original(sheet) is None:  # a contract in force keeps its 件名
+                    yield "subject", retitled(texts["subject"], texts[field], version.name)
         if (unit := self._unit(filed, versions, day, moment)) is None:
             return
         before = self.sheets.at(_original(sheet), moment)

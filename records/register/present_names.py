@@ -16,6 +16,7 @@ from records.states import Status
 from registry.models import ActivityVersion
 
 ACTIVITY_NAMES, PARTNER_NAMES = "activity_names", "partner_names"
+_GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
 
 
 def business_fields(kind: RecordKind) -> tuple[str, ...]:
@@ -149,8 +150,20 @@ def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
         had = kind.model.history.filter(partner=partner).values("id")
         rows: QuerySet = kind.model.objects.filter(Q(pk__in=had) | Q(replaces__in=naming_partners(kind, [partner])))
-        rows = rows.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+        rows = rows.exclude(status__in=_GIVEN_UP)
         found.append(rows.filter(partner__in=later, ends_on=None))
+    return found
+
+
+def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
+    """Of each kind, the sheets that have the present name of `partner`, in any spelling."""
+    found = []
+    for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
+        rows = naming_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)
+        names = set(rows.values_list("partner_name", flat=True))
+        found.append(
+            rows.filter(partner_name__in=[one for one in names if partner_key(one) == partner_key(partner.name)])
+        )
     return found
 
 

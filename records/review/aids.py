@@ -23,6 +23,7 @@ from records.review.checks.reading import Reading
 from records.review.checks.running import Checks, check_reading, check_texts
 from records.review.examples import Example, examples
 from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from records.sheets.kinds.base import is_empty
 from records.states import Status
 
 # Empty fields and remarks have places of their own in the editor.
@@ -101,6 +102,12 @@ def _notes_on(row: RecordVersion | Paper, checks: Checks) -> dict[str, list[Note
     found = defaultdict(list)
     for result in [*checks.stops, *checks.open]:
         for note in notes(result, checks.reading):
-            if note.row == row and result.rule.code not in _SHOWN_ANYWAY:
+            if note.row == row and result.rule.code not in _SHOWN_ANYWAY and _is_due(note):
                 found[note.field].append(note)
     return dict(found)
+
+
+def _is_due(note: Note) -> bool:
+    """A sheet's empty field is warned about only once the draft has been handed on, and has come back."""
+    row = note.row
+    return isinstance(row, Paper) or bool(row.proposal.return_reason) or not is_empty(getattr(row, note.field, None))

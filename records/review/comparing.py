@@ -53,12 +53,13 @@ def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordV
 def _between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Compared]:
     fields = [record._meta.get_field(name) for name in kind_of(record).editable]
     changed = [one for one in fields if one.value_from_object(record) != one.value_from_object(earlier)]
-    texts = [(one, _text(earlier, one.name), _text(record, one.name)) for one in changed]
+    texts = [(one, text_of(earlier, one.name), text_of(record, one.name)) for one in changed]
     return {
         one.name: Compared.of(kind_of(record).label_of(one.name), old, new) for one, old, new in texts if old != new
     }
 
 
-def _text(record: RecordVersion, name: str) -> str:
+def text_of(record: RecordVersion, name: str) -> str:
+    """A field as a person reads it."""
     value: Any = getattr(record, name)
     return written(value) if isinstance(value, PartialDate) else in_words_of(record)(name, value)

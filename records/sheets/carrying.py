@@ -54,3 +54,10 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
             if value := next((one for one in known if not is_empty(one)), None):
                 values[name] = value
     return values
+
+
+def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
+    """What `source` says that answers the field `name` of `record`; None where it has no such field."""
+    names = (name,) if type(source) is type(record) else (_OF_THE_PLAN | _OF_THE_PARTNER).get(name, (name,))
+    known = [getattr(source, other) for other in names if hasattr(source, other)]
+    return next((one for one in known if not is_empty(one)), next(iter(known), None))

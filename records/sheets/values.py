@@ -36,19 +36,14 @@ def linkage_values(record: LinkageVersion) -> Mapping[str, Any]:
         "activity_number": record.activity_number,
         "department": record.department_name,
         "activity_name": record.activity_name,
-        "purpose": record.purpose,
         "linked_on": on_paper(record.linked_on),
-        "council_date": on_paper(record.council_date),
-        "consultation_number": record.consultation_number,
         "changed_on": on_paper(record.changed_on),
         "change_council_date": on_paper(record.change_council_date),
         "change_consultation_number": record.change_consultation_number,
         "partner": "\n".join(line for line in (record.partner_name, record.partner_address) if line),
         "provided_items": record.provided_items,
         "received_items": record.received_items,
-        "responsible": record.responsible,
-        **bracket_values(record),
-        **_end(record),
+        **_shared(record),
     }
 
 
@@ -58,7 +53,6 @@ def out_of_purpose_values(record: OutOfPurposeUseVersion) -> Mapping[str, Any]:
         "using_number": record.activity_number,
         "using_department": record.department_name,
         "using_activity_name": record.activity_name,
-        "purpose": record.purpose,
         "providing_number": record.providing_number,
         "providing_department": record.providing_department_name,
         "providing_activity_name": record.providing_activity_name,
@@ -66,12 +60,8 @@ def out_of_purpose_values(record: OutOfPurposeUseVersion) -> Mapping[str, Any]:
         "period_to": on_paper(record.period_to).removesuffix("まで"),
         # The form prints 「以降継続」 itself, whether it was typed or not.
         "continues_from": on_paper(record.continues_from).removesuffix(OPEN_END),
-        "council_date": on_paper(record.council_date),
-        "consultation_number": record.consultation_number,
         **ground_texts(record, OUT_OF_PURPOSE.act_grounds, is_judged_by_act(record)),
-        "responsible": record.responsible,
-        **bracket_values(record),
-        **_end(record),
+        **_shared(record),
     }
 
 
@@ -82,7 +72,6 @@ def outsourcing_values(record: OutsourcingVersion) -> Mapping[str, Any]:
         "department": record.department_name,
         "activity_name": record.activity_name,
         "subject": record.subject,
-        "purpose": record.purpose,
         "work": record.work,
         "partner": _partner(record),
         **_period(record),
@@ -92,11 +81,7 @@ def outsourcing_values(record: OutsourcingVersion) -> Mapping[str, Any]:
         "subcontracts": _numbered(record, "subcontracts"),
         "contract": _contract(record),
         "protection": record.protection,
-        "council_date": on_paper(record.council_date),
-        "consultation_number": record.consultation_number,
-        "responsible": record.responsible,
-        **bracket_values(record),
-        **_end(record),
+        **_shared(record),
     }
 
 
@@ -107,14 +92,21 @@ def provision_values(record: ProvisionVersion) -> Mapping[str, Any]:
         "department": record.department_name,
         "activity_name": record.activity_name,
         "partner": _partner(record),
-        "purpose": record.purpose,
         **_period(record),
         "items": record.items,
-        "council_date": on_paper(record.council_date),
-        "consultation_number": record.consultation_number,
         **ground_texts(record, PROVISION.act_grounds, is_judged_by_act(record)),
         "foreign_country": _abroad(record),
         "demanded_measures": record.demanded_measures,
+        **_shared(record),
+    }
+
+
+def _shared(record: RecordVersion) -> dict[str, Any]:
+    """What every kind prints."""
+    return {
+        "purpose": record.purpose,
+        "council_date": on_paper(record.council_date),
+        "consultation_number": record.consultation_number,
         "responsible": record.responsible,
         **bracket_values(record),
         **_end(record),

@@ -13,12 +13,11 @@ from django.utils import timezone
 from common import fiscal_year
 from common.formfields import WholeDateField
 from common.forms import WardForm
-from common.validators import reason_text
 from records.models import Survey, SurveyRow, SurveySheet
 from records.models.surveys import MOST_PERSONS, MOST_TIMES
 from records.proposals.forms.proposals import TokenForm
 from records.surveys.services.answering import ANSWERED, Answer, Limits, StaleAnswers, faults
-from web.forms import ECHO, StepForm
+from web.forms import ECHO, StepForm, text_box
 
 YEARS = 10
 DAYS_TO_ANSWER = 30
@@ -78,11 +77,6 @@ class RowLine:
     before: int | None
     boxes: list[tuple[str, BoundField]]
     lock: BoundField
-
-    @property
-    def is_error(self) -> bool:
-        """Whether one of its boxes was refused."""
-        return any(box.errors for _, box in self.boxes)
 
 
 class AnswerSurveyForm(WardForm):
@@ -151,9 +145,7 @@ def _boxes(row: SurveyRow) -> dict[str, forms.Field]:
 class ReturnSurveyForm(StepForm):
     """状況調査票の返却."""
 
-    reason = forms.CharField(
-        label="理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}), validators=[reason_text]
-    )
+    reason = text_box("理由", rows=4)
 
     def arguments(self) -> dict[str, Any]:
         """`reason`."""

@@ -10,6 +10,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, QuerySet, Value
 
 from history.writing import Actor
+from organization import modules
 from organization import rules as permissions
 from organization.models import Role, User
 from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
@@ -34,7 +35,9 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    asked = [(rule, rule.rows(day)) for rule in all_rules().values()]
+    asked = [(rule, rule.rows(day)) for rule in all_rules().values() if _is_on(rule)]
+    if not asked:
+        return []
     if departments is not None:
         asked = [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
     # Most rules find nothing on most days: one narrow query says which of them are worth reading.
@@ -42,6 +45,10 @@ def of_departments(departments: Collection[int] | None, day: date, reader: Actor
     codes = set(first.union(*rest))
     found = find([(rule, rows) for rule, rows in asked if rule.code in codes], day, reader)
     return [one for one in found if one.since is not None]
+
+
+def _is_on(rule: Rule) -> bool:
+    return modules.is_on(f"view_{rule.model._meta.model_name}")
 
 
 def of_user(user: User, day: date) -> list[Misfit]:

@@ -38,8 +38,7 @@ def dismiss_misfit(row: Any, *, rule: str, reason: str, actor: Actor, fact: str 
     dismissal = Dismissal.objects.filter(**key).first() or Dismissal(**key)
     dismissal.subject, dismissal.words, dismissal.is_undone = misfit.title, misfit.words, False
     dismissal.reason, dismissal.on = actions.reason_or_label("dismiss_misfit", reason), timezone.localdate()
-    dismissal.full_clean()
-    return dismissal.save_as(actor, action="dismiss_misfit", reason=reason)
+    return dismissal.store_as(actor, action="dismiss_misfit", reason=reason)
 
 
 @transaction.atomic

@@ -1,10 +1,9 @@
-"""The misfits on the dashboard: a line for each row, and one for all that came in so from the former register."""
+"""The misfits on the home: a line for each row, and one for all that came in so from the former register."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import NamedTuple
-from zlib import crc32
 
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
@@ -14,7 +13,7 @@ from organization.models import Role
 from registry.misfits import queries
 from registry.misfits.rules import Misfit
 from registry.models import Dismissal
-from web.tasks import Place, Task, TaskSource
+from web.tasks import Task, TaskSource
 
 
 class Line(NamedTuple):
@@ -28,9 +27,9 @@ class Misfits(TaskSource):
     """Those of the user's departments, and those that the office settles."""
 
     code, title, order = "misfits", "台帳の点検", 125
+    verb, button = "記録を現状に合わせる", "確認"
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
-    day_label, button = "発生日", "確認"
     is_computed, memo = True, code
     queryset = Dismissal.objects.none()  # the rules have the rows
 
@@ -52,9 +51,6 @@ class Misfits(TaskSource):
         # The summary is never cut off, and the nearest deadlines follow it.
         return sorted(lines, key=lambda one: (bool(one.task.day), (one.task.countdown and one.task.day) or date.max))
 
-    def key(self, item: Line) -> int:
-        return crc32(item.task.url.encode())
-
     def is_pressing(self, item: Line) -> bool:
         return item.is_own
 
@@ -66,7 +62,8 @@ class WatchedMisfits(Misfits):
     """The office sees those of all departments."""
 
     code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
-    counted_in, place = None, Place.FOLDED
+    late_verb, late_button = "所管課に対応を督促する", "確認"
+    counted_in = None
 
     def is_pressing(self, item: Line) -> bool:
         return not item.is_own

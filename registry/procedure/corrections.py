@@ -27,8 +27,7 @@ _NOT_ABOLISHED = "廃止されていません。廃止が既に取り消され�
 class NothingCorrected(DomainError):
     """訂正なし."""
 
-    def __init__(self) -> None:
-        super().__init__("登録されている内容と同じです。訂正する箇所を入力してください。")
+    default_message = "登録されている内容と同じです。訂正する箇所を入力してください。"
 
 
 def correct(

@@ -18,6 +18,19 @@ def day_field(label: str, help_text: str = "例：R4.4.1", *, required: bool = T
     return WholeDateField(label=label, required=required, widget=forms.TextInput(attrs=ECHO), help_text=help_text)
 
 
+def answer_field(label: str, choices: list[tuple[str, str]], help_text: str = "") -> forms.TypedChoiceField:
+    """Two answers and 未記入."""
+    return forms.TypedChoiceField(
+        label=label,
+        choices=[("", "未記入"), *choices],
+        coerce=lambda value: value == "True",
+        empty_value=None,
+        widget=forms.RadioSelect,
+        required=False,
+        help_text=help_text,
+    )
+
+
 class ReasonForm(StepForm):
     """A step that needs a reason."""
 

@@ -24,10 +24,7 @@ class Incomplete(DomainError):
 
 def store(row: Row, write: Write, **values: Any) -> Row:
     """Set `values`, validate and save."""
-    for name, value in values.items():
-        setattr(row, name, value)
-    row.full_clean()
-    return row.save_as(write.actor, action=write.action, reason=write.reason)
+    return row.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
 def rewrite(row: Row, write: Write) -> Row:

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 
 from common.municipality import localize_lazy
+from organization.paper_approvals import given_by, works_alone
 from registry.procedure import corrections
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
@@ -34,6 +35,15 @@ class SubmitView(ServiceFormView):
     submit_label = "提出"
     explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
     success_message = localize_lazy("情報公開課へ提出しました。")
+    register_route: str
+
+    def get_object(self) -> Any:
+        if works_alone(self.user):
+            self.submit_label, self.explanation, self.success_message = "登録へ進む", "内容を確認してください。", ""
+        return super().get_object()
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse(self.register_route, args=[result.pk]) if works_alone(self.user) else self.get_back_url()
 
 
 class ReturnView(ServiceFormView):
@@ -64,6 +74,13 @@ class RegisterView(ServiceFormView):
     submit_label = "登録"
     explanation = "登録し、効力発生日から有効にします。"
     success_message = "登録しました。"
+
+    def call_service(self, **arguments: Any) -> Any:
+        """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
+        submitters = self.object.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)
+        if works_alone(self.user) and submitters.first() == self.user.pk:
+            arguments["reason"] = f"{arguments.get('reason', '')} {given_by(self.user, self.url_name)}".strip()
+        return super().call_service(**arguments)
 
 
 class ReviseView(ServiceFormView):

@@ -28,6 +28,5 @@ def edit_purpose_notice(
     for row in (form, *copies):
         row.purpose_notice, row.notice_exception = purpose_notice.strip(), notice_exception
         row.lock += row is not form
-        row.full_clean()
-        row.save_as(actor, action=ACTION)
+        row.store_as(actor, action=ACTION)
     return form

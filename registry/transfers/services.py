@@ -17,6 +17,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from history.errors import DomainError
+from history.versions import VersionModel
 from history.writing import SYSTEM, Actor, Write
 from notices.services import tell
 from organization import reassignment, rules
@@ -25,7 +26,7 @@ from organization.models import Department, DepartmentKind, Role
 from organization.reassignment import Share, WithActivity
 from organization.signals import work_moved
 from registry.corrections import ACTIVITIES
-from registry.departments import lasting, realign
+from registry.departments import lasting, outlasts_department, realign
 from registry.models import UNDECIDED, Activity, ActivityTransfer, ActivityVersion
 from registry.procedure.corrections import drop_move
 from registry.procedure.effects import BuiltUpon, named
@@ -81,7 +82,7 @@ def transfer_activity(
     for later in lasting(activity, on).filter(valid_from__gte=on):
         store(later, write, department=department, responsible=department.head_title or later.responsible)
     realign(activity, on, write)
-    if any((one.department.valid_to or date.max) < (one.valid_to or date.max) for one in lasting(activity, on)):
+    if outlasts_department(activity, on):
         fault = "この課は、移管日の後に分割または廃止されます。組織改正の日以後に、その後の課へ移管してください。"
         raise ValidationError({"department": fault})
     if on <= timezone.localdate():
@@ -114,6 +115,22 @@ def complete_due_transfers(day: date) -> None:
             for user in holders([Role.OFFICE], day):
                 url = reverse("view_activity", args=[transfer.activity_id])
                 tell(user, f"業務 {transfer.activity} の移管を実施できませんでした。{why}", url)
+
+
+def complete_passed_transfers(activity: int, write: Write, **kwargs: object) -> None:
+    """Receives `activity_revived`: a transfer whose day passed while the business was abolished takes effect now."""
+    for transfer in ActivityTransfer.objects.due(timezone.localdate()).filter(activity=activity):
+        _complete(transfer, Write(write.actor, "complete_activity_transfer", transfer.reason))
+
+
+def forget_move(move: VersionModel, on: date, write: Write) -> None:
+    """The version `move`, which a transfer split off on `on`, never came about: its undo leaves it alone."""
+    label, split = move._meta.label, (move.serializable_value("replaces"), {"valid_to": on.isoformat()})
+    for transfer in ActivityTransfer.objects.completed().filter(on=on):
+        entries = transfer.undo_log["entries"]
+        own = [one for one in entries if one["model"] == label]
+        if own := [one for one in own if one["pk"] == move.pk or (one["pk"], one["after"]) == split]:
+            store(transfer, write, undo_log=transfer.undo_log | {"entries": [one for one in entries if one not in own]})
 
 
 def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: Write) -> None:

@@ -16,7 +16,7 @@ from files import issued
 from history.anchors import Anchor
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization import modules, rules
 from reports import checks, sheets
 from reports.annual import data_of
 from reports.facts import Facts, facts_of
@@ -38,8 +38,7 @@ class AlreadyIssued(DomainError):
 class TableNotIssued(DomainError):
     """公表していない表6: its words are looked at when it is issued, and only then go out with the report."""
 
-    def __init__(self) -> None:
-        super().__init__("事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。")
+    default_message = "事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。"
 
 
 class DoesNotAddUp(DomainError):
@@ -64,7 +63,8 @@ def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor:
     given = {key: _typed(texts[key]) for key in BLOCKS if key in texts}
     if faults := _faults(given):
         raise ValidationError(faults)
-    report.texts = {key: text for key, text in given.items() if text != usual[key]}
+    hidden = {key: text for key, text in report.texts.items() if not modules.is_on(key)}
+    report.texts = hidden | {key: text for key, text in given.items() if text != usual[key]}
     report.full_clean()
     approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
     return report.save_as(actor, action="edit_annual_report")
@@ -120,8 +120,7 @@ def issue_annual_report(
         approvals.require_sent_after_approval(dispatch, report, "issued_on")
         report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
         report.status, report.issued_on = ReportStatus.ISSUED, issued_on
-        report.full_clean()
-        report.save_as(actor, action="issue_annual_report", reason=report.remark)
+        report.store_as(actor, action="issue_annual_report", reason=report.remark)
     issued.keep(sheets.CODE, report, actor=actor)
     return report
 
@@ -144,7 +143,7 @@ def awaits_table(facts: Facts) -> bool:
     """Whether 表6 has to be published before the report is issued."""
     # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
     prints_no_case = bool(facts.provenance.carried) and not facts.incident_count
-    return facts.table.issued_on is None and not prints_no_case
+    return facts.table.issued_on is None and not prints_no_case and modules.is_on("incidents")
 
 
 def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:

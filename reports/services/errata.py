@@ -40,8 +40,7 @@ def publish_errata(
         if errata.unpublished([one], [*standing, *rows]):
             row = Erratum(report=report, place=one.label, wrong=one.before, right=one.after, published_on=on)
             row.note, row.is_computed = note.strip(), one in chosen
-            row.full_clean()
-            rows.append(row.save_as(actor, action="publish_errata"))
+            rows.append(row.store_as(actor, action="publish_errata"))
     if not rows:
         raise DomainError(
             "この内容は、既に正誤表に掲載しています。説明を改める場合は、先にその行を取り消してください。"

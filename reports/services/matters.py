@@ -25,8 +25,7 @@ def record_matter(*, values: Mapping[str, Any], token: UUID, on: date, actor: Ac
         return existing
     matter = CommissionMatter(token=token, **values)
     _require_past(on, received_on=matter.received_on)
-    matter.full_clean()
-    return matter.save_as(actor, action="record_matter")
+    return matter.store_as(actor, action="record_matter")
 
 
 @transaction.atomic
@@ -39,8 +38,7 @@ def edit_matter(
     for name, value in values.items():
         setattr(row, name, value)
     _require_past(on, received_on=row.received_on)
-    row.full_clean()
-    return row.save_as(actor, action="edit_matter")
+    return row.store_as(actor, action="edit_matter")
 
 
 @transaction.atomic
@@ -51,9 +49,7 @@ def answer_matter(
     row = locked(matter, actor, "answer_matter")
     row.check_lock(lock)
     _require_past(on, answered_on=answered_on)
-    row.answered_on, row.answer = answered_on, answer
-    row.full_clean()
-    return row.save_as(actor, action="answer_matter")
+    return row.store_as(actor, action="answer_matter", answered_on=answered_on, answer=answer)
 
 
 def _require_past(on: date, **days: date) -> None:

@@ -59,8 +59,7 @@ def _save(row: CarriedOverYear, values: Mapping[str, Any], on: date, actor: Acto
             setattr(row, name, values[name])
     if faults := carried_over_faults(row, on):
         raise ValidationError(faults)
-    row.full_clean()
-    return row.save_as(actor, action=action)
+    return row.store_as(actor, action=action)
 
 
 @dataclass(frozen=True)
@@ -96,6 +95,4 @@ def declare_registers(*, years: Mapping[str, int | None], lock: int, actor: Acto
     for register, year in years.items():
         row = now.declared.get(register, RegisterCompletion(register=register))
         if row.from_year != year or register in now.presumed:
-            row.from_year, row.lock = year, row.lock + 1
-            row.full_clean()
-            row.save_as(actor, action="declare_registers")
+            row.store_as(actor, action="declare_registers", from_year=year, lock=row.lock + 1)

@@ -18,7 +18,7 @@ from common.views import go_to
 from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
 from incidents.publication.services.yearly_tables import publish_yearly_table
-from organization import rules
+from organization import modules, rules
 from printing import catalog, output
 from printing.answering import answer_pdf
 from printing.errors import NoLayout
@@ -71,7 +71,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
         "errata": published,
         "unpublished": errata.unpublished(differences, published),
         "outdated": errata.outdated(differences, published),
-        "kinds": _kinds(facts),
+        "kinds": _kinds(facts) if modules.is_on("incidents") else [],
         "lines": trends.lines(compared, declarations),
         "exports": _menu(request),
         "may": may,

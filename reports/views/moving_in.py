@@ -11,9 +11,10 @@ from common.released import figure_as_released
 from common.year_input import requested_year
 from exchange import registers
 from exchange.services import may_import
-from organization import rules
+from organization import modules, rules
 from reports.models import CARRIED_FIGURES, CarriedOverYear
 from reports.moving_forms import DeclareRegistersForm, EditCarriedOverForm, RecordCarriedOverForm
+from reports.provenance import section_of
 from reports.resources import CODE
 from reports.services import moving_in as services
 from web.columns import NUMBER, Column
@@ -43,6 +44,7 @@ class CarriedOverListView(ListView):
             *(
                 Column(label, code, NUMBER, export_label=figure_as_released(label))
                 for code, label in CARRIED_FIGURES.items()
+                if modules.is_on(section_of(code))
             ),
             Column("出典", "source"),
         ]

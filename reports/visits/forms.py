@@ -10,8 +10,8 @@ from common.formfields import RowsChosenField, WholeDateField
 from common.validators import reason_text
 from common.values.dates import Side
 from organization.models import Department
-from reports.models import CommissionMatter, VisitFinding
-from web.forms import ECHO, StepForm, area
+from reports.models import CommissionMatter
+from web.forms import ECHO, RowForm, StepForm, area
 
 
 def _day(label: str, **options: Any) -> WholeDateField:
@@ -66,29 +66,17 @@ class FindingForm(StepForm):
         self.fields["department"].queryset = _sections(Q(pk__in=visited))  # type: ignore[attr-defined]
 
 
-class EditFindingForm(FindingForm):
+class EditFindingForm(FindingForm, RowForm):
     """指摘事項の訂正."""
 
     is_removed = forms.BooleanField(
         label="この指摘事項を取り消す", required=False, help_text="履歴には残り、選択を外すと元に戻ります。"
     )
     reason = forms.CharField(label="訂正の理由", widget=area(2), validators=[reason_text])
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(finding: VisitFinding) -> dict[str, Any]:
-        """What the fields hold."""
-        return {name: getattr(finding, name) for name in ("department", "text", "due_on", "is_removed", "lock")}
 
 
-class ImprovementForm(StepForm):
+class ImprovementForm(RowForm):
     """改善状況の入力."""
 
     improvement = forms.CharField(label="改善の内容", widget=area(5), validators=[reason_text])
     improved_on = _day("改善した日", help_text="対応中の場合は空欄にします。")
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(finding: VisitFinding) -> dict[str, Any]:
-        """What the fields hold."""
-        return {name: getattr(finding, name) for name in ("improvement", "improved_on", "lock")}

@@ -42,8 +42,7 @@ def edit_visit(
             share.is_removed = pk not in wanted
             share.save_as(actor, action="edit_visit")
     row.visited_on, row.is_survey, row.is_inspection = visited_on, is_survey, is_inspection
-    row.full_clean()
-    return row.save_as(actor, action="edit_visit")
+    return row.store_as(actor, action="edit_visit")
 
 
 @transaction.atomic
@@ -57,8 +56,7 @@ def add_visit_finding(
     if there is not None:
         return there
     row = VisitFinding(**given)
-    row.full_clean()
-    row.save_as(actor, action="add_visit_finding")
+    row.store_as(actor, action="add_visit_finding")
     _notify(row, on)
     return row
 
@@ -80,8 +78,7 @@ def edit_visit_finding(
     row = _locked_finding(finding, actor, "edit_visit_finding", lock)
     told = (row.department, row.due_on, row.is_removed)
     row.department, row.text, row.due_on, row.is_removed = department, text, due_on, is_removed
-    row.full_clean()
-    row.save_as(actor, action="edit_visit_finding", reason=reason)
+    row.store_as(actor, action="edit_visit_finding", reason=reason)
     if not is_removed and told != (department, due_on, is_removed):
         _notify(row, on)
     return row
@@ -98,9 +95,7 @@ def improve_visit_finding(
     if improved_on and improved_on > on:
         words = f"本日（{format_date(on)}）までの日にしてください。予定は、日付を空欄にして内容に入力します。"
         raise ValidationError({"improved_on": words})
-    row.improvement, row.improved_on = improvement, improved_on
-    row.full_clean()
-    return row.save_as(actor, action="improve_visit_finding")
+    return row.store_as(actor, action="improve_visit_finding", improvement=improvement, improved_on=improved_on)
 
 
 def _notify(row: VisitFinding, on: date) -> None:

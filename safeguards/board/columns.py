@@ -185,7 +185,8 @@ def _audit(scope: Scope) -> Column:
         text = last or ("対象外" if own.state == NOT_APPLICABLE else "未実施")
         cells[line.department] = Cell(own.state, text, note, listed, is_offices=True)
     rule = f"{schedule.rotation.years}年で全課を一巡" if schedule.rotation else "中期監査計画なし"
-    return _by_section(scope, Duty.AUDIT, cells, rule)
+    ward = found[WARD]  # of audits held, as the audits' own lists count them; a cell also waits for its findings
+    return cells, Total(ward.due, ward.audited, ward.waiting, ward.missed, "課", rule)
 
 
 COLUMNS: Mapping[str, Callable[[Scope], Column]] = {

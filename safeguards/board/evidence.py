@@ -223,3 +223,9 @@ def _covering(done: Sequence[Sequence], first: date, last: date) -> tuple[int | 
                 return pk, reviewed_on
             first = end + _DAY
     return None, None
+
+
+def attended_between(first: date, last: date) -> QuerySet:
+    """The attendances of those days, both included."""
+    rows = CourseAttendance.objects.standing().filter(course__in=Course.objects.standing(), is_excused=False)
+    return rows.filter(attended_on__range=(first, last))

@@ -4,6 +4,7 @@ No source holds the Commission's form, so the questions are subjects that it is 
 """
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -21,7 +22,7 @@ from safeguards.board.rows import Board
 from safeguards.models import Designation, DesignationKind, Duty
 from web.figures import WARD, Figure
 
-UNKNOWN = "要確認"
+UNKNOWN, TRAININGS_HELD = "要確認", "人数のみ記録した研修"
 _QUESTIONS = {
     Duty.HANDLERS: "事務取扱担当者の指定",
     Duty.TRAINING: "研修の実施",
@@ -64,6 +65,14 @@ def draft(board: Board) -> list[Answer]:
     ]
 
 
+def trainings_held(year: int) -> Figure | None:
+    """Those recorded with totals alone; None while the ward has recorded no training in either way."""
+    last = fiscal_year.last_day(year)
+    count = Training.objects.held_between(fiscal_year.first_day(year), last).count()
+    is_known = count or Training.objects.as_of(last).exists() or evidence.attended_between(date.min, last).exists()
+    return Figure(count, f"{reverse('training_list')}?year={year}") if is_known else None
+
+
 def _of_duty(duty: Duty, total: Total | None, further: list[Fact]) -> Answer:
     if total is None:
         return Answer(_QUESTIONS[duty], UNKNOWN, further, "この年度は、この措置を管理していません。")
@@ -82,17 +91,15 @@ def _further_facts(duty: Duty, board: Board) -> Iterator[Fact]:
     def fact(label: str, count: int, page: str, query: str = "", unit: str = "件") -> Fact:
         return Fact(label, Figure(count, f"{reverse(page)}?year={year}{query}"), unit)
 
-    if duty == Duty.TRAINING:
-        held = Training.objects.held_between(fiscal_year.first_day(year), fiscal_year.last_day(year))
-        yield fact("人数のみ記録した研修", held.count(), "training_list", unit="回")
+    if duty == Duty.TRAINING and (held := trainings_held(year)):
+        yield Fact(TRAININGS_HELD, held, "回")
     elif duty == Duty.SELF_CHECK and duty in board.totals:
         unmet = evidence.unmet_answers(year)
         yield fact("「否」の回答", unmet.count(), "remedy_list")
         yield fact("うち改善済", unmet.filter(status=FindingStatus.DONE).count(), "remedy_list", "&status=done")
-    elif duty == Duty.AUDIT and duty in board.totals:  # 実施済 also waits for the findings
-        ward = audit_status(year, board.scope.today)[WARD]
-        yield fact("計画・実施した監査", Audit.objects.standing().filter(fiscal_year=year).count(), "audit_list")
-        yield from (Fact("監査を終えた課", ward.audited, "課"), Fact("未改善の指摘事項", ward.findings, "件"))
+    elif duty == Duty.AUDIT and duty in board.totals:
+        yield fact("計画・実施した監査", Audit.objects.in_fiscal_year(year).count(), "audit_list")
+        yield Fact("未改善の指摘事項", audit_status(year, board.scope.today)[WARD].findings, "件")
     elif duty == Duty.LOG_REVIEW and duty in board.totals:
         reviews = evidence.reviews(year)
         yield fact("点検の記録", reviews.count(), "log_review_list")

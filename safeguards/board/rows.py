@@ -9,6 +9,7 @@ from django.db.models import Max
 
 from history.memo import Memo
 from organization.models import Department
+from organization.modules import codes_off, is_on
 from safeguards.board.columns import COLUMNS, Cell, Total, worst
 from safeguards.board.evidence import courses
 from safeguards.board.scopes import Scope
@@ -64,13 +65,13 @@ _BOARDS: Memo[Board] = Memo()
 
 def board_of(year: int, today: date) -> Board:
     """Kept until a table that it reads changes; not to be modified."""
-    return _BOARDS.get((year, today), lambda: read_board(year, today))
+    return _BOARDS.get((year, today, codes_off()), lambda: read_board(year, today))
 
 
 def read_board(year: int, today: date) -> Board:
     """From the database."""
     scope = Scope(year, today)
-    columns = {duty: read(scope) for duty, read in COLUMNS.items() if getattr(scope.plan, duty)}
+    columns = {duty: read(scope) for duty, read in COLUMNS.items() if getattr(scope.plan, duty) and is_on(duty)}
     reminders = SafeguardReminder.objects.filter(plan__fiscal_year=year).order_by()
     reminded = dict(reminders.values_list("department").annotate(last=Max("reminded_on")))
     rows = [

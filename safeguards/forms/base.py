@@ -1,7 +1,5 @@
 """Forms whose fields are those of a model, and the field that reads a table."""
 
-import uuid
-from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -16,35 +14,24 @@ from safeguards.imports import Headings, Lines, read_lines
 from web.forms import ECHO, CaseForm, ReasonForm, area
 
 
-def token_field() -> forms.UUIDField:
-    """Tells one sending of a page from another."""
-    return forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
-
-
 def lock_field() -> forms.IntegerField:
     """The number of saves of the row as the page showed it."""
     return forms.IntegerField(widget=forms.HiddenInput)
 
 
 class RowForm(CaseForm):
-    """The fields `names` of `model`, which the service gets as `values`."""
+    """The fields `VALUES` of `model`."""
 
     model: Any
-    names: Sequence[str]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields = fields_for_model(self.model, self.names, formfield_callback=_field) | self.fields
+        self.fields = fields_for_model(self.model, self.VALUES, formfield_callback=_field) | self.fields
 
     @classmethod
     def of(cls, row: Any) -> dict[str, Any]:
         """What the fields hold at first; their defaults for a row of another table."""
-        return {name: getattr(row, name) for name in (*cls.names, "lock")} if isinstance(row, cls.model) else {}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = dict(self.cleaned_data)
-        return {"values": {name: given.pop(name) for name in self.names}} | given
+        return {name: getattr(row, name) for name in (*cls.VALUES, "lock")} if isinstance(row, cls.model) else {}
 
 
 def _field(column: models.Field, **options: Any) -> forms.Field | None:

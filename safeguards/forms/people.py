@@ -1,25 +1,31 @@
 """The roster and the courses."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 from django import forms
+from django.core import signing
 from django.utils import timezone
 
 from assessments.models import AssessedWork
-from audits.forms.boxes import day_box, sections_today
+from audits.forms.boxes import sections_today
+from common.plausibility.kinds import Kind, doubt
 from common.rows import MOST_ROWS, Column, RowsFormField
+from common.tables.limits import MAX_BYTES
 from common.values.dates import Side
+from exchange.forms import UploadForm
 from organization import rules
 from organization.models import Department, User
 from safeguards import imports
 from safeguards.board.evidence import Trainee
-from safeguards.forms.base import RowForm, TableField, lock_field, token_field
-from safeguards.imports import Line
+from safeguards.forms.base import RowForm, TableField, lock_field
+from safeguards.imports import Line, Lines
 from safeguards.models import WARD_POSTS, Course, Designation, DesignationKind
 from safeguards.services import courses, roster
-from web.forms import CaseForm, StepForm
+from web.forms import CaseForm, StepForm, day_box, token_field
 
+_SALT = "roster table"
 _PERSON = (Column("number", "職員番号"), Column("name", "氏名", needed=True), Column("post", "職名"))
 
 
@@ -44,6 +50,7 @@ class DesignateForm(CaseForm):
         help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"
         "所管課、区分、事務、指定日、解除日の列があれば、その値を優先します。",
     )
+    table = forms.CharField(widget=forms.HiddenInput, required=False, max_length=MAX_BYTES)  # that was previewed
     token = token_field()
     optional_notes = {"work": "事務取扱担当者は必須", "people": "入力またはファイル", "file": "入力またはファイル"}
 
@@ -67,11 +74,34 @@ class DesignateForm(CaseForm):
     def clean(self) -> dict[str, Any]:
         """One source of people, and one name of the 事務."""
         given = super().clean() or {}
+        if given.get("table") and not (given.get("file") or given.get("people")):
+            with suppress(signing.BadSignature):
+                rows, notes = signing.loads(given["table"], salt=_SALT)
+                given["file"] = Lines([Line(*row) for row in rows], notes)
         if not {"people", "file"} & self.errors.keys() and bool(given.get("people")) == bool(given.get("file")):
             self.add_error("people", "職員を入力するか、名簿のファイルを添付するか、どちらか一方にしてください。")
         if given.get("work") and given.get("work_name"):
             self.add_error("work_name", "一覧の事務を選択した場合は、空欄にしてください。")
         return given
+
+    def ask_about_names(self) -> bool:
+        """Add a box for each doubtful name of the file that the roster does not have yet; whether one is unticked."""
+        rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
+        names = ((line.cells.get("name", ""), line.place) for line in rows)
+        asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, Kind.PERSON))}
+        known = set(Designation.objects.standing().values_list("name", flat=True)) if asked else set()
+        if choices := [(name, words) for name, words in asked.items() if name not in known]:
+            self.fields["confirmed_names"] = forms.MultipleChoiceField(
+                label="このままでよい氏名", choices=choices, widget=forms.CheckboxSelectMultiple,
+                help_text="誤りがあれば、ファイルを修正して添付し直してください。",
+            )  # fmt: skip
+        return bool(choices) and not set(dict(choices)) <= set(self["confirmed_names"].value())
+
+    def keep_table(self) -> None:
+        """A browser does not send a file again, so the preview carries its rows."""
+        table = self.cleaned_data["file"]
+        self.data = data = self.data.copy()  # type: ignore[attr-defined]
+        data["table"] = signing.dumps([table.rows, table.notes], salt=_SALT, compress=True)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -85,14 +115,14 @@ class DesignateForm(CaseForm):
 class DesignationForm(RowForm):
     """指定の編集・解除."""
 
-    model, names = Designation, roster.FIELDS
+    model, VALUES = Designation, roster.FIELDS
     lock = lock_field()
 
 
 class CourseForm(RowForm):
     """研修の計画."""
 
-    model, names = Course, courses.FIELDS
+    model, VALUES = Course, courses.FIELDS
 
 
 class EditCourseForm(CourseForm):
@@ -101,23 +131,16 @@ class EditCourseForm(CourseForm):
     lock = lock_field()
 
 
-class ImportAttendanceForm(StepForm):
-    """受講記録の取込み."""
+class ImportAttendanceForm(UploadForm):
+    """受講記録の取込み. The review asks about another course's title."""
 
-    file = TableField(
-        imports.ATTENDANCE,
-        label="受講者の一覧",
-        help_text="CSVまたはExcel。職員番号の列が必要です。氏名、受講状況、受講日（修了日）の列があれば、読み取ります。",
-    )
     attended_on = day_box("受講した日", required=False, side=Side.PAST)
-    is_same_course = forms.BooleanField(label="一覧の研修名が異なっても、この研修として取り込む", required=False)
-    token = token_field()
+    is_same_course = forms.BooleanField(required=False, widget=forms.HiddenInput)
     optional_notes = {"attended_on": "一覧に日付がない場合"}
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = dict(self.cleaned_data)
-        return {"lines": given.pop("file").rows} | given
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["file"].label = "受講者の一覧"
 
 
 class TickAttendanceForm(StepForm):

@@ -5,25 +5,30 @@ from typing import Any
 
 from django import forms
 
-from common.validators import reason_text
+from organization import modules
 from safeguards.board.rows import Row
-from safeguards.forms.base import RowForm, lock_field, token_field
+from safeguards.forms.base import RowForm, lock_field
 from safeguards.models import LogReview, SafeguardPlan
 from safeguards.services import logs, plans
-from web.forms import StepForm, area
+from web.forms import StepForm, text_box, token_field
 
 
 class PlanForm(RowForm):
     """計画と期限."""
 
-    model, names = SafeguardPlan, plans.FIELDS
+    model, VALUES = SafeguardPlan, plans.FIELDS
     optional_notes = dict.fromkeys(("handlers_due_on", "self_check_due_on", "logs_from"), "開始する場合は必須")
 
     lock = lock_field()
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in filter(lambda name: not modules.is_on(name), plans.FIELDS):
+            self.fields[name].disabled = True  # it keeps its value, and is not shown
+
     def lines(self) -> list[list[forms.BoundField]]:
         """Each duty with its days."""
-        return [[self[name] for name in line] for line in plans.FIELD_GROUPS]
+        return [[self[name] for name in line if modules.is_on(name)] for line in plans.FIELD_GROUPS]
 
 
 class RemindForm(StepForm):
@@ -32,7 +37,7 @@ class RemindForm(StepForm):
     departments = forms.TypedMultipleChoiceField(
         label="督促する課と内容", coerce=int, widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
     )
-    note = forms.CharField(label="添える文", required=False, widget=area(2), validators=[reason_text])
+    note = text_box("添える文", 2, required=False)
 
     def __init__(self, *args: Any, rows: Sequence[Row], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -44,7 +49,7 @@ class RemindForm(StepForm):
 class ReviewForm(RowForm):
     """ログの点検の記録."""
 
-    model, names = LogReview, logs.FIELDS
+    model, VALUES = LogReview, logs.FIELDS
     optional_notes = {"anomalies": "異常があった場合", "action_taken": "異常があった場合は必須"}
 
 

@@ -6,15 +6,13 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from audits.forms.boxes import day_box
 from audits.models import FindingStatus
-from common.validators import reason_text
 from common.values.dates import Side
 from files.forms import CheckedFileField
 from safeguards.forms.base import lock_field
 from safeguards.models import CheckReply, SelfCheckAnswer
 from safeguards.services.self_checks import PROOF, Said
-from web.forms import StepForm, area
+from web.forms import StepForm, day_box, text_box
 
 
 class AnswerForm(StepForm):
@@ -32,9 +30,7 @@ class AnswerForm(StepForm):
             self.fields[f"reply_{key}"] = forms.ChoiceField(
                 label=f"{place}. {row.text}", choices=CheckReply, required=False, widget=forms.RadioSelect
             )
-            self.fields[f"measure_{key}"] = forms.CharField(
-                label=f"項目{place}の改善策", required=False, widget=area(2), validators=[reason_text]
-            )
+            self.fields[f"measure_{key}"] = text_box(f"項目{place}の改善策", 2, required=False)
             self.fields[f"due_{key}"] = day_box(f"項目{place}の改善の期限", required=False, side=Side.FUTURE)
             # A 否 that was remedied since is asked afresh.
             if row.pk or first.status != FindingStatus.DONE:
@@ -60,7 +56,7 @@ class AnswerForm(StepForm):
 class RemedyForm(StepForm):
     """改善の報告."""
 
-    improvement = forms.CharField(label="改善の内容", widget=area(3), validators=[reason_text])
+    improvement = text_box("改善の内容")
     improved_on = day_box("改善した日", initial=timezone.localdate, side=Side.PAST)
     lock = lock_field()
 

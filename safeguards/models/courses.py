@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from history.locking import CountedSaves
 from history.models import TrackedModel
+from history.removal import StandingQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from safeguards.models.base import StandingQuerySet
 from safeguards.models.plans import SafeguardPlan
 from safeguards.models.roster import DesignationKind
 

@@ -8,15 +8,16 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
+from common.pages import HasPage
 from common.validators import reason_text
 from common.wareki import format_date
 from history.locking import CountedSaves
 from history.models import TrackedModel
+from history.periods import PeriodQuerySet, period_is_not_empty
+from history.removal import StandingQuerySet
 from incidents.models import Incident
-from incidents.models.kinds import InForceQuerySet
 from organization.models import Department, DepartmentKind
 from organization.scoping import DepartmentScoped
-from safeguards.models.base import StandingQuerySet, period_is_not_empty
 
 _CYCLES = [(1, "毎月"), (3, "四半期ごと"), (6, "半年ごと"), (12, "年1回"), (0, "なし（他の課が点検する場合など）")]
 
@@ -37,14 +38,14 @@ class LoggedSystem(DepartmentScoped, TrackedModel):
     valid_from = models.DateField("適用開始日", help_text="この日以後のログが、点検の対象になります。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
 
-    objects: ClassVar = InForceQuerySet.as_manager()
+    objects: ClassVar = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "ログを点検するシステム"
         verbose_name_plural = "ログを点検するシステム"
         ordering = ["name", "pk"]
         constraints = [
-            period_is_not_empty("loggedsystem", "適用終了日は適用開始日より後の日にしてください。"),
+            period_is_not_empty("loggedsystem"),
             models.UniqueConstraint(
                 name="loggedsystem_once",
                 fields=["department", "name"],
@@ -61,7 +62,7 @@ class LoggedSystem(DepartmentScoped, TrackedModel):
         return reverse("log_period_list")
 
 
-class LogReview(CountedSaves, DepartmentScoped, TrackedModel):
+class LogReview(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """ログの点検の記録. Both days of its period are included."""
 
     system = models.ForeignKey(LoggedSystem, models.PROTECT, related_name="reviews", verbose_name="システム")
@@ -91,10 +92,6 @@ class LogReview(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.system}（{self.period}）"
-
-    def get_absolute_url(self) -> str:
-        """Its own page."""
-        return reverse("view_logreview", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

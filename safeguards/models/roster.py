@@ -14,9 +14,10 @@ from assessments.models import AssessedWork
 from files.blackout.patterns import my_numbers
 from history.locking import CountedSaves
 from history.models import TrackedModel
+from history.periods import period_is_not_empty
+from history.removal import StandingQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from safeguards.models.base import StandingQuerySet, period_is_not_empty
 
 
 class DesignationKind(models.TextChoices):

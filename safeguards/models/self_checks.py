@@ -5,19 +5,18 @@ from typing import ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 from django.utils.text import Truncator
 
 from audits.models import FindingStatus, Register
+from common.pages import HasPage
 from common.validators import reason_text
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
-from incidents.models.kinds import InForceQuerySet
+from history.periods import PeriodQuerySet, period_is_not_empty
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
-from safeguards.models.base import period_is_not_empty
 from safeguards.models.plans import Duty, SafeguardPlan
 
 _SOURCES = [
@@ -36,13 +35,13 @@ class SelfCheckItem(TrackedModel):
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    objects: ClassVar = InForceQuerySet.as_manager()
+    objects: ClassVar = PeriodQuerySet.as_manager()
 
     class Meta:
         verbose_name = "自己点検の項目"
         verbose_name_plural = "自己点検の項目"
         ordering = ["position", "pk"]
-        constraints = [period_is_not_empty("selfcheckitem", "適用終了日は適用開始日より後の日にしてください。")]
+        constraints = [period_is_not_empty("selfcheckitem")]
 
     def __str__(self) -> str:
         return self.text
@@ -56,7 +55,7 @@ class CheckStatus(models.TextChoices):
     SUBMITTED = "submitted", "提出済"
 
 
-class SelfCheck(CountedSaves, DepartmentScoped, TrackedModel):
+class SelfCheck(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """自己点検票: answered by the department, and submitted by its head's approval."""
 
     plan = models.ForeignKey(SafeguardPlan, models.PROTECT, related_name="sheets", verbose_name="計画")
@@ -75,10 +74,6 @@ class SelfCheck(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.plan.year_label}の自己点検（{self.department.name}）"
-
-    def get_absolute_url(self) -> str:
-        """Its own page."""
-        return reverse("view_selfcheck", args=[self.pk])
 
     @property
     def shown_state(self) -> ShownState:
@@ -104,7 +99,7 @@ class SelfCheckAnswerQuerySet(TrackedQuerySet):
         return self.filter(reply=CheckReply.UNMET, sheet__status=CheckStatus.SUBMITTED)
 
 
-class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel):
+class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """自己点検の回答. A 否 gets a `status` with the head's approval, and is then followed up as an audit's finding."""
 
     sheet = models.ForeignKey(SelfCheck, models.PROTECT, related_name="answers", verbose_name="自己点検票")
@@ -132,10 +127,6 @@ class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel):
 
     def __str__(self) -> str:
         return Truncator(self.text).chars(60)
-
-    def get_absolute_url(self) -> str:
-        """The page on which a 否 is followed up."""
-        return reverse("view_selfcheckanswer", args=[self.pk])
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

@@ -1,6 +1,5 @@
 """Courses, and attendance from an e-learning list or from a department's ticks."""
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
@@ -10,29 +9,17 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common import fiscal_year
-from common.text import name_key
-from common.values.dates import Around
-from common.wareki import format_date
-from history import bulk
-from history.errors import DomainError
+from exchange.rows import Place, Record
 from history.writing import Actor
 from organization import rules
-from safeguards.imports import Line, day_in, each
-from safeguards.models import Course, CourseAttendance, Designation, Duty, SafeguardPlan
+from safeguards import attendance
+from safeguards.imports import Line
+from safeguards.models import Course, CourseAttendance, Duty, SafeguardPlan
 from safeguards.models.roster import number_key
+from safeguards.services.attendance import Sheet
 from safeguards.services.rows import Entered, cancel, locked, require_open, write
-from web.figures import day_within
 
 FIELDS = ("title", "audience", "due_on")
-# Over `name_key`, which has katakana for hiragana and small letters.
-_ATTENDED = re.compile(
-    r"(受講|学習)?(修了|完了|終了|済|合格)(済)?ミ?|受講|補講|出席|[○〇◯✓]|100(\.0*)?%|completed?|passed"
-)
-_ABSENT = re.compile(
-    r"|未.*|(受講|学習|進行|実施)中|不合格|欠席|期限切レ|期限超過|[×✕x-]|[0-9]{1,2}(\.[0-9]*)?%|incomplete|failed|not.*"
-    r"|inprogress"
-)
-_EXCUSED = ("免除", "対象外")
 
 
 @transaction.atomic
@@ -66,46 +53,6 @@ def _write(course: Course, values: Mapping[str, Any], actor: Actor, action: str)
     return write(course, values, actor, action)
 
 
-class _Sheet:
-    """The attendance of one course that is being entered."""
-
-    def __init__(self, course: Course, token: UUID, actor: Actor, action: str, today: date) -> None:
-        rules.require_action(actor, action)
-        self.course = Course.objects.select_for_update().get(pk=course.pk)
-        if self.course.is_removed:
-            raise DomainError(f"「{course}」は、取り消されています。")
-        require_open(self.course.plan, Duty.TRAINING)
-        self.token, self.actor, self.action, self.today = token, actor, action, today
-        self.year = self.course.plan.fiscal_year
-        # Also who has left, or comes later: a certificate holds for the whole year.
-        roster = Designation.objects.lasting(fiscal_year.first_day(self.year)).exclude(department=None)
-        day = day_within(self.year, today)
-        self.people: dict[str, list[Designation]] = {}
-        for row in sorted(rules.permitted(roster, actor, action), key=lambda one: (one.valid_to or date.max) <= day):
-            self.people.setdefault(number_key(row.number), []).append(row)
-        stored = CourseAttendance.objects.standing().filter(course=self.course)
-        self.entered = set(stored.values_list("number", flat=True))
-        self.rows: list[CourseAttendance] = []
-
-    def add(self, person: Designation, day: date, is_excused: bool) -> bool:
-        """False for somebody who is entered already. Raises ValueError for a day that cannot be."""
-        if not fiscal_year.first_day(self.year) <= day <= self.today:
-            raise ValueError(
-                f"{format_date(day)}は、{self.course.plan.year_label}の初日から本日までの日にしてください。"
-            )
-        if person.number in self.entered:
-            return False
-        self.entered.add(person.number)
-        row = CourseAttendance(course=self.course, number=person.number, department_id=person.department_id or 0)
-        row.attended_on, row.is_excused, row.token = day, is_excused, self.token
-        self.rows.append(row)
-        return True
-
-    def save(self) -> int:
-        bulk.create_all_as(self.rows, self.actor, action=self.action)
-        return len(self.rows)
-
-
 @transaction.atomic
 def import_attendance(
     course: Course,
@@ -117,57 +64,19 @@ def import_attendance(
     on: date,
     is_same_course: bool = False,
 ) -> Entered:
-    """受講記録の取込み; `attended_on` holds for rows without a day. Raises ValidationError with the rows at fault."""
-    sheet, strangers = _Sheet(course, token, actor, "import_attendance", on), []
-
-    def read(cells: Mapping[str, str]) -> str:
-        """Why the row is left out; empty if it is not."""
-        people = sheet.people.get(number_key(cells["number"])) if cells["number"] else None
-        if people is None:
-            strangers.append((cells["number"] or "空欄")[:20])
-            return "名簿にない"
-        if cells.get("name") and name_key(cells["name"]) not in {name_key(one.name) for one in people}:
-            raise ValueError(f"氏名が、名簿の「{people[0].name}」と異なります。職員番号と名簿を確認してください。")
-        day = day_in(cells.get("day", ""), Around.fiscal_year(sheet.year))
-        if not _has_attended(cells, day):
-            return "未受講の"
-        is_excused = name_key(cells.get("result", "")) in _EXCUSED
-        if not (day := day or attended_on or (on if is_excused else None)):
-            raise ValueError("受講した日がありません。表か、この画面の「受講した日」に入力してください。")
-        return "" if sheet.add(people[0], day, is_excused) else "登録済みの"
-
-    own = _of_course(lines, sheet.course, is_same_course=is_same_course)
-    left = [*each(own, read), *["他の研修の"] * (len(lines) - len(own))]
-    notes = [f"{why}{left.count(why):,}件は、登録していません。" for why in dict.fromkeys(left) if why]
-    if strangers:
-        notes.append(f"名簿にない職員番号：{'、'.join(strangers[:10])}{'ほか' if strangers[10:] else ''}")
-    return Entered(sheet.save(), notes)
-
-
-def _has_attended(cells: Mapping[str, str], day: date | None) -> bool:
-    """Or is excused. A list without a result has the day of those who did, or names nobody else."""
-    if "result" not in cells:
-        return day is not None or "day" not in cells
-    result = name_key(cells["result"])
-    if result in _EXCUSED or _ATTENDED.fullmatch(result):
-        return True
-    if _ABSENT.fullmatch(result):
-        return False
-    raise ValueError(f"受講状況「{cells['result'][:20]}」は、「修了」「未受講」「免除」のいずれかにしてください。")
-
-
-def _of_course(lines: Sequence[Line], course: Course, *, is_same_course: bool) -> Sequence[Line]:
-    """The rows of this course; `is_same_course`: the only one that the list names is this under another title."""
-    named = dict.fromkeys(filter(None, (line.cells.get("course") for line in lines)))
-    if not named or (len(named) == 1 and is_same_course):
-        return lines
-    if own := [line for line in lines if name_key(line.cells.get("course", "")) == name_key(course.title)]:
-        return own
-    words = "」「".join(one[:30] for one in list(named)[:3])
-    if len(named) == 1:
-        question = f"一覧は、「{words}」のものです。「{course}」と同じ研修であれば、ここを選択してください。"
-        raise ValidationError({"is_same_course": question})
-    raise DomainError(f"表に複数の研修（「{words}」など）があります。「{course}」の行だけにして取り込んでください。")
+    """受講記録の取込み for a program, without the review. Raises ValidationError with the rows at fault."""
+    sheet = Sheet(course, token, actor, attendance.ACTION, on)
+    resource = attendance.AttendanceResource(token)
+    labels = {column.attribute: column.label for column in resource.columns} | {"number": "職員番号"}
+    cells = ({labels[name]: text for name, text in line.cells.items() if name in labels} for line in lines)
+    records = [Record(Place("", at), one) for at, one in enumerate(cells, start=1)]
+    options = attendance.options_for(sheet.course, attended_on, is_same_course=is_same_course)
+    headings = [*dict.fromkeys(label for one in (options.constants, *(row.cells for row in records)) for label in one)]
+    checked = resource.check_records(records, headings, options.plus(accepted=[attendance.RESULT]), today=on)
+    if faults := [f"{lines[row.line - 1].place}：{one.message}" for row in checked.drafts for one in row.faults]:
+        raise ValidationError(faults)
+    resource.write(checked.written, actor=actor, reason="")
+    return Entered(len(checked.written), [*dict.fromkeys(one.message for row in checked.drafts for one in row.remarks)])
 
 
 @transaction.atomic
@@ -177,7 +86,7 @@ def record_attendance(
     """受講の登録: the staff numbers that a department ticks, by course. Gives how many were new."""
     saved = 0
     for course, numbers in ticks.items():
-        sheet = _Sheet(course, token, actor, "record_attendance", on)
+        sheet = Sheet(course, token, actor, "record_attendance", on)
         for number in numbers:
             if (people := sheet.people.get(number_key(number))) is None:
                 raise rules.NotPermitted("record_attendance")

@@ -6,10 +6,11 @@ from datetime import date, datetime, timedelta
 from django.db import transaction
 from django.utils import timezone
 
-from common import failures
+from common import failures, municipality
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from notices.services import tell
+from organization import modules
 from organization.charge_holders import holders
 from organization.models import Role
 from records.surveys.services.campaigns import Reminded
@@ -44,6 +45,9 @@ def remind_safeguards(
 
 def follow_up(now: datetime) -> None:
     """For the night: a new 課 gets its self-check, and one with absentees a reminder each week until the make-up."""
+    municipality.current()  # a job has not read which modules are on
+    if not modules.is_on(Duty.SELF_CHECK):
+        return
     day = timezone.localdate(now)
     failures.each(SafeguardPlan.objects.filter(closed_on=None), lambda plan: _follow_up(plan, day))
 

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cached_property
+from itertools import combinations
 from typing import Any
 from uuid import UUID
 
@@ -27,6 +28,7 @@ from safeguards.services.rows import Entered, cancel, locked, write
 
 FIELDS = ("name", "post", "valid_from", "valid_to")
 _ACTION = "designate_staff"
+_SINGLE_POSTS = (DesignationKind.MANAGER, *WARD_POSTS)
 
 
 @transaction.atomic
@@ -43,7 +45,28 @@ def designate_staff(*, lines: Sequence[Line], defaults: Mapping[str, Any], token
     notes = [f"{len(lines) - len(rows):,}件は、指定済みのため変更していません。"] if len(rows) < len(lines) else []
     if unknown := list(dict.fromkeys(row.work_name for row in rows if row.work_name and row.work is None)):
         notes.append(f"「{'」「'.join(unknown[:5])}」は、特定個人情報保護評価の対象の事務にない名称です。")
-    return Entered(len(rows), notes)
+    return Entered(len(rows), [*notes, *overlap_warnings(rows)])
+
+
+def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
+    """Where saved `rows` give a 保護責任者 or a post of the whole municipality to two persons at once.
+
+    It is no fault: a municipality may appoint several. More often the predecessor's 解除日 was forgotten.
+    """
+    saved = {row.pk for row in rows if row.kind in _SINGLE_POSTS}
+    posts = defaultdict(list)
+    stored = Designation.objects.standing().filter(kind__in=_SINGLE_POSTS).select_related("department")
+    for row in stored.order_by("valid_from", "pk") if saved else ():
+        posts[row.kind, None if row.kind in WARD_POSTS else row.department].append(row)
+    found = [
+        f"{f'{department.name}の' if department else ''}{one.get_kind_display()}は、"
+        f"{format_date(other.valid_from)}から「{one.name}」と「{other.name}」の期間が重複しています。"
+        "交代の場合は、前任者の解除日を入力してください。"
+        for (_, department), holders in posts.items()
+        for one, other in combinations(holders, 2)
+        if saved & {one.pk, other.pk} and _overlap(one, other)
+    ]
+    return found[:5] + ([f"ほかに{len(found) - 5:,}件、責任者の期間が重複しています。"] if found[5:] else [])
 
 
 class _Reader:

@@ -31,10 +31,7 @@ def locked(row: Any, actor: Actor, action: str) -> Any:
 
 def write(row: Any, values: Mapping[str, Any], actor: Actor, action: str, reason: str = "") -> Any:
     """Set, validate and save."""
-    for name, value in values.items():
-        setattr(row, name, value)
-    row.full_clean()
-    return row.save_as(actor, action=action, reason=reason)
+    return row.store_as(actor, action=action, reason=reason, **values)
 
 
 def cancel(row: Any, with_others: bool, actor: Actor, action: str, reason: str) -> int:

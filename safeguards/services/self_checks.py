@@ -15,6 +15,7 @@ from history import bulk
 from history.errors import DomainError
 from history.writing import Actor
 from notices.services import tell
+from organization import paper_approvals
 from organization.charge_holders import holders
 from organization.models import Role
 from records.surveys.services.campaigns import tell_department
@@ -87,12 +88,17 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
 def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
     """The head's approval submits it, and each 否 waits for its measure from now on."""
     sheet = _locked(sheet, actor, "approve_self_check")
+    paper = paper_approvals.required_of(actor, "approve_self_check")
     for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
         write(row, {"status": FindingStatus.OPEN}, actor, "approve_self_check")
     for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):  # a 否 before the sheet was returned
         write(row, {"status": "", "return_reason": "", "improved_on": None}, actor, "approve_self_check")
-    values = {"status": CheckStatus.SUBMITTED, "submitted_on": on, "approver": actor.acting_as().name}
-    return write(sheet, values, actor, "approve_self_check")
+    values = {
+        "status": CheckStatus.SUBMITTED,
+        "submitted_on": on,
+        "approver": paper.approver if paper else actor.acting_as().name,
+    }
+    return write(sheet, values, actor, "approve_self_check", str(paper or ""))
 
 
 @transaction.atomic

@@ -3,9 +3,8 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.contrib import messages
 from django.db.models import QuerySet
-from django.http import Http404, HttpResponse
+from django.http import Http404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
@@ -124,22 +123,6 @@ STATE = Column(
 
 class SafeguardFormView(ServiceFormView):
     list_page: tuple[str, str] | None = BOARD_PAGE
-
-
-class TableFormView(SafeguardFormView):
-    """Says how many rows were saved, and what became of the others."""
-
-    success_message = "{result.saved:,}件を登録しました。"
-
-    def perform(self, form: Any) -> Any:
-        result, table = super().perform(form), form.cleaned_data["file"]
-        return result._replace(notes=[*result.notes, *(table.notes if table else ())])
-
-    def succeed(self, result: Any) -> HttpResponse:
-        response = super().succeed(result)
-        for note in result.notes:
-            messages.warning(self.request, note)
-        return response
 
 
 class CancelView(SafeguardFormView):

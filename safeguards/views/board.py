@@ -16,7 +16,7 @@ from common import fiscal_year
 from common.paging import ListPage
 from common.templatetags.ui import icon
 from common.working_days import rolled
-from organization import rules
+from organization import modules, rules
 from printing.answering import answer_pdf
 from safeguards.board import evidence, papers
 from safeguards.board.report import draft
@@ -94,6 +94,10 @@ class BoardView(YearListView):
 
     def get_queryset(self) -> list[Row]:
         return self.visible
+
+    def get_columns(self) -> list[Column]:
+        off = {duty.label for duty in Duty if not modules.is_on(duty)}
+        return [column for column in self.columns if column.label not in off]
 
     def _state(self, row: Row) -> str:
         return row.cells[self.values["duty"]].state if "duty" in self.values else row.state

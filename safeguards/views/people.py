@@ -2,18 +2,27 @@
 
 from typing import Any
 
+from django.contrib import messages
+from django.db import transaction
 from django.db.models import F
+from django.http import HttpResponse
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
+from administration.views.imports import go_on
 from common import fiscal_year
 from common.paging import ListPage
+from exchange import registers
+from exchange.services import begin_import, look
+from history.errors import DomainError
 from organization import rules
 from organization.department_names import full_name_of
 from organization.models import Department
 from organization.models.departments import with_predecessors
+from safeguards import attendance
 from safeguards.board import evidence
 from safeguards.board.evidence import Trainee
 from safeguards.board.scopes import within_reach
@@ -27,7 +36,6 @@ from safeguards.views.base import (
     CancelView,
     EvidenceListView,
     SafeguardFormView,
-    TableFormView,
     YearListView,
     YearMixin,
 )
@@ -36,6 +44,7 @@ from web.columns import DATE, Column, Kind
 from web.figures import NOT_APPLICABLE, OPEN, OVERDUE, SECTION
 from web.filters import ChipFilter, SearchFilter
 from web.forms import ReasonForm
+from web.refusals import refusals_in
 from web.routes import link_to
 
 
@@ -92,12 +101,40 @@ class RosterView(YearListView):
         return {"unstaffed": unstaffed, "may_designate": rules.may(self.user, "designate_staff")}
 
 
-class DesignateView(YearMixin, TableFormView):
+class DesignateView(YearMixin, SafeguardFormView):
     form_class = forms.DesignateForm
     form_takes = {"actor": "user"}
     service = roster.designate_staff
     heading, submit_label = "名簿への登録", "登録"
-    template_name = "safeguards/wide_form.html"
+    template_name = "safeguards/designate.html"
+    success_message = "{result.saved:,}件を登録しました。"
+
+    def perform(self, form: Any) -> Any:
+        result, table = super().perform(form), form.cleaned_data["file"]
+        return result._replace(notes=[*result.notes, *(table.notes if table else ())])
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        for note in result.notes:
+            messages.warning(self.request, note)
+        return response
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        """A file's rows are first shown as they would be stored, and again until its doubtful names are confirmed."""
+        is_asking, is_fresh = form.ask_about_names(), "file" in self.request.FILES
+        if not (is_fresh or is_asking):
+            return super().form_valid(form)
+        with refusals_in(form), transaction.atomic():
+            notes = self.perform(form).notes
+            rows = list(Designation.objects.filter(token=form.cleaned_data["token"]).select_related("department"))
+            transaction.set_rollback(True)
+        if form.errors:
+            return self.form_invalid(form)
+        form.keep_table()
+        if not is_fresh:
+            form.add_error("confirmed_names", "氏名を確認して選択するか、修正したファイルを添付してください。")
+        context = self.get_context_data(form=form, preview={"rows": rows, "notes": notes})
+        return render(self.request, self.template_name, context, status=200 if is_fresh else 422)
 
     def get_initial(self) -> dict[str, Any]:
         """The first 事務 of the 課 that has no handlers."""
@@ -121,6 +158,12 @@ class EditDesignationView(SafeguardFormView):
         "担当を外れた場合は、解除日を入力します。職員番号、区分または事務の誤りは、取り消してから登録し直します。"
     )
     template_name = "safeguards/designation_form.html"
+
+    def succeed(self, result: Designation) -> HttpResponse:
+        response = super().succeed(result)
+        for warning in roster.overlap_warnings([result]):
+            messages.warning(self.request, warning)
+        return response
 
 
 class CancelDesignationView(CancelView):
@@ -193,11 +236,23 @@ class CancelCourseView(CourseFormView):
     explanation = "この研修の受講記録は、集計されなくなります。"
 
 
-class ImportAttendanceView(TableFormView, CourseFormView):
+class ImportAttendanceView(CourseFormView):
+    """Leads to the review that every import has."""
+
     form_class = forms.ImportAttendanceForm
-    service = courses.import_attendance
-    heading, submit_label = "受講記録の取込み", "取込み"
-    explanation = "「{object}」の受講者を、名簿の職員番号と照合して登録します。同じ一覧を繰り返し取り込めます。"
+    heading, submit_label = "受講記録の取込み", "内容を確認"
+    explanation = "「{object}」の受講者を、名簿の職員番号と照合します。つぎの画面で確定するまで、登録されません。"
+    error_fields = {DomainError: "file"}
+
+    def perform(self, form: Any) -> Any:
+        given, register = form.cleaned_data, registers.get(attendance.CODE)
+        options = attendance.options_for(self.object, given["attended_on"], is_same_course=given["is_same_course"])
+        (name, content), *more = [(upload.name, upload.read()) for upload in given["file"]]
+        run = begin_import(register, name=name, content=content, more=more, options=options, actor=self.user)
+        return look(run, actor=self.user)
+
+    def succeed(self, result: Any) -> HttpResponse:
+        return go_on(self.request, result)
 
 
 class RecordAttendanceView(YearMixin, SafeguardFormView):

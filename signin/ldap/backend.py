@@ -8,6 +8,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest
 
 from organization.models import Role, User
+from signin import names
 from signin.ldap import directory
 
 logger = logging.getLogger(__name__)
@@ -17,6 +18,21 @@ DOWN = (
     "庁内の認証基盤（Active Directory）に接続できないため、パスワードを確認できません。"
     "時間をおいてやり直すか、情報システムの担当に連絡してください。管理者は、このシステムのパスワードでログインできます。"
 )
+# Active Directory reports a lockout (775) whatever the password, so it is named to everybody who fails, or nobody.
+REFUSED = (
+    "利用者名またはパスワードが正しくありません。正しいはずの場合は、庁内のアカウントがロックされているか、"
+    "無効になっていることがあります。情報システムの担当に連絡してください。"
+)
+_CHANGE = "庁内の端末（Windows）でパスワードを変更してから、新しいパスワードでログインしてください。"
+_ASK = "情報システムの担当に連絡してください。"
+# It gives these codes only for the right password, so they tell a stranger nothing.
+_EXPLANATIONS = {
+    "530": f"庁内のアカウントでは、この時間帯のログインが許可されていません。{_ASK}",
+    "531": f"庁内のアカウントでは、ログインできる端末が制限されています。{_ASK}",
+    "532": f"庁内のアカウントのパスワードは、有効期限が切れています。{_CHANGE}",
+    "701": f"庁内のアカウントは、有効期限が切れています。{_ASK}",
+    "773": f"庁内のアカウントのパスワードは、変更が必要です。{_CHANGE}",
+}
 
 
 def came_from_directory(request: HttpRequest) -> bool:
@@ -28,30 +44,36 @@ class LdapBackend:
     """Stands before the backend of local passwords.
 
     For an account that the directory has, its word is final: a local password from earlier days must not let in
-    somebody whom it has disabled. An administrator's is the exception, so that somebody can act while it is down.
+    somebody whom it has disabled. Only while it is down does an administrator's count, so that somebody can act.
     """
 
     def authenticate(
         self, request: HttpRequest | None, username: str | None = None, password: str | None = None, **kwargs: Any
     ) -> User | None:
-        """None leaves it to the local password. Raises ValidationError, which the form shows, while it is down."""
+        """None leaves it to the local password. Raises ValidationError with what the form is to say."""
         if not (username and password):
             raise PermissionDenied
-        user = User.objects.filter(username=username, is_active=True).first()
-        has_way_round = user is not None and user.has_usable_password() and Role.ADMIN in user.roles_today
-        if has_way_round and user and user.check_password(password):
-            return None
+        users = names.users_named(username)
         try:
             entries = directory.find(username)  # for unknown names too: the page must not tell who has an account
             if not entries:
                 return None
-            if user and len(entries) == 1 and directory.accepts(entries[0], password):
-                return user
+            code = directory.refusal(entries[0], password) if users and len(entries) == 1 else ""
         except directory.Unavailable as error:
             logger.error("the LDAP directory is unavailable (%s)", error)
-            if has_way_round:  # a password was tried, and must count towards the lockout; nobody else's was
+            user = next((one for one in users if one.username == username), None)
+            if user and user.has_usable_password() and Role.ADMIN in user.roles_today:
+                if user.check_password(password):
+                    return None
+                # A password was tried, and must count towards the lockout; nobody else's was.
                 user_login_failed.send(sender=__name__, credentials={"username": username}, request=request)
             raise ValidationError(DOWN, code="directory_down") from error
+        if code is None:
+            if len(users) > 1:
+                raise ValidationError(names.AMBIGUOUS, code="ambiguous_name")
+            return users[0]
+        if code in _EXPLANATIONS:
+            raise ValidationError(_EXPLANATIONS[code], code="directory_refused")
         raise PermissionDenied
 
     def get_user(self, user_id: Any) -> Any:

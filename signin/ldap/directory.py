@@ -1,17 +1,26 @@
-"""The two questions that the directory is asked, always over TLS with a checked certificate."""
+"""The questions that the directory is asked, always over TLS with a checked certificate."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+import multiprocessing
+import re
+import signal
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from importlib.util import find_spec
+from multiprocessing.connection import Connection
 from pathlib import Path
-from typing import Any
+from time import monotonic
+from typing import Any, TypeVar
 
 from django.conf import settings
 
-TIMEOUT = 5  # seconds, for each server
+T = TypeVar("T")
+TIMEOUT = 10  # seconds for one server, from the lookup of its name to its answer
+TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in asks twice, and gunicorn ends a request after 60
+CONNECT_TIMEOUT = 3  # seconds for each address of a server's name
 _FLAGS, _DISABLED = "userAccountControl", 0x2  # Active Directory's
 _SYSTEM_CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"
+_failed_at: dict[str, float] = {}  # by URL: a server that has failed this process is asked last
 
 
 class Unavailable(Exception):
@@ -46,71 +55,93 @@ def setting_faults() -> list[str]:
 
 def find(username: str) -> list[Entry]:
     """The accounts of this name. Raises Unavailable."""
+    return _ask(lambda server: _search(server, [username]))
+
+
+def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
+    """Whether the base DN holds one of `usernames`, or without them any account. Raises Unavailable."""
+    return _ask(lambda server: bool(_search(server, usernames, limit=1)), url)
+
+
+def refusal(entry: Entry, password: str) -> str | None:
+    """None if the password is accepted, else Active Directory's `data` code or "". Raises Unavailable."""
+    if entry.is_disabled or not password:  # without a password LDAP binds anybody, anonymously
+        return ""
+    return _ask(lambda server: _bind(server, entry.dn, password))
+
+
+def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[Entry]:
+    import ldap  # an optional extra
+    from ldap.filter import escape_filter_chars
+
+    values = [escape_filter_chars(name) for name in usernames] or ["*"]
+    query = "".join(f"({settings.LDAP_USERNAME_ATTRIBUTE}={value})" for value in values)
+    server.simple_bind_s(settings.LDAP_BIND_DN, settings.LDAP_BIND_PASSWORD)
+    search, entries = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS]), list[Entry]()
+    while not 0 < limit <= len(entries) and (found := server.result(search, all=0)[1]):
+        # A result without a name is a referral to another server, which is not followed.
+        entries += [Entry(dn, bool(int(row.get(_FLAGS, [b"0"])[0]) & _DISABLED)) for dn, row in found if dn]
+    return entries
+
+
+def _bind(server: Any, dn: str, password: str) -> str | None:
+    import ldap
+
+    try:
+        server.simple_bind_s(dn, password)
+    except (ldap.INVALID_CREDENTIALS, ldap.UNWILLING_TO_PERFORM, ldap.CONSTRAINT_VIOLATION) as error:
+        code = re.search(r"\bdata ([0-9a-f]+)", error.args[0].get("info", ""))
+        return code[1] if code else ""
+    return None
+
+
+def _ask(question: Callable[[Any], T], only: str = "") -> T:
+    """The answer of the first server that gives one.
+
+    Each attempt is a child process, which can be killed: libldap's timeouts cover neither the lookup of a name nor
+    the TLS handshake, and a thread that hangs there would keep a processor busy for good.
+    """
     if faults := setting_faults():
         raise Unavailable(faults[0])
-    import ldap  # an optional extra
-    from ldap.filter import filter_format
+    import ldap  # noqa: F401  once here, and not in each child
 
-    query = filter_format(f"({settings.LDAP_USERNAME_ATTRIBUTE}=%s)", [username])
-    with _connection() as server:
-        server.simple_bind_s(settings.LDAP_BIND_DN, settings.LDAP_BIND_PASSWORD)
-        found = server.search_s(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, query, [_FLAGS])
-    # A result without a name is a referral to another server, which is not followed.
-    return [Entry(dn, bool(int(values.get(_FLAGS, [b"0"])[0]) & _DISABLED)) for dn, values in found if dn]
+    urls = [only] if only else sorted(settings.LDAP_SERVER, key=lambda url: _failed_at.get(url, 0))
+    processes = multiprocessing.get_context("fork")
+    for url in urls:
+        reader, writer = processes.Pipe(duplex=False)
+        child = processes.Process(target=_answer, args=(url, question, writer))
+        with reader, writer:
+            child.start()
+            has_answered = reader.poll(min(TIMEOUT, TOTAL_TIMEOUT / len(urls)))
+            answer: T | Unavailable = reader.recv() if has_answered else Unavailable("TIMEOUT")
+        child.kill()
+        child.join()
+        if not isinstance(answer, Unavailable):
+            return answer
+        _failed_at[url], failure = monotonic(), answer
+    raise failure
 
 
-def accepts(entry: Entry, password: str) -> bool:
-    """Whether this is the password of an account that is in use. Raises Unavailable."""
+def _answer(url: str, question: Callable[[Any], T], pipe: Connection) -> None:
     import ldap
 
-    if entry.is_disabled or not password:  # without a password LDAP binds anybody, anonymously
-        return False
-    with _connection() as server:
-        try:
-            server.simple_bind_s(entry.dn, password)
-        except (ldap.INVALID_CREDENTIALS, ldap.UNWILLING_TO_PERFORM, ldap.CONSTRAINT_VIOLATION):  # wrong, or locked
-            return False
-    return True
-
-
-@contextmanager
-def _connection() -> Iterator[Any]:
-    """To the first server that answers."""
-    import ldap
-
+    signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    signal.alarm(TOTAL_TIMEOUT)  # in case the parent is killed first
     try:
-        server = _open(settings.LDAP_SERVER)
-        try:
-            yield server
-        finally:
-            with suppress(ldap.LDAPError):
-                server.unbind_s()
-    except (ldap.LDAPError, ValueError) as error:  # ValueError: the file of certificates holds none
-        raise Unavailable(type(error).__name__) from error
-
-
-def _open(urls: list[str]) -> Any:
-    import ldap
-
-    server = ldap.initialize(urls[0])
-    for option, value in (
-        (ldap.OPT_REFERRALS, 0),
-        (ldap.OPT_NETWORK_TIMEOUT, TIMEOUT),
-        (ldap.OPT_TIMEOUT, TIMEOUT),
-        (ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND),
-        (ldap.OPT_X_TLS_CACERTFILE, settings.LDAP_CA_FILE or _SYSTEM_CERTIFICATES),
-        (ldap.OPT_X_TLS_NEWCTX, 0),  # last: it puts the options before it into force
-    ):
-        server.set_option(option, value)
-    try:
-        if urls[0].startswith("ldap://"):
+        server = ldap.initialize(url)
+        for option, value in (
+            (ldap.OPT_REFERRALS, 0),
+            (ldap.OPT_NETWORK_TIMEOUT, CONNECT_TIMEOUT),
+            (ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND),
+            (ldap.OPT_X_TLS_CACERTFILE, settings.LDAP_CA_FILE or _SYSTEM_CERTIFICATES),
+            (ldap.OPT_X_TLS_NEWCTX, 0),  # last: it puts the options before it into force
+        ):
+            server.set_option(option, value)
+        if url.startswith("ldap://"):
             server.start_tls_s()
-        else:
-            server.simple_bind_s()  # anonymously, only to connect
-    except ldap.INAPPROPRIATE_AUTH:  # it answers, and takes nobody anonymous
-        pass
-    except ldap.LDAPError:
-        if len(urls) == 1:
-            raise
-        return _open(urls[1:])
-    return server
+        answer = question(server)
+        with suppress(ldap.LDAPError):
+            server.unbind_s()
+        pipe.send(answer)
+    except (ldap.LDAPError, ValueError) as error:  # ValueError: the file of certificates holds none
+        pipe.send(Unavailable(type(error).__name__))

@@ -1,19 +1,17 @@
-// counts.js — puts the numbers of what waits into the menu and its tabs. They are fetched, so no page waits for them.
+// counts.js — puts the number of my tasks into the menu. It is fetched, so no page waits for it.
 
-const url = document.querySelector("[data-counts]")?.dataset.counts;
+const menu = document.querySelector("[data-counts]");
 
-function show(counts) {
-  for (const link of document.querySelectorAll("a[data-pages]")) {
-    const count = link.dataset.pages.split(" ").reduce((sum, page) => sum + (counts[page] ?? 0), 0);
-    if (!count) continue;
-    link.querySelector(".n").textContent = count;
-    link.title += `（要対応 ${count}件）`;
-  }
+function show({ home }) {
+  if (!home) return;
+  const count = menu.querySelector(".n");
+  count.textContent = home;
+  count.parentElement.title += `（要対応 ${home}件）`;
 }
 
-// A redirect leads to a sign-in page; then, as without a server, the menu stays without numbers.
-if (url) {
-  fetch(url, { redirect: "manual", priority: "low" })
+// A redirect leads to a sign-in page; then, as without a server, the menu stays without the number.
+if (menu) {
+  fetch(menu.dataset.counts, { redirect: "manual", priority: "low" })
     .then((response) => (response.ok ? response.json() : {}))
     .then(show, () => {});
 }

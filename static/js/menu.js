@@ -16,7 +16,7 @@ document.addEventListener("click", (event) => {
 });
 
 // In a low window the main menu scrolls: where one is stands in sight. Not by scrollIntoView, which moves where Tab begins.
-const here = document.querySelector(".nav [aria-current]");
+const here = document.querySelector(".nav [aria-current=page]");
 const nav = here?.closest(".nav");
 if (nav && here.offsetTop + here.offsetHeight > nav.clientHeight) nav.scrollTop = here.offsetTop - nav.clientHeight / 2;
 

@@ -178,11 +178,12 @@ def test_a_form_that_is_sent_twice_makes_one_row(office):
     assert "同じ内容の" in second.text
 
 
-def test_a_new_term_policy_opens_with_the_act_and_is_held_to_it(office):
-    new = url("create_master", "term-policies")
-    assert "days" in send(office, new, days="99").context["form"].errors
-    assert send(office, new).status_code == 303
-    assert TermPolicy.objects.get().days == 30
+def test_a_term_policy_is_held_to_the_act(office):
+    office.post(reverse("starting_choices"))
+    edit = url("edit_master", "term-policies", TermPolicy.objects.get(kind="disclosure"))
+    assert "days" in send(office, edit, days="99", change_reason="条例").context["form"].errors
+    assert send(office, edit, days="15", change_reason="条例").status_code == 303
+    assert TermPolicy.objects.get(kind="disclosure").days == 15
 
 
 @pytest.mark.sweep

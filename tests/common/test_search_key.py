@@ -1,5 +1,7 @@
 """検索キー: what a person takes for the same is found."""
 
+import unicodedata
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -49,6 +51,11 @@ def test_a_key_is_its_own_key(text):
 @given(st.text(alphabet="ぁあがゞゔわゐｶﾞﾊﾟヷ\u3099\u309a\u309b\u309c\ufe00\U000e0100ー-〜İßſ㍿﨑𠮷齋ヶ 　", max_size=8))
 def test_a_key_of_kana_marks_and_variants_is_its_own_key(text):
     assert search_key(search_key(text)) == search_key(text)
+
+
+@given(st.text(alphabet="かは漢Ae、（ｶﾞ\u3099\u0301\u0323\u1100\u1161㎒℡\n", max_size=8))
+def test_a_text_has_the_key_of_its_normal_form(text):
+    assert search_key(text) == search_key(unicodedata.normalize("NFKC", text))
 
 
 def test_no_variant_stands_in_two_sets():

@@ -55,6 +55,17 @@ def test_an_office_roster_comes_in_once_and_survives_the_round_trip():
     assert (Term.objects.count(), Appointment.history.count()) == (1, 3)
 
 
+def test_a_circle_is_asked_about_unless_the_file_marks_its_chair():
+    BodyRuleFactory()
+
+    def asked(*names):
+        table = "\n".join(["氏名,任期", *(f"{name},H28.4.1～H30.3.31" for name in names)])
+        return [one.message for draft in checked(table)[1].drafts for one in draft.questions if one.column == "役職"]
+
+    assert asked("○見本 太郎") == ["「○」を副会長として読みました。"]
+    assert asked("○見本 太郎", "◎試験 花子") == []
+
+
 def test_a_reappointment_without_terms_is_a_second_seat_of_one_member():
     BodyRuleFactory(session_restart="fiscal_year")
     imported("氏名,名,委嘱の日,解嘱の日\n内田,太郎,2022-04-01,2024-03-31\n内田,太郎,2024-04-01,2026-03-31")
@@ -95,3 +106,9 @@ def test_the_queries_do_not_grow_with_the_rows(django_assert_max_num_queries):
     TermFactory()
     with django_assert_max_num_queries(45):
         imported("氏名,区分\n" + "\n".join(f"見本{number} 太郎,臨時委員" for number in range(60)))
+
+
+def test_a_post_beside_a_name_is_its_office():
+    TermFactory()
+    imported("氏名\n見本 太郎（会長）\n副会長　試験 花子\n例示 一郎 委員")
+    assert exported("氏名", "役職") == [("見本　太郎", "会長"), ("試験　花子", "副会長"), ("例示　一郎", "")]

@@ -13,7 +13,7 @@ from docx.oxml.ns import nsdecls
 
 from councils.minutes.importing.findings import findings_of
 from councils.minutes.importing.minutes import parse, read_minutes
-from councils.minutes.importing.shapes import UnreadableFileError, fold
+from councils.minutes.importing.shapes import UnreadableFileError, Weight, fold
 from councils.minutes.importing.source import read_source
 from tests.councils.test_import_minutes import NAME, SOURCE
 
@@ -321,3 +321,17 @@ def test_a_file_of_another_kind_is_told_what_to_save_it_as():
             read_source(content)
     with pytest.raises(UnreadableFileError, match="20,000行"):
         read_source(b"a\n" * 20_001)
+
+
+@pytest.mark.parametrize(("header", "asked"), [("第9回審議会　会議録（確定版）", 0), ("総務部情報公開課", 2)])
+def test_a_running_header_is_no_part_of_what_is_said(header, asked):
+    read = parse(
+        minutes(said=f"（会長） 区⺠に送る\n- 1 -\n{header}\n通知です。\n- 2 -\n{header}\n（委員） 了解です。")
+    )
+    assert [fold(one.text) for one in read.said] == ["区民に送る通知です。", "了解です。"]
+    assert sum(one.weight == Weight.RISKY and one.words == header for one in read.doubts) == asked
+
+
+def test_a_garbled_line_is_a_question():
+    read = parse(minutes(said="（会長） 見本\ufffd田さんの件です。"))
+    assert ["文字化け" in one.question for one in read.doubts if one.weight == Weight.RISKY] == [True]

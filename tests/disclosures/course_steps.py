@@ -213,9 +213,11 @@ class RequestSteps(Sending, Course):
     def revoke_authority_loss(self, case):
         representation.revoke_authority_loss(case, **self.why)
 
-    @step(standing("outcomes"), may_show, weight=3)
-    def execute_disclosure(self, outcome):
-        executed(outcome, executed_on=self.day, **self.by)
+    @step(standing("outcomes"), may_show, weight=3, documents=["all", "first", "last"])
+    def execute_disclosure(self, outcome, documents):
+        rows = list(outcome.documents.standing())
+        chosen = {"all": rows, "first": rows[:1], "last": rows[-1:]}[documents]
+        executed(outcome, executed_on=self.day, documents=chosen, **self.by)
 
     @step(standing("executions"), lambda row: not row.paid_on, weight=3)
     def pay_fee(self, execution):
@@ -336,9 +338,9 @@ class RequestSteps(Sending, Course):
         given = {"harmless": "題名の一部であるため。", "particulars": Particulars(sends_later=later)}
         letters.issue_letter(letter, lock=letter.lock, **given, **self.by)
 
-    @step(when=lambda case: not refusals(case), weight=3)
-    def close_request(self, case):
-        closing.close_request(case, retention_years=1, **self.by)
+    @step(when=lambda case: not refusals(case), weight=3, gives_up=NO_YES)
+    def close_request(self, case, gives_up):
+        closing.close_request(case, retention_years=1, undelivered_reason=WHY if gives_up else "", **self.by)
 
     @step(weight=2)
     def reopen_request(self, case):

@@ -9,6 +9,7 @@ from disclosures.models import LetterKind
 from dispatches.models import UNDELIVERED
 from dispatches.services import afterwards
 from tests.courses import step
+from tests.dispatches.desk import dispatch_of
 from tests.dispatches.sending import WHY, dispatches
 
 _SENT = "submit_dispatch approve_dispatch issue_letter"
@@ -60,4 +61,5 @@ class NoticeSteps:
             assert case.outcomes.standing() or case.due_on == case.received_on + timedelta(days=30)
         if case.is_notice_unsent is False:  # no step here records that a longer term was notified elsewhere
             letters = case.letters.filter(kind__in=(LetterKind.EXTENSION, LetterKind.MASS))
-            assert letters.sent().exists() or asked
+            came_back = any(dispatch_of(one).returns for one in letters.exclude(issued_on=None))
+            assert letters.sent().exists() or asked or (came_back and case.outcomes.exists())

@@ -64,20 +64,22 @@ def correction(**given):
     return received(kind=RequestKind.CORRECTION, values=values, **given)
 
 
-def heard(case, opposes=True, answers=True, name="見本　次郎"):
+def heard(case, opposes=True, answers=True, name="見本　次郎", on=ON):
     """A third party that was asked, and has answered unless `answers` says no."""
-    given = {"document": None, "name": name, "address": "", "asked_on": ON, "due_on": ON + timedelta(days=14)}
-    row = ask_third_party(case, **given, on=ON, actor=SYSTEM)
+    given = {"document": None, "name": name, "address": "", "asked_on": on, "due_on": on + timedelta(days=14)}
+    row = ask_third_party(case, **given, on=on, actor=SYSTEM)
     if not answers:
         return row
     return answer_third_party(row, answered_on=ON, opposes=opposes, opinion="", on=ON, actor=SYSTEM)
 
 
-def executed(outcome, copy=None, on=ON, actor=SYSTEM, is_late_excused=False, **values):
+def executed(
+    outcome, copy=None, on=ON, actor=SYSTEM, is_late_excused=False, documents=None, is_repeated=False, **values
+):
     """A copy handed out at the counter, its fee still owed."""
     usual = {"method": "copy", "applied_on": None, "executed_on": on, "sheets": 3, "fee": 30, "paid_on": None}
     given = {"values": usual | values, "copy": copy, "is_late_excused": is_late_excused}
-    return execute_disclosure(outcome, on=on, actor=actor, **given)
+    return execute_disclosure(outcome, on=on, actor=actor, documents=documents, is_repeated=is_repeated, **given)
 
 
 def remedied(case, on=ON):

@@ -8,15 +8,23 @@ from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.cases.services.closing import awaited_executions, close_request
+from disclosures.cases.services.receiving import strike_out_request
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.services.corrections import ask_request_correction, settle_request_correction
 from disclosures.deadlines.services.extending import extend_request, notify_mass, take_back_extension
 from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.deadlines.terms import NoticeTooLate
-from disclosures.decisions.services.deciding import AlreadySent, NotYetDecidable, Particulars, remove_outcome
+from disclosures.decisions.services.deciding import (
+    AlreadySent,
+    NotYetDecidable,
+    Particulars,
+    remove_outcome,
+    withdraw_request,
+)
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters.services import issue_letter, redraft_letter, words_of
 from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
+from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of
 from disclosures.statistics.reading import bases_of
 from dispatches.errors import OtherStage
@@ -29,7 +37,7 @@ from tests.disclosures.factories import received
 from tests.disclosures.letters import drafted, edited, text, ward
 from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
-from tests.disclosures.steps import asked, decided, executed
+from tests.disclosures.steps import asked, decided, executed, heard
 from tests.dispatches.desk import approved, browser, choose, dispatch_of, groups, office
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory
@@ -140,6 +148,36 @@ def test_a_notice_of_a_mass_of_documents_counts_from_the_recorded_sending(desk):
     assert (again(case).mass_notified_on, again(case).due_on) == (day(2, 12), day(3, 19))
     assert step(case, "期限の特例の通知", day(2, 18)).done
     assert dispatch_of(letter).paper_kind.marks([letter.pk]) == {}
+
+
+def test_the_day_for_the_first_part_holds_until_its_decision_has_left(desk, clerk_on):
+    part_by, rest_by, on = day(3, 19), day(6, 30), day(3, 15)
+    given = {"rest_by": rest_by, "mass_reason": "大量のため。", "lock": desk.case.lock, "sends_later": False}
+    case = notify_mass(desk.case, mass_notified_on=day(2, 10), **given, **by(day(2, 10)))
+    withdraw_request(case, withdrawn_on=on, part="面接の記録", **by(on))
+    decided(case, part="相談票", leaves_rest=True, decided_on=on, on=on)
+    letter = written(case, LetterKind.DECISION, on)
+    assert again(case).due_on == part_by
+    assert "決定の期限 令和9年3月19日" in whole_page(clerk_on(on), case)
+    with rolled_back():
+        assert remind_request_ends(day(3, 20)) == 1
+        issue(letter, day(3, 23))
+        assert "期限後の通知です" in whole_page(clerk_on(day(3, 23)), case)
+    dispatch = dispatch_of(issue(letter, on))
+    assert again(case).due_on == rest_by
+    assert "決定の期限 令和9年6月30日" in whole_page(clerk_on(on), case)
+    with rolled_back():
+        revoke_sending(dispatch, reason="誤り", **by(on))
+        assert again(case).due_on == part_by
+    record_return(dispatch, returned_on=day(3, 23), **by(day(3, 23)))
+    assert again(case).due_on == rest_by
+
+
+def test_an_extension_that_can_no_longer_leave_leads_to_its_removal(desk):
+    case = planned_extension(desk.case)
+    written(case, LetterKind.EXTENSION, day(2, 10))
+    late = step(case, "期限の延長の通知", day(2, 18))
+    assert (late.optional, late.button.url) == (True, reverse("take_back_extension", args=[case.pk]))
 
 
 def test_an_extension_waits_for_every_holder_and_takes_no_letter_of_an_earlier_one(desk):
@@ -267,6 +305,62 @@ def test_a_return_reopens_a_closed_request_and_leaves_a_day_on_which_an_executio
     close_request(desk.case, retention_years=1, **by(day(1, 26)))
     record_return(dispatch_of(letter), returned_on=day(2, 1), **by(day(2, 1)))
     assert (again(desk.case).status, desk.case.outcomes.get().notified_on) == (RequestStatus.DECIDED, day(1, 25))
+
+
+def returned_decision(case):
+    decided(case, decided_on=day(1, 25), on=day(1, 25))
+    letter = issue(written(case, LetterKind.DECISION, day(1, 25)), day(1, 25))
+    return record_return(dispatch_of(letter), returned_on=day(2, 1), **by(day(2, 1)))
+
+
+def test_a_returned_letter_that_is_not_sent_again_was_still_posted(desk):
+    case, dispatch = desk.case, returned_decision(desk.case)
+    links = [one.url for one in step(case, "決定の通知", day(2, 2)).links]
+    assert reverse("cancel_dispatch", args=[dispatch.pk]) in links
+    cancel_dispatch(dispatch, reason="公示送達のため", **by(day(2, 2)))
+    assert remind_request_ends(day(2, 18)) == 0
+    with refused(DomainError, "相手方に行った手続"):
+        strike_out_request(again(case), reason="誤り", **by(day(2, 2)))
+
+
+def test_nobody_is_asked_to_send_a_letter_to_the_dead(desk):
+    case, dispatch = desk.case, returned_decision(desk.case)
+    record_death(again(case), death_known_on=day(2, 2), **by(day(2, 2)))
+    task = groups(desk.clerk)["papers_to_send"].rows[0]
+    assert (task.button, task.detail) == ("確認", "本人死亡")
+    assert current(steps_of(again(case), RULES, day(2, 2))).title == "書類の取消し（決定通知書）"
+    cancel_dispatch(dispatch, reason="本人の死亡のため", **by(day(2, 2)))
+    assert close_request(again(case), retention_years=1, **by(day(2, 2))).closed_on
+
+
+def test_a_returned_extension_leads_the_work_until_a_decision_rests_on_it(desk):
+    case = planned_extension(desk.case)
+    dispatch = dispatch_of(issue(written(case, LetterKind.EXTENSION, day(2, 15)), day(2, 15)))
+    with rolled_back():
+        record_return(dispatch, returned_on=day(2, 22), **by(day(2, 22)))
+        owed = current(steps_of(again(case), RULES, day(2, 22)))
+        assert (owed.title, "返戻" in owed.note) == ("期限の延長の通知", True)
+    decided(again(case), decided_on=day(2, 19), on=day(2, 19))
+    record_return(dispatch, returned_on=day(2, 22), **by(day(2, 22)))
+    cancel_dispatch(dispatch, reason="決定済みのため", **by(day(2, 22)))
+    assert (again(case).due_on, is_extended(case)) == (EXTENDED_END, True)
+
+
+def test_the_page_asks_before_it_erases_an_act_that_has_left(desk, clerk_on):
+    case, clerk = planned_extension(desk.case), clerk_on(day(2, 15))
+    with rolled_back():
+        assert post(clerk, "take_back_extension", case.pk, reason="誤り").status_code == 303
+    issue(written(case, LetterKind.EXTENSION, day(2, 15)), day(2, 15))
+    late = post(clerk, "correct_request_day", case.pk, received_on="R9.1.12", reason="誤り")
+    assert (late.status_code, "先にその登録を取り消します" in late.text) == (422, True)
+    given = {"text": "年度", "asked_on": day(1, 19), "due_on": None, "sends_later": False}
+    for route, rows in {
+        "remove_third_party": [heard(case, answers=False, on=day(1, 19)).pk],
+        "take_back_request_correction": [ask_request_correction(case, **given, **by(day(2, 15))).pk],
+        "take_back_extension": [],
+    }.items():
+        assert "通知済みの手続" in post(clerk, route, case.pk, *rows, reason="誤り").text
+        assert post(clerk, route, case.pk, *rows, reason="誤り", is_false_entry="on").status_code == 303
 
 
 def test_a_decision_cannot_leave_once_the_days_that_it_gives_have_passed(desk):

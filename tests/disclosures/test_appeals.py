@@ -30,7 +30,8 @@ from disclosures.letters.gaps import gaps_of
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, Ruling
 from files.services import raw_content
 from history.writing import SYSTEM
-from organization.models import Role
+from organization.models import Role, Ward
+from organization.services import assign
 from tests.disclosures.factories import PERSON, ground, received
 from tests.disclosures.letters import LATER, blank_pdf, drafted, edited, issued, text, ward
 from tests.disclosures.pages import tab
@@ -40,6 +41,7 @@ from tests.disclosures.test_law_requests import page, ruled
 from tests.dispatches.desk import groups
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
+from tests.organization.one_officer import choose_one_officer
 from tests.wards import shared
 from tests.writes import refused
 
@@ -107,6 +109,16 @@ def test_a_late_appeal_is_received_and_flagged(case, office, day):
     assert "3か月" in tab(office, case, "course")
     late = appeals.file_appeal(outcome, filed_on=date(2025, 9, 1), claim="", on=date(2025, 9, 1), actor=SYSTEM)
     assert "1年" in lateness(late)
+
+
+def test_a_new_municipality_names_its_review_board_at_its_first_appeal(case, client):
+    choose_one_officer(started_on=ON)
+    client.force_login(user := person(Role.ADMIN))
+    assign(user, user.assignments.get().department, Role.OFFICE, actor=SYSTEM)
+    url = reverse("file_appeal", args=[case.pk, notified(case, ON).pk])
+    assert client.post(url, {"filed_on": ON, "review_board": "行政不服審査会"}).status_code == 303
+    assert Ward.objects.get().review_board == "行政不服審査会"
+    assert "諮問する審査会の名称" not in client.get(url).text
 
 
 @DAYS

@@ -37,6 +37,7 @@ SHOWN = f"{FOUND} decide_request:kind=partial notify_outcome"
 REFUSED = f"{FOUND} decide_request:kind=refused notify_outcome"
 HEARD = f"{REFUSED} file_appeal consult_appeal report_appeal"
 OPPOSED = "disclosure edit_documents ask_third_party answer_third_party decide_request:kind=full notify_outcome"
+HALF = "disclosure edit_documents decide_request:kind=full notify_outcome execute_disclosure:documents=first pay_fee"
 DRAFTED = "disclosure decide_request:kind=existence_refused draft_letter"
 APPROVED = "submit_dispatch approve_dispatch"
 ISSUED = f"{DRAFTED} {APPROVED} issue_letter:later=True"
@@ -69,6 +70,8 @@ class RequestCourse(EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
     ROUTES = (
         *NOTICE_ROUTES,
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
+        f"{HALF} execute_disclosure:documents=last pay_fee close_request reopen_request remove_execution",
+        f"{HALF} close_request:gives_up=True",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
         *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
@@ -94,6 +97,7 @@ class RequestCourse(EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
         *(f"ruling {ruling}" for ruling in Ruling.values),
         *(f"letter {status}" for status in Status.values if status != Status.DRAFT),
         "executed",
+        "given up",
         "redecided",
         "authority lost",
         "erased",
@@ -108,6 +112,7 @@ class RequestCourse(EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
         outcomes = case.outcomes.standing() if case.status != RequestStatus.OPEN else []
         facts = {
             "executed": case.executions.standing().exists(),
+            "given up": case.handovers.standing().filter(execution=None).exists(),
             "redecided": any(one.new_kind for one in appeals),
             "authority lost": case.authority_lost_on,
             "erased": case.key.erased_at,
@@ -131,6 +136,7 @@ class RequestCourse(EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
         self.check_entries(case)
         self.what_is_withheld_fits_the_result(case)
         self.nothing_refused_or_revoked_is_shown(case)
+        self.each_document_is_charged_once_and_none_is_forgotten(case)
         if not case.erased_on:
             self.decided_documents_stay(case)
             self.issued_letters_were_approved_and_stay(case)
@@ -180,6 +186,17 @@ class RequestCourse(EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
         assert not case.withholdings.standing().filter(document__is_removed=True, document__current=None).exists()
         assert not case.executions.standing().filter(outcome__is_removed=True).exists()
         assert not case.appeals.standing().filter(outcome__is_removed=True).exists()
+
+    def each_document_is_charged_once_and_none_is_forgotten(self, case):
+        """Of the decisions that no ruling has changed."""
+        handovers = case.handovers.filter(is_removed=False).exclude(execution__is_removed=True)
+        assert case.status == RequestStatus.CLOSED or not handovers.filter(execution=None)
+        outcomes = case.outcomes.standing().filter(kind__in=(OutcomeKind.FULL, OutcomeKind.PARTIAL))
+        for outcome in outcomes.exclude(appeals__ruling__in=UPHOLDING).exclude(notified_on=None):
+            for document in outcome.documents.standing():
+                assert handovers.filter(document=document, execution__outcome=outcome).count() <= 1
+                if case.status == RequestStatus.CLOSED and not case.lapsed_on:
+                    assert handovers.filter(document=document)
 
     def days_are_in_order(self, case):
         for outcome in case.outcomes.standing():

@@ -86,15 +86,22 @@ def test_after_the_decision_nothing_is_disclosed_even_to_a_representative():
 
 def test_a_decision_that_has_not_left_is_not_sent():
     outcome = decided(received(), part="相談票", leaves_rest=True)
-    draft = letters.drafted(outcome.case)
     case = died(outcome.case)
     for words, act in {
-        "発出できません": lambda: letters.issued(draft),
         "通知しません": lambda: notify_outcome(outcome, notified_on=KNOWN, **BY),
         "本人の死亡の登録があります": lambda: remove_outcome(case.outcomes.last(), reason="誤り", actor=SYSTEM),
     }.items():
         with pytest.raises(DomainError, match=words):
             act()
+    close_request(case, retention_years=1, **BY)
+
+
+def test_a_decision_whose_letter_is_still_a_draft_gives_way_to_the_death():
+    draft = letters.drafted(decided(received()).case)
+    case = again(died(draft.case))
+    assert (case.status, [one.kind for one in case.outcomes.standing()]) == ("deceased", [OutcomeKind.DECEASED])
+    with pytest.raises(DomainError):
+        letters.issued(draft)
     drop_letter(draft, actor=SYSTEM)
     close_request(case, retention_years=1, **BY)
 

@@ -246,7 +246,7 @@ def test_nothing_of_a_decision_is_kept_when_its_last_row_cannot_be_written(monke
     def broken(*_args):
         raise OSError
 
-    monkeypatch.setattr("disclosures.decisions.services.deciding._settle", broken)
+    monkeypatch.setattr("disclosures.decisions.services.deciding.settled_status", broken)
     with pytest.raises(OSError):
         decided(case)
     assert (Outcome.objects.count(), case.documents.get().outcome) == (0, None)

@@ -7,11 +7,16 @@ import pytest
 from django.urls import reverse
 
 from common.wareki import format_date
+from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, Found
+from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.desk.bends import BENDS
 from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, LetterKind, OutcomeKind
+from disclosures.requesters.services.deaths import record_death
 from dispatches.models import Mode
+from history.writing import SYSTEM
+from home.inbox import inbox_of
 from organization.models import Department, Role
 from organization.permissions import RULES
 from tests.disclosures.factories import PERSON, received, reference
@@ -25,6 +30,7 @@ from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import nothing_written, rolled_back
+from web.steps import current
 
 pytestmark = pytest.mark.django_db
 PURPOSE = "健康相談に応じるため（見本）"
@@ -129,9 +135,12 @@ def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(de
         press(desk.clerk, returned, **SUBMIT, **{named(returned, "line_3"): "北庁舎"})
         assert (letter.stage, "北庁舎" in text(case.letters.get(), "execution")) == ("requested", True)
     assert press(desk.head, page).status_code == 303
+    (row,) = [row for row in inbox_of(clerk, TODAY).own.rows if str(case) in row.task.title]
+    assert row.task.countdown
+    assert row.task.step_url.endswith(f"?letter={letter.pk}")
     assert press(desk.clerk, desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)).status_code == 303
     (task,) = groups(clerk)["requests_to_finish"].rows
-    assert task.detail == "つぎの処理：開示の実施"
+    assert task.verb == "開示を実施する"
     page = desk.clerk.get(task.url)
     assert case.looks.at_names().first().purpose == "決定通知書の表示（開示の実施）"
     for wrong in ({"retention_years": ""}, {"retention_years": "5", "paid_on": ""}):
@@ -145,9 +154,14 @@ def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(de
 def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
     choose(Mode.RECORDED)
     case = correction()
-    answered(*asked(case))
+    answered(*asked(case), opinion="届書と照合しました。")
+    assert "届書と照合しました。" in desk.clerk.get(case.get_absolute_url()).text
+    assert "届書と照合" not in browser(person(Role.AUDITOR)).get(case.get_absolute_url()).text
     page = press(desk.clerk, case, kind="accepted", preview="1")
+    assert press(desk.clerk, page, number="8総第3号").status_code == 422
     press(desk.clerk, page, reason="生年月日の誤記を改める。", number="8総第3号")
+    recipients = next(one for one in steps_of(again(case), RULES, TODAY) if one.title == "提供先への通知")
+    assert recipients.button is None
     assert press(desk.clerk, case).status_code == 422
     press(desk.clerk, case, approved_on=TODAY, approver="情報公開課長")
     assert text(case.letters.get(), "reason") == "生年月日の誤記を改める。"
@@ -155,6 +169,7 @@ def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
     press(desk.clerk, case, none_reason="外部に提供していないため。")
     press(desk.clerk, case, retention_years="5")
     assert again(case).status == "closed"
+    assert "決定（訂正する）" in [one.title for one in desk.clerk.get(case.get_absolute_url()).context["steps"]]
 
 
 def test_another_letter_is_issued_there_and_printed_from_its_own_page(desk):
@@ -163,16 +178,64 @@ def test_another_letter_is_issued_there_and_printed_from_its_own_page(desk):
     assert press(desk.clerk, letter.case)["Location"] == letter.get_absolute_url()
 
 
+def bends(client, case):
+    """By its term, the URL of each."""
+    found = {term: url for _, term, url in client.get(case.get_absolute_url()).context["bends"]}
+    assert {client.get(url).status_code for url in found.values()} <= {200}
+    return found
+
+
+def sent(desk):
+    """The outcome of the desk's request, posted without approval."""
+    choose(Mode.NONE)
+    press(desk.clerk, desk.case, number="8総第1号", **BLANKS)
+    press(desk.clerk, desk.case)
+    return desk.case.outcomes.get()
+
+
+def test_the_head_reads_the_documents_that_the_decision_is_about(desk):
+    case = answered_request(Found(TITLE, 4, [name_withheld()]))
+    summary = desk.head.get(case.get_absolute_url()).context["steps"][0].body
+    assert (TITLE in summary, "開示しない部分：　" in summary) == (True, False)
+    assert case.documents.get().get_absolute_url() not in summary  # which the head may not open
+    assert TITLE not in browser(person(Role.AUDITOR)).get(case.get_absolute_url()).text
+
+
+def test_the_desk_says_why_a_partial_disclosure_cannot_be_chosen(desk):
+    assert PARTIAL_NEEDS_PARTS in desk.clerk.get(desk.case.get_absolute_url()).context["steps"][1].body
+
+
+def test_what_was_sent_is_returned_or_revised_and_a_new_address_starts_at_the_desk(desk):
+    sent(desk)
+    found = bends(desk.clerk, desk.case)
+    assert not {"受付の取消し", "登録の取消し（全部開示）", "未送付の決定の取消し（全部開示）"} & found.keys()
+    assert desk.clerk.post(found["返戻の登録（決定通知書　8総第1号）"], {"returned_on": TODAY}).status_code == 303
+    assert "未送付の決定の取消し（全部開示）" not in bends(desk.clerk, desk.case)
+    address = found["請求者の氏名・住所の編集"]
+    assert address in [
+        link.url for link in current(desk.clerk.get(desk.case.get_absolute_url()).context["steps"]).links
+    ]
+
+
+def test_a_further_decision_asks_for_the_new_documents_and_has_no_term_to_bend(desk):
+    revise_outcome(sent(desk), revision="supplement", revision_reason="文書が見つかったため", on=TODAY, actor=SYSTEM)
+    step = current(desk.clerk.get(desk.case.get_absolute_url()).context["steps"])
+    assert step.button.url == reverse("edit_documents", args=[desk.case.pk])
+    found = bends(desk.clerk, desk.case).keys()
+    assert {"照会先の追加", "見直しの取りやめ（全部開示）"} <= found
+    assert not {"取下げ", "期限の延長", "期限の特例", "補正の求め", "不作為の審査請求"} & found
+
+
 def test_only_what_is_possible_now_is_offered_as_unusual(desk):
     def offered(case, client=desk.clerk):
-        found = client.get(case.get_absolute_url()).context["bends"]
-        assert {client.get(url).status_code for _, _, url in found} <= {200}
-        return {term for _, term, _ in found}
+        return set(bends(client, case))
 
     assert {one.action for one in BENDS} <= RULES.keys()
     assert {"期限の延長", "回答の差戻し（健康推進課）", "取下げ"} <= offered(desk.case)
     assert offered(desk.case, browser(person(Role.AUDITOR))) == set()
     assert "期限の延長" not in offered(received())  # its deadline has passed
-    always = {"本人の死亡の登録", "請求のあった日の訂正", "受付の取消し"}
-    assert offered(decided(received()).case) == {"通知日の登録（全部開示）", "登録の取消し（全部開示）", *always}
+    always = {"本人の死亡の登録", "請求のあった日の訂正", "受付の取消し", "請求者の氏名・住所の編集"}
+    unsent = {"通知日の登録（全部開示）", "未送付の決定の取消し（全部開示）"}
+    assert offered(decided(received()).case) == unsent | always
+    assert "死亡の登録の取消し" in offered(record_death(received(), death_known_on=TODAY, on=TODAY, actor=SYSTEM))
     assert "審査請求の受付（不存在）" in offered(notified(kind=OutcomeKind.ABSENT, reason="理由").case)

@@ -17,7 +17,6 @@ from disclosures import urls
 from disclosures.cases.services.erasing import erase_request
 from disclosures.cases.services.receiving import edit_request
 from disclosures.cases.sheets import erasure
-from disclosures.deadlines.services.extending import extend_request
 from disclosures.models import (
     AppealEvent,
     AppealParty,
@@ -25,6 +24,7 @@ from disclosures.models import (
     DisclosureRequest,
     EndReminder,
     Erasure,
+    Handover,
     Look,
     Mark,
     NewWithholding,
@@ -99,6 +99,7 @@ def _blacked_out(case):
     page = row_of(case, OriginalPage, original=original, number=1, width=100, height=100)
     row_of(case, Mark, {"content": "[[[0, 0, 1, 1]]]"}, page=page, state="suggested")
     row_of(case, RedactionEdit, {"changes": "[]"}, document=document, made_at=timezone.now())
+    row_of(case, Handover, {"reason": "不要"}, document=document, parts_key=0)
     row_of(case, Copy, document=document, version=1, fingerprint=0, file=file, digest="0", sheets=1, maker=user)
 
 
@@ -210,12 +211,10 @@ def test_everybody_of_the_request_is_known_in_any_spelling():
 
 
 def test_a_name_typed_before_it_was_known_hinders_no_step_and_the_certificate_tells_of_it():
-    case = received()
-    given = {"extended_on": ON, "extension_reason": "架空太郎の記録が多いため", "on": ON, "actor": SYSTEM}
-    case = extend_request(case, lock=case.lock, **given)
+    case = received(values={"transferred_from": "架空太郎の転出元", "transferred_on": RECEIVED_ON})
     case = edit_requester(case, person=PERSON | {"name": "架空　太郎"}, lock=case.lock, actor=SYSTEM)
     case = erase_request(standing.closed(standing.decided(case)), on=date(2031, 4, 1), actor=SYSTEM)
-    assert "「延長の理由」に入力された氏名等は" in erasure.values(case.erasure)["texts"]
+    assert "「移送元」に入力された氏名等は" in erasure.values(case.erasure)["texts"]
     clerk = person(Role.OFFICE)
     with refused(names.TextAfterErasure):
         RecipientNotice(case=case, name="架空太郎").save_as(clerk, action="list_recipients")

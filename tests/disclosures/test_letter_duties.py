@@ -139,7 +139,9 @@ def test_a_refusal_without_a_ground_or_without_facts_is_questioned(rows):
     letter = drafted(decided(rows["case"], OutcomeKind.REFUSED, reason="開示できないため。").case)
     page = rows["office"].get(reverse("issue_letter", args=[letter.case_id, letter.pk])).text
     assert ("根拠の条文がありません" in page, "繰り返し" in page) == (True, True)
-    assert warnings(edited(letter, reason="法７８条１項２号に該当。隣人の発言が記録されているため。")) == ""
+    reason = "法７８条１項２号に該当。隣人の発言が記録されているため。"
+    sound = decided(documented(received(), Found("相談票")), OutcomeKind.REFUSED, reason=reason)
+    assert warnings(drafted(sound.case)) == ""
     parts = [Found("相談票", 1, [Held("所見", "不開示情報に該当するため。", ground())])]
     assert "「所見」を" in warnings(drafted(decided(documented(received(), *parts), OutcomeKind.PARTIAL).case))
     refused = decided(documented(received(), *parts), OutcomeKind.REFUSED, reason="隣人の発言のため。")

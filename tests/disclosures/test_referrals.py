@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from disclosures.decisions.services.documents import Found, Held, NoSuchGround
 from disclosures.decisions.services.referring import (
@@ -48,6 +49,19 @@ def test_each_department_is_asked_and_told_by_the_number_alone(case):
     notices = list(Notice.objects.order_by("pk"))
     assert [notice.user for notice in notices] == clerks
     assert all("令和6年度第1号" in notice.text and "花子" not in notice.text for notice in notices)
+
+
+def test_the_pages_say_when_nobody_can_answer_and_what_to_do_instead(case, client):
+    (referral,) = asked(case)
+    client.force_login(person(Role.OFFICE))
+    removal = reverse("remove_referral", args=[referral.pk])
+
+    def pages():
+        return [client.get(row.get_absolute_url()).text for row in (case, referral)]
+
+    assert all("健康推進課には、回答できる利用者がいません" in page and removal in page for page in pages())
+    person(Role.HEAD, referral.department)
+    assert not any("回答できる利用者がいません" in page for page in pages())
 
 
 def test_two_clicks_ask_once_and_a_second_question_to_the_same_department_is_refused(case):

@@ -16,6 +16,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients, tell_recipient
 from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus, Ruling
+from disclosures.tasks import verb_of
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role, User
@@ -59,8 +60,8 @@ def next_step(case, on=ON):
     step = current(steps(case, on))
     if again(case).status == RequestStatus.OPEN:
         office = User.objects.filter(assignments__role=Role.OFFICE).first() or person(Role.OFFICE)
-        listed = {task.url: task.detail for task in groups(office, on, "requests")[0].rows}
-        assert listed[case.get_absolute_url()] == f"つぎの処理：{step.title if step else '所管課の回答待ち'}"
+        listed = {task.url: task.verb for task in groups(office, on, "requests")[0].rows}
+        assert listed[case.get_absolute_url()] == (verb_of(step.title) if step else "所管課に回答を督促する")
     return step and step.title
 
 

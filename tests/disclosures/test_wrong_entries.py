@@ -11,8 +11,10 @@ from audits.models import IndexedChange
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.parties import Person, edit_address, join_appeal
 from disclosures.cases.services.receiving import correct_request_day, strike_out_request
+from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.documents import Found
+from disclosures.execution.services.third_parties import ask_third_party
 from disclosures.letters import services as letter_services
 from disclosures.letters.sources import changes_of
 from disclosures.models import DisclosureRequest, LetterKind, OutcomeKind, Requester
@@ -104,6 +106,16 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
         assert "取消済" in auditor.get(reverse("recorded_changes", args=[f"disclosures.{register}", pk])).text
     with refused(DomainError, "取り消しました"):
         strike_out_request(case, **WHY, **BY)
+
+
+def test_an_act_whose_letter_has_not_left_does_not_keep_a_second_entry(office):
+    case = received()
+    extend_request(case, extended_on=ON, extension_reason="確認のため", lock=case.lock, sends_later=True, **BY)
+    ask_request_correction(case, text="年度の記載", asked_on=ON, due_on=None, sends_later=True, **BY)
+    third = {"document": None, "name": "見本　次郎", "address": "", "due_on": date(2030, 1, 1)}
+    ask_third_party(case, **third, asked_on=ON, sends_later=True, **BY)
+    strike_out_request(case, **WHY, **BY)
+    assert not DisclosureRequest.objects.filter(pk=case.pk).exists()
 
 
 def test_a_request_stays_once_something_has_left_for_it(office):

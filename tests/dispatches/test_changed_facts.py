@@ -21,13 +21,15 @@ from dispatches import kinds
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
+from dispatches.services.approvals import Standing, approve_dispatch, lapse_if_changed, submit_paper
 from dispatches.services.issues import Particulars
 from history.facts import REFRESH, FactsChanged
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from incidents.models import StatementKind
 from incidents.statements.services import issue_statement
 from organization.models import Role, Succession
+from records.proposals.services.steps import withdraw_proposal
 from reports.models import AnnualReport
 from reports.services.annual import issue_annual_report
 from tests.audits import test_audit_papers as audit_papers
@@ -48,6 +50,7 @@ from tests.public.test_minutes import settled
 from tests.records.factories import proposal_in
 from tests.reports.factories import table_issued
 from tests.wards import shared
+from tests.web.test_page_versions import version_in
 from tests.writes import refused
 from web.page_versions import FIELD
 
@@ -260,6 +263,34 @@ def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):
     correction = correct_dispatch(Dispatch.objects.get(pk=row.dispatch_key), **BY)
     with refused(FactsChanged, "結果概要"):
         audit_papers.issued(correction, issued_on=TODAY, on=TODAY)
+
+
+def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_the_lapse(desk):
+    meeting, proposal, clerk = convocation().row, proposal_in("accepted", linked_on="R29.4.1"), browser(desk.clerk)
+    item = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
+    secretary = person(Role.SECRETARIAT, desk.department)
+    dispatch = approve_dispatch(
+        submit_paper("convocation", meeting, on=TODAY, actor=secretary), on=TODAY, actor=desk.head
+    )
+    packet = reverse("distribute_papers", args=[meeting.pk])
+    end_transaction()
+    old_page = version_in(browser(secretary).get(reverse("meeting_papers", args=[meeting.pk])), packet)
+    withdraw_proposal(proposal, reason="取りやめのため", actor=desk.clerk)
+    with refused(FactsChanged, "の案件"):
+        convene_meeting(meeting, actor=SYSTEM)
+    with pytest.raises(NotDistributable, match=REFRESH):
+        require_distributable(meeting)
+    lapse_if_changed(dispatch)
+    tasks = [row.task for row in inbox_of(secretary, TODAY).own.rows if row.task.url == meeting.get_absolute_url()]
+    assert [(one.verb, "決裁は無効" in one.detail) for one in tasks] == [
+        ("書類を見直す", True),
+        ("会議を準備する", False),
+    ]
+    assert clerk.post(reverse("refresh_dispatch", args=[dispatch.pk])).status_code == 303
+    item.refresh_from_db()
+    assert item.is_removed
+    end_transaction()
+    assert browser(secretary).post(packet, old_page).status_code == 409
 
 
 def test_an_agenda_follows_its_proposals_and_the_organization(desk):

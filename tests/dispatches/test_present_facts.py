@@ -2,8 +2,11 @@
 
 import json
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
@@ -27,11 +30,13 @@ from history.errors import DomainError
 from history.facts import Fact, FactsChanged, changes, snapshot
 from history.writing import SYSTEM
 from notices.models import Notice
+from records.models import Partner
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.ending import end_transaction
 from tests.incidents.pages import boxes
 from tests.printing.papers import fold, text_of
 from tests.wards import shared
@@ -91,7 +96,7 @@ def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_addre
         assert clerk.get(url(route, old))["Location"] == old.get_absolute_url()
     assert lapses(desk.head) == 0
     assert clerk.post(url("issue_letter", old), form).status_code == 422
-    assert (old.stage, lapses(desk.head), lapses(desk.clerk)) == ("draft", 1, 1)
+    assert (old.stage, lapses(desk.head), lapses(desk.clerk)) == ("lapsed", 1, 1)
     assert clerk.post(url("redraft_letter", old)).status_code == 303
     new = old.case.letters.get(status="draft")
     assert (words_of(new)["to_address"], text(new, "purpose"), new.number) == (NEW, "健康相談のため", old.number)
@@ -135,6 +140,9 @@ def test_a_rewritten_section_keeps_its_words_and_takes_the_new_fact(desk):
     letter = edited(letter, reason=f"{text(letter, 'reason')}ご了承ください。")
     extend_request(case, extension_days=10, lock=case.lock, **given | {"extension_reason": "大量のため。"})
     assert text(redraft_letter(letter, actor=SYSTEM), "reason") == "大量のため。ご了承ください。"
+    edited(letter := case.letters.get(status="draft"), reason="担当者が不在であったことによる。")
+    with refused(Incomplete, "理由"):
+        issue(letter)
 
 
 def test_a_draft_of_an_earlier_release_is_stale_only_where_it_proves_it(desk):
@@ -170,11 +178,81 @@ def test_a_lapsed_approval_says_so_at_once_and_stays_on_the_home(desk):
     page = clerk.get(letter.get_absolute_url()).text
     assert ("決裁無効" in page, "決裁済" in page) == (True, False)
     case = DisclosureRequest.objects.get(pk=letter.case_id)
-    case.status = "decided"
     assert "決裁は無効です" in "".join(step.note for step in steps_of(case, {"issue_letter"}, TODAY))
     lapse_changed(timezone.now())
     (task,) = groups(desk.clerk)["papers_to_send"].rows
     assert (task.state[1], task.url) == ("決裁無効", letter.get_absolute_url())
+
+
+def test_an_open_requests_step_says_that_its_approval_has_lapsed(desk):
+    letter = edited(drafted(on_the_way(LetterKind.EXTENSION, TODAY - 22 * DAY), LetterKind.EXTENSION))
+    approved(letter, desk)
+    moved(letter.case)
+    for _ in ("before the lapse is stored", "and after"):
+        notes = [
+            one.note for one in steps_of(DisclosureRequest.objects.get(pk=letter.case_id), {"issue_letter"}, TODAY)
+        ]
+        assert "決裁は無効です" in "".join(notes)
+        lapse_changed(timezone.now())
+
+
+def test_the_request_that_changes_a_fact_ends_the_approval_on_the_home_and_in_the_register(desk):
+    approved(desk.letter, desk)
+    clerk, page = browser(desk.clerk), reverse("edit_requester", args=[desk.letter.case_id])
+
+    def shown():
+        register = clerk.get(reverse("dispatch_list"), {"status": "waiting"}).text
+        return groups(desk.clerk)["papers_to_send"].rows[0].state[1], "決裁無効" in register, lapses(desk.head)
+
+    def change(**person):
+        case = DisclosureRequest.objects.get(pk=desk.letter.case_id)
+        return clerk.post(page, person_of(case) | person | {"lock": case.lock})
+
+    assert change(phone="00-0000-1111").status_code == 303
+    assert shown() == ("決裁済", False, 0)
+    assert change(address=NEW).status_code == 303
+    assert shown() == ("決裁無効", True, 1)
+
+
+def test_only_a_write_to_what_an_approved_paper_is_made_from_has_it_compared_again(desk):
+    approved(desk.letter, desk)
+    clerk, counts = browser(desk.clerk), []
+    for name in ("見本商事", "見本物産"):
+        end_transaction()
+        with CaptureQueriesContext(connection) as queries:
+            clerk.post(reverse("read_all_notices"))
+        counts.append(sum('"disclosures_' in one["sql"] for one in queries))
+        Partner(name=name, token=uuid4()).save_as(SYSTEM, action="create_partner")
+    assert counts[0] > counts[1] == 0
+
+
+@pytest.mark.parametrize("kind", [OutcomeKind.PARTIAL, OutcomeKind.REFUSED])
+def test_a_reason_is_changed_in_the_request_and_only_mended_in_the_letter(desk, kind):
+    choose(Mode.NONE)
+    letter, key = edited(drafted(decided(kind).case)), "withheld" if kind == OutcomeKind.PARTIAL else "reason"
+    said = text(letter, key)
+    for other in (f"{said}また、事務の遂行にも支障があるため。", f"{said[:-12]}別の事情による。"):
+        with rolled_back():
+            edited(letter, **{key: other})
+            with refused(Incomplete, "開示しない"):
+                issue(letter)
+    letter = edited(letter, **{key: f"{said}の"})
+    assert "誤記の訂正に限って" in "".join(warnings_of(letter, words_of(letter)))
+    assert issue(letter).stage == "sent"
+
+
+def test_a_few_characters_that_change_what_a_reason_says_are_no_slip(desk):
+    choose(Mode.NONE)
+    said = "保存期間の5年が満了し、令和3年に廃棄したので、保有していないため。"
+    letter = edited(drafted(steps.decided(received(), OutcomeKind.ABSENT, reason=said).case))
+    for old, new in [("いない", "いる"), ("5年", "3年"), ("廃棄", "移管"), ("満了", "未了")]:
+        with rolled_back(new):
+            edited(letter, reason=said.replace(old, new))
+            with refused(Incomplete, "保有していない理由"):
+                issue(letter)
+    first = issue(edited(letter, reason=said.replace("廃棄", "破棄")))
+    correction = correct_dispatch(dispatch_of(first), on=first.paper_day, actor=desk.clerk)
+    assert issue(edited(correction, number="6総第2号", reason=said.replace("期間", "年限"))).stage == "sent"
 
 
 def test_a_letter_of_a_withdrawn_request_is_not_offered_for_issue(desk):

@@ -15,6 +15,7 @@ from disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
 from disposal.services.deciding import InUseAgain, ListChanged, decide_disposal, seal_of
 from disposal.services.drawing_up import draw_up_disposal, refresh_disposal
 from disposal.services.extending import AlreadyDecided, extend_retention
+from disposal.sheets import values as sheet_values
 from files.errors import Discarded
 from files.forms import Upload
 from files.models import StoredFile
@@ -24,7 +25,8 @@ from history import verifying
 from history.bulk import create_all_as
 from history.casekeys import CaseKeyErased
 from history.writing import SYSTEM
-from organization.models import Role
+from organization.models import Role, User
+from organization.paper_approvals import PaperApproval, PaperApprovalMissing
 from organization.rules import NotPermitted
 from records.models import Attachment
 from records.papers.services.paper_parts import edit_attachment
@@ -36,6 +38,7 @@ from tests.audits.factories import settled
 from tests.disclosures.standing import again, closed, row_of
 from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory, person
+from tests.organization.one_officer import choose_one_officer
 from tests.printing.papers import fold, text_of
 from tests.records.factories import carry_on, change_of, draft, section, the_record, token
 from tests.records.paper_factories import TEXTS, paper_draft
@@ -115,6 +118,15 @@ class TestWithAFileThatRanOut:
         assert draw_up_disposal(on=ON, actor=clerk) == disposal
         number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
         assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == dict.fromkeys([due.pk, unfilled.pk], "due")
+
+    def test_the_only_officer_decides_with_a_decision_on_paper_which_the_record_names(self, ward):
+        choose_one_officer()
+        officer = User.objects.get(pk=ward[0].pk)
+        disposal = draw_up_disposal(on=ON, actor=officer)
+        with refused(PaperApprovalMissing):
+            decide(disposal, officer)
+        officer.paper_approval = PaperApproval(ON, "総務課長")
+        assert sheet_values(decide(disposal, officer))["by"].startswith("令和13年5月1日 総務課長決裁")
 
     def test_nothing_is_destroyed_while_one_document_is_in_use_again(self, ward):
         clerk, head, _, _ = ward

@@ -142,6 +142,7 @@ def test_the_name_is_typed_everywhere_and_found_nowhere_afterwards(client, offic
     assert naming(exported(tmp_path / "after.zip", "--open-sealed")) == []
     assert naming(backed_up(tmp_path)) == []
     assert list(verifying.verify()) == []
+    assert "訴訟のため" not in whole_database()
     assert [row.name for row in SavedList.objects.all()] == ["残る条件"]
     assert [row.typed for row in FormBuffer.objects.all()] == ["別の文"]
     assert "保存した条件　2件" in case.erasure.items

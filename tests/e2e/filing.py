@@ -2,12 +2,12 @@
 
 import re
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from organization.demo import DEMO_PASSWORD
 from tests.councils.factories import internal_meeting
 from tests.printing.papers import fold, source, text_of
-from web.menu import PAGES
+from web.menu import MENU, PAGES
 
 COLLECTION_TITLE = "特別区民税・都民税、軽自動車税および国民健康保険料に関する業務に係る電子計算組織の結合について"
 COLLECTION_SHEETS = {  # business: name of its sheet's text in tests/sources
@@ -52,7 +52,7 @@ def sign_in(page: Page, username: str) -> None:
     page.get_by_label("利用者名").fill(username)
     page.get_by_label("パスワード").fill(DEMO_PASSWORD)
     page.get_by_role("button", name="ログイン").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("ホーム")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("要対応")
 
 
 def sign_out(page: Page) -> None:
@@ -62,16 +62,18 @@ def sign_out(page: Page) -> None:
 
 
 def open_from_the_menu(page: Page, label: str) -> None:
-    """To the entry of that name, or through its entry to the tab; either then says that it is the present one."""
+    """Through its entry to the page of that name, which then says that it is the present one."""
     menu = page.get_by_role("navigation", name="主なメニュー")
-    line = menu.get_by_role("link", name=label, exact=True)
-    if not line.count():
-        action = next(action for action, one in PAGES.items() if one.label == label)
-        with page.expect_event("domcontentloaded"):
-            menu.locator(f"[data-pages~={action}]").click()
-        line = page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=label, exact=True)
+    action = next(action for action, one in PAGES.items() if one.label == label)
+    entry = next(entry for entry in MENU if action in entry.pages + entry.others)
     with page.expect_event("domcontentloaded"):
-        line.click()
+        menu.locator(f"a.entry[title^='{entry.label}']").click()
+    line = menu.locator(".pages").get_by_text(PAGES[action].short or label, exact=True)
+    if not line.get_attribute("aria-current"):
+        if not line.is_visible():
+            menu.get_by_text("その他の一覧").click()
+        with page.expect_event("domcontentloaded"):
+            line.click()
     expect(line).to_have_attribute("aria-current", "page")
 
 
@@ -124,9 +126,16 @@ def file_collection(page: Page, **changes: str) -> None:
     expect(heading(page)).to_have_text(COLLECTION_TITLE)
 
 
+def task_row(page: Page, text: str) -> Locator:
+    """The rows of the home's list with this text."""
+    return page.get_by_role("region", name="要対応").get_by_role("listitem").filter(has_text=text)
+
+
 def open_waiting(page: Page, title: str) -> None:
     """From the first page to a file that waits there."""
     page.goto("/")
+    if not task_row(page, title).count():
+        page.get_by_text("他の課などの対応待ち").click()
     page.get_by_role("main").get_by_role("link", name=title).first.click()
     expect(heading(page)).to_have_text(title)
 

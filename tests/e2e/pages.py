@@ -113,12 +113,13 @@ EXCUSED = {
     "end_sessions": "answers a POST and leads to the settings of signing in",
     "occurrence_echo": "a fragment beside the date of an incident",
     "date_echo": "a fragment beside a field; the pages with dates are opened with theirs",
-    "trail_state": "a fragment of the auditor's first page, which is opened with it",
+    "trail_state": "redirects to the page of its subject",
     "menu_counts": "data for a script; what it makes of them: test_menu",
     "form_buffer": "data for a script; what it makes of them: test_buffers",
-    "year_so_far": "a fragment of the office's first page, which is opened with it",
-    "next_meeting": "a fragment of the first pages of office and secretariat, which are opened with it",
-    "stopped_parts": "a fragment of the administrator's first page, which is opened with it",
+    "year_so_far": "redirects to the page of its subject",
+    "next_meeting": "redirects to the page of its subject",
+    "stopped_parts": "redirects to the page of its subject",
+    "resume_proposal": "redirects to the first page that has an open question",
     "autosave_record": "a fragment: the sheet of the editor",
     "discard_buffer": "answers a POST and leads back to the editor",
     "remove_record": "answers a POST and leads to the file",
@@ -222,6 +223,7 @@ EXCUSED = {
     "remove_saved_list": "answers a POST and leads to the list",
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
     "advance_request": "answers a POST; its form stands on the desk: tests/disclosures/test_desk.py",
+    "answer_first_questions": "answers a POST; its form is that of a new municipality: test_small_town.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",
     "edit_complainant": "as edit_requester: tests/complaints/test_complaints.py",
     "identify_person": "answers a POST with the page of the referral: tests/disclosures/test_identify_person.py",
@@ -252,6 +254,7 @@ EXCUSED = {
     "approve_self_check": "answers a POST and leads to the self-check",
     "confirm_remedy": "answers a POST and leads to the answer",
     "blank_request_form": "a PDF",
+    "print_blank_form": "a PDF",
     "remove_auditor": "answers a POST and leads to the audit",
     "settle_audit": "answers a POST and leads to the audit",
     "confirm_improvement": "answers a POST and leads to the finding",
@@ -288,8 +291,9 @@ def frame():
         Page("home", "kokai-tanto"),
         Page("home", "kansa"),
         Page("search", "kansa"),
+        Page("search", "kokai-tanto", query="?q=記録票"),
         Page("search", "shuno-tanto", query="?q=業務 課"),
-        Page("search", "shuno-tanto", query="?q=該当なし"),
+        Page("search", "shuno-tanto", query="?q=該当しないことば"),
         Page("password_change", "shuno-tanto"),
         Page("password_change_done", "shuno-tanto"),
         *[Page(name, "kokai-tanto") for name in lists],
@@ -444,6 +448,7 @@ def drafts():
         *[Page(name, "shuno-tanto", [draft.proposal_id]) for name in of_the_file],
         Page("submit_proposal", "shuno-kacho", [draft.proposal_id]),
         Page("edit_record", "shuno-tanto", [LINKAGE, draft.pk]),
+        *[Page("answer_questions", "shuno-tanto", [LINKAGE, draft.pk, slug]) for slug in ("items", "connection")],
         Page("attach_clauses", "shuno-tanto", [LINKAGE, draft.pk]),
         Page("edit_record", "shien-tanto", [OUT_OF_PURPOSE, use_draft().pk]),
         *[Page("edit_record", "shuno-tanto", [kind, sheet_draft(kind).pk]) for kind in (OUTSOURCING, PROVISION)],
@@ -675,7 +680,7 @@ def notices():
 
 def masters():
     """The index, and all pages of the masters whose forms differ in kind; tests/administration opens every master."""
-    found = [Page("master_list", "kanri"), Page("closed_day_list", "kanri")]
+    found = [Page("master_list", "kanri"), Page("closed_day_list", "kanri"), Page("choose_modules", "kanri")]
     for code in ("municipality", "users", "assignments", "term-policies", "publication-policies"):
         master = all_masters()[code]
         of_a_row = ["view_master", "edit_master", *(["end_master"] if master.is_endable else [])]

@@ -142,7 +142,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名")
     office.press()
     page.goto(address)
-    letters_until("終了")  # the execution of today counts as that of the new decision too
+    letters_until("裁決に基づく開示の実施")
     assert "裁決" in office.texts[-1]
     assert "相談員の氏名" in office.texts[-1]
     page.goto(reverse("dispatch_list"))

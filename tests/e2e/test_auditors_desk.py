@@ -11,7 +11,7 @@ from audits.trail.indexing import told
 from history.links import Link
 from records.models import LinkageVersion
 from tests.e2e.drafts import person
-from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out
+from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out, task_row
 from tests.e2e.test_mutual_audit import plan
 
 pytestmark = pytest.mark.main_flow
@@ -32,6 +32,7 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     page = ward.window()
     sign_in(page, "kansa")
     page.get_by_role("main").get_by_role("link", name="変更履歴", exact=True).first.click()
+    page.get_by_text("検索条件", exact=True).click()
     field(page, "キーワード（対象・変更内容）").fill("直した目的")
     field(page, "台帳").select_option("記録票")
     field(page, "理由・取込みのファイル").fill("誤記")
@@ -48,5 +49,5 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     open_from_the_menu(page, "履歴の検証")
     plan(page)
     open_from_the_menu(page, "ホーム")
-    expect(page.get_by_role("region", name="進行中・予定")).to_contain_text("区民部 収納課")
+    expect(task_row(page, "監査を実施する").last).to_contain_text("区民部 収納課")
     sign_out(page)

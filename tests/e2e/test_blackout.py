@@ -105,7 +105,6 @@ def test_by_keyboard_alone_from_the_upload_to_the_handed_out_copy(ward, monkeypa
     head = ward.window("kokai-kacho")
     head.goto("/")
     head.get_by_role("link", name=f"{document}の写し").first.click()
-    ward.picture(head, "office-copy")
     head.get_by_label("1ページの表示倍率").focus()
     head.keyboard.press("End")
     for name in ("Tab", "ArrowRight", "ArrowDown"):

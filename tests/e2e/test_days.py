@@ -25,7 +25,6 @@ from tests.e2e.filing import (
     accept_for_the_council,
     create_proposal,
     field,
-    heading,
     open_from_the_menu,
     open_waiting,
     save,
@@ -33,6 +32,7 @@ from tests.e2e.filing import (
     sign_out,
     state,
     take_step,
+    task_row,
 )
 
 REASON = "電算結合の目的の「及び」は「および」と書いてください。"
@@ -59,7 +59,7 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
     take_step(page, "承認依頼")
 
     open_from_the_menu(page, "ホーム")
-    page.get_by_role("row", name="期間が満了する記録票").get_by_role("link", name=re.compile("^回答")).click()
+    task_row(page, "事業の継続を回答する").get_by_role("link", name=re.compile("^回答")).click()
     with page.expect_navigation():
         page.get_by_role("button", name="終了する").click()
     incident.report(page, "2名分")
@@ -77,7 +77,7 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     steps.request_approval(proposal, actor=person("shuno-tanto"))
     page = ward.window()
     sign_in(page, "shuno-kacho")
-    waiting = page.get_by_role("row", name=COLLECTION_TITLE).filter(has_text="承認待ちの案件")
+    waiting = task_row(page, COLLECTION_TITLE).filter(has_text="案件を承認する")
     expect(waiting.get_by_role("link").last).to_have_accessible_name(f"確認 ：{COLLECTION_TITLE}")
 
     open_waiting(page, COLLECTION_TITLE)
@@ -91,7 +91,6 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     open_from_the_menu(page, "ホーム")
     waiting.get_by_role("link").last.click()
     expect(page.get_by_role("link", name="差戻し")).to_be_visible()
-    ward.picture(page, "head-approve")
     page.get_by_role("button", name="承認").click()
     expect(state(page)).to_have_text("提出済")
     open_from_the_menu(page, "期限カレンダー")
@@ -114,17 +113,15 @@ def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calend
     request.refer(page)
     open_from_the_menu(page, "ホーム")
     expect(page.get_by_role("region", name="要対応")).to_contain_text(incident.TITLE)
-    expect(page.get_by_role("region", name="処理中の開示等請求")).to_contain_text(title)
-    expect(page.get_by_role("region", name="次回の審議会")).to_contain_text("1件のうち 0件")
+    expect(page.get_by_role("link", name=title)).to_have_count(0)  # the department has it
+    page.get_by_text("他の課などの対応待ち").click()
+    expect(page.get_by_role("link", name=title)).to_be_visible()
 
     open_waiting(page, COLLECTION_TITLE)
     accept_for_the_council(page)
     expect(state(page)).to_have_text("受理")
 
     open_from_the_menu(page, "期限カレンダー")
-    open_from_the_menu(page, "ホーム")
-    page.get_by_role("region", name="の動き").get_by_role("link", name="開示等請求").click()
-    expect(heading(page)).to_contain_text("開示等請求")
     open_from_the_menu(page, "運用状況")
     sign_out(page)
 
@@ -141,5 +138,5 @@ def test_the_systems_department_reads_a_submitted_sheet_and_looks_at_flows_and_s
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(FILLED["purpose"])
     open_from_the_menu(page, "情報の流れ")
     open_from_the_menu(page, "稼働状況")
-    expect(page.locator(".nav [aria-current]")).to_be_in_viewport()
+    expect(page.locator(".nav [aria-current=page]")).to_be_in_viewport()
     sign_out(page)

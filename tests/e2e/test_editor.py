@@ -39,13 +39,14 @@ def editor(ward, draft):
     return page
 
 
-def test_the_sheet_follows_the_typing(editor):
+def test_the_sheet_follows_the_typing(ward, editor):
     field(editor, "電算結合の目的").press_sequentially("預金調査")
     field(editor, "結合年月日").press_sequentially("R4.6")
     unfolded(field(editor, "業務登録番号")).press_sequentially("０７０１－０１")
     expect(box(editor, "purpose")).to_have_text("預金調査")
     expect(box(editor, "linked_on")).to_contain_text("令和4年6月")
     expect(editor.locator('.sheet [data-field="activity_number"]')).to_have_text([*"0701", "", *"01", ""])
+    ward.picture(editor, "record-editor")
 
 
 def test_what_is_typed_before_the_scripts_have_come_is_shown_and_kept_too(ward, draft):

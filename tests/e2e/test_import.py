@@ -12,6 +12,7 @@ from tests.exchange.conftest import HEADER, table
 def upload(page, content, name="業務登録.csv"):
     """From the menu to what the file would do."""
     page.goto("/imports/")
+    page.get_by_text("ファイルを取り込む", exact=True).click()
     page.get_by_role("link", name="業務登録", exact=True).last.click()
     page.get_by_label("取り込むファイル").set_input_files({"name": name, "mimeType": "text/csv", "buffer": content})
     page.get_by_role("button", name="内容を確認").click()

@@ -16,7 +16,6 @@ def upload(page, code, *sheets, **layout):
     file = {"name": "一覧.xlsx", "mimeType": "application/octet-stream", "buffer": book(*sheets, **layout)[1]}
     page.get_by_label("取り込むファイル").set_input_files(file)
     page.get_by_role("button", name="内容を確認").click()
-    page.get_by_role("link", name="4 内容の確認").click()
 
 
 def operate(page, name):

@@ -14,7 +14,7 @@ from tests.disclosures.factories import SUBJECT, received, reference
 from tests.disclosures.steps import answered, asked, name_withheld
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
-from tests.e2e.filing import downloaded, field, heading
+from tests.e2e.filing import downloaded, field, heading, task_row
 from tests.e2e.leading import Walk, follow
 from tests.e2e.test_request_case import PERSON, TITLE, WITHHELD
 from tests.printing.papers import fold, text_of
@@ -49,7 +49,7 @@ def test_an_ordinary_disclosure_takes_sixteen_pages_and_its_letter_one_typed_fie
     def visit(walk, button):
         """From the home, by the button of the request's task."""
         walk.page.goto("/")
-        follow(walk.page.get_by_role("row").filter(has_text=number).get_by_role("link", name=button).last)
+        follow(task_row(walk.page, number).get_by_role("link", name=button).last)
 
     walks = clerk, holder, head = [
         Walk(ward.window(name), start)

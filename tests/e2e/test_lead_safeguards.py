@@ -21,7 +21,7 @@ def test_the_year_takes_a_department_and_its_head_eight_pages(ward, tmp_path):
     work(person("shuno-tanto").assignments.get().department, name="地方税の収納に関する事務")
     desk = ward.window("kokai-tanto")
     office = Walk(desk)
-    desk.get_by_role("link", name="評価・監査").click()
+    desk.get_by_role("link", name="点検・報告").click()
     office.next(f"{fiscal_year.label(year)}を開始")
     for duty in ("事務取扱担当者の指定を管理する", "研修の受講を管理する", "自己点検を行う"):
         desk.get_by_label(duty).check()
@@ -47,8 +47,10 @@ def test_the_year_takes_a_department_and_its_head_eight_pages(ward, tmp_path):
         f"ユーザーID,状態,修了日\n100,修了,{today}\n101,修了,{today}\n", "cp932"
     )
     desk.get_by_label("受講者の一覧").set_input_files(listed)
-    office.next("取込み")
-    expect(desk.get_by_text("2件を登録しました。")).to_be_visible()
+    office.next("内容を確認")
+    office.next("この内容で取り込む（新規2件、変更0件）")
+    expect(desk.get_by_text("新規2件").first).to_be_visible()
+    desk.get_by_role("link", name="受講記録の一覧へ").click()
 
     clerk.next("自己点検に回答")
     page.get_by_role("radio", name="否").first.check()

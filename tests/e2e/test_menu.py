@@ -1,4 +1,4 @@
-"""The menu in the browser: it fits the window, and the counts that a page fetches move nothing."""
+"""The menu and the head of a list in the browser: both leave the window to the rows."""
 
 import pytest
 from playwright.sync_api import expect
@@ -6,23 +6,23 @@ from playwright.sync_api import expect
 from tests.e2e.drafts import FILLED, collection_draft, send_to_the_office
 from tests.e2e.filing import open_from_the_menu
 
-PLACES = "links => links.map((link) => JSON.stringify(link.getBoundingClientRect()))"
-TITLES = "links => links.map((link) => link.title)"
+LISTS = ("案件", "業務登録", "個人情報ファイル", "外部委託", "電算結合", "相手方", "会議", "委員")
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("username", ["kokai-tanto", "shuno-tanto"])
-def test_every_page_has_the_counts_of_the_home_page(ward, username):
+def test_a_list_begins_in_the_top_quarter_and_has_the_count_of_the_home_page(ward, username):
     collection_draft()
     send_to_the_office(collection_draft(**FILLED))
     page = ward.window(username)
     page.goto("/")
-    menu, links = page.locator("#menu"), page.locator("a[data-pages]")
-    assert menu.evaluate("menu => menu.scrollHeight <= menu.clientHeight")
-    at_home = menu.locator("a").evaluate_all(TITLES)
-    open_from_the_menu(page, "電算結合")
-    expect(menu.locator("[data-pages=proposal_list] .n")).not_to_be_empty()
-    assert menu.locator("a").evaluate_all(TITLES) == at_home
-    with_counts = links.evaluate_all(PLACES)
-    links.locator(".n").evaluate_all("counts => counts.forEach((count) => { count.textContent = '' })")
-    assert links.evaluate_all(PLACES) == with_counts
+    menu = page.locator("#menu")
+    at_home = menu.locator(".n").inner_text()
+    assert int(at_home)
+    page.context.clear_cookies(name="menu_counts")
+    page.goto("/proposals/")
+    expect(menu.locator(".n")).to_have_text(at_home)
+    for label in LISTS if username == "kokai-tanto" else LISTS[:2]:
+        open_from_the_menu(page, label)
+        assert menu.evaluate("menu => menu.scrollHeight <= menu.clientHeight"), label
+        assert page.locator(".results tbody tr, .results .empty").first.bounding_box()["y"] <= 768 / 4, label

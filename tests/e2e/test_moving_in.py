@@ -6,6 +6,7 @@ from io import BytesIO, StringIO
 import pytest
 from django.core.management import call_command
 from django.db import connections
+from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 from playwright.sync_api import expect
@@ -87,8 +88,8 @@ def test_an_empty_city_moves_in_and_no_page_or_paper_speaks_of_a_ward(city):
     read_the_public_pages(city)
     for page in (admin, office):
         page.goto("/")
-        for entry in page.locator("#menu a").evaluate_all("links => links.map((link) => link.pathname)"):
-            open_each(page, page.get_by_role("navigation", name="関連する一覧"), at=entry)
+        for entry in page.locator("#menu .entry").evaluate_all("links => links.map((link) => link.pathname)"):
+            open_each(page, page.locator("#menu .pages"), at=entry)
 
     assert len({place for place, _text in city.texts}) > 100
     assert sorted({(words, place) for place, text in city.texts for words in FOREIGN.findall(text)}) == []
@@ -131,10 +132,19 @@ def first_sign_in(city, username, issued):
     return page
 
 
-def first_step(page, link):
-    """Through はじめての設定."""
+def confirm_setting(page, title):
+    """Of those that 初期設定 lists as 未確認."""
     page.goto("/first-steps/")
-    press(page, "link", link)
+    with page.expect_navigation():
+        page.get_by_role("link", name=title).click()
+
+
+def open_master(page, code):
+    page.goto(f"{reverse('create_master', args=[code])}?next=/first-steps/")
+
+
+def open_import(page, code):
+    page.goto(reverse("import_register", args=[code]))
 
 
 def save_reference(page, texts):
@@ -158,17 +168,24 @@ def confirm(page, new):
 
 def set_up(city, page):
     """The administrator's steps; gives back the issued passwords by user name."""
-    first_step(page, "自治体を登録")
-    facts = {"所在地": ADDRESS, "電話番号": "011-000-0000", "個人情報保護の担当課": "行政情報課"}
-    save_reference(page, facts | {"業務登録番号の形式": "999", "理由": "移行"})
-    first_step(page, "組織を取り込む")
+    open_import(page, "departments")
     upload(page, city_files.chart())
     confirm(page, 11)
-    first_step(page, "利用者を取り込む")
+    page.goto("/first-steps/")
+    page.get_by_label("担当する課の名称は何ですか").fill("行政情報課")
+    duties = ("委託・結合等の記録票", "特定個人情報保護評価", "自己点検・研修", "監査")
+    for answer in ("市", "5人以上", "紙や文書管理システム", *duties, "ある（会議もここで管理）"):
+        page.get_by_label(answer, exact=True).check()
+    expect(page.locator("#outlook")).to_contain_text("メニュー（7項目）")
+    press(page, "button", "この内容で開始")
+    open_master(page, "municipality")
+    save_reference(page, {"所在地": ADDRESS, "電話番号": "011-000-0000", "業務登録番号の形式": "999", "理由": "移行"})
+    open_import(page, "users")
     upload(page, city_files.staff())
     confirm(page, 4)
 
-    first_step(page, "初期パスワードを発行")
+    page.goto("/first-steps/")
+    press(page, "link", "初期パスワードを発行")
     field(page, "理由").fill("移行")
     press(page, "button", "発行")
     work(city)
@@ -176,48 +193,44 @@ def set_up(city, page):
         page.get_by_role("link", name="結果を開く").click()
     issued = load_workbook(BytesIO(download.value.path().read_bytes())).active.iter_rows(min_row=2, values_only=True)
 
-    first_step(page, "標準の区分を登録")
-    press(page, "button", "登録")
-    first_step(page, "審議会を登録")
+    confirm_setting(page, "審議会の定め")
     fill(page, {"名称": "札幌市個人情報保護審議会（見本）", "略称": "審議会", "事務局": "行政情報課"})
     for label, choice in {"会議の回の数え方": "年度ごと", "諮問番号の数え方": "通し", "定足数": "委員の過半数"}.items():
         field(page, label).select_option(choice)
     press(page, "button", "登録")
-    for _kind in ("開示", "訂正", "利用停止"):
-        first_step(page, "期限の方針を登録")
-        save_reference(page, {})
-    first_step(page, "公表の基準を登録")
+    confirm_setting(page, "事故の公表の基準")
     save_reference(page, {"根拠": "公表基準（見本）"})
-    first_step(page, "公表の方針を登録")
+    confirm_setting(page, "業務登録の公表の範囲")
     for box in page.locator("[name=activity_fields]").all():
         box.check()
     save_reference(page, {"根拠": "施行条例（見本）"})
-    first_step(page, "決裁の方法を選択")
+    open_master(page, "approval-policy")
     page.locator("[name=mode]").select_option("none")
-    save_reference(page, {})
-    first_step(page, "実施機関の長を登録")
+    save_reference(page, {"理由": "移行"})
+    open_master(page, "organ-heads")
     page.get_by_label("実施機関").first.select_option("市長")
     save_reference(page, {"職名": "市長", "氏名": "見本 太郎"})
     return {username: password for _department, _name, username, password in issued}
 
 
 def bring_in_the_registers(city, page):
-    first_step(page, "業務登録を取り込む")
+    open_import(page, "registry")
     upload(page, city_files.businesses())
-    page.get_by_label("登録年月日（全行に設定）").fill("R5.4.1")
-    press(page, "button", "保存して次へ")
-    page.get_by_label("「保育運営課」の読替え先").fill("保育課")
-    press(page, "button", "保存して内容の確認へ")
+    page.get_by_label("登録年月日に設定する値").fill("R5.4.1")
+    press(page, "button", "全行に設定")
+    choice = page.get_by_label(re.compile("^「保育運営課」の"))
+    choice.select_option(choice.get_by_role("option", name="保育課").inner_text())
+    press(page, "button", "確定")
     confirm(page, 4)
     press(page, "link", "業務登録の一覧へ")
     expect(page.get_by_role("row").filter(has_text="保育課")).to_have_count(2)
     press(page, "link", city_files.TAX)
     assert city_files.TAX in city.paper(page, "PDF出力")
 
-    first_step(page, "個人情報ファイルを取り込む")
+    open_import(page, "files")
     upload(page, city_files.single_forms())
-    page.get_by_label("登録年月日（全行に設定）").fill("R5.4.1")
-    press(page, "button", "保存して次へ")
+    page.get_by_label("登録年月日に設定する値").fill("R5.4.1")
+    press(page, "button", "全行に設定")
     confirm(page, 2)
     press(page, "link", "個人情報ファイルの一覧へ")
     files = page.url
@@ -228,8 +241,9 @@ def bring_in_the_registers(city, page):
     press(page, "link", next(iter(city_files.FILES)))
     assert "札幌市長" in city.paper(page, "PDF出力")
 
-    first_step(page, "記録票を取り込む")
-    page.get_by_role("region", name="ファイルを取り込む").get_by_role("link", name="外部委託").click()
+    page.goto(reverse("import_list"))
+    page.get_by_text("ファイルを取り込む", exact=True).click()
+    page.locator(".menu-actions").get_by_role("link", name="外部委託").click()
     upload(page, city_files.outsourcings())
     confirm(page, 3)
     page.get_by_role("link", name="の一覧へ").click()
@@ -240,8 +254,6 @@ def bring_in_the_registers(city, page):
     press(page, "link", "名簿を取り込む")
     upload(page, city_files.members())
     confirm(page, 3)
-    page.goto("/first-steps/")
-    expect(page.get_by_text("12のうち12が完了")).to_be_visible()
 
 
 def carry_a_proposal(city, clerk, head, office):

@@ -46,7 +46,7 @@ def test_in_forced_colours_focus_place_changes_and_pictures_are_seen(ward):
         if found := office.evaluate(UNSEEN, PAINTED):
             unseen[address] = found
         expect(office.locator("svg.ic").first).to_have_css("forced-color-adjust", "auto")  # as the words beside it
-        place = office.get_by_role("navigation", name="主なメニュー").locator("[aria-current]")
+        place = office.get_by_role("navigation", name="主なメニュー").locator("[aria-current=page]")
         expect(place).to_have_css("outline-style", "solid")
         office.keyboard.press("Tab")
         expect(office.locator(":focus")).to_have_css("outline-width", "4px")

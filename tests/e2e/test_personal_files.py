@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from file_register.models import PersonalFile, PublicEntry
 from tests.e2e.access import axe_findings
-from tests.e2e.filing import field, heading
+from tests.e2e.filing import field, heading, task_row
 
 pytestmark = pytest.mark.sweep
 
@@ -59,7 +59,7 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     step(clerk, "情報公開課へ提出", "提出")
 
     office.goto("/")
-    waiting = office.get_by_role("row", name="審査待ちの個人情報ファイル")
+    waiting = task_row(office, "ファイルを審査する")
     waiting.get_by_role("link", name=NAME, exact=True).click()
     step(office, "登録", "登録", 効力発生日="R8.4.1")
     expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が不明")
@@ -75,8 +75,6 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     office.goto("/")
     duties = office.get_by_role("region", name="要対応")
     expect(duties).to_contain_text("遅滞なく記載を消除してください")
-    for fold in duties.locator("summary").all():
-        fold.click()
     duties.get_by_role("link", name=NAME, exact=True).click()
     step(office, "消除を記録", "消除を記録", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
     expect(office.get_by_role("region", name="公表")).to_contain_text("消除済")
@@ -93,6 +91,7 @@ def test_a_draft_is_withdrawn_and_leaves_nothing_in_the_list(ward, clerk):
     expect(clerk.get_by_role("main")).to_contain_text("登録されないまま取り下げられました")
     clerk.goto("/personal-files/?q=納税相談")
     expect(clerk.get_by_text("条件に該当する個人情報ファイルはありません")).to_be_visible()
+    clerk.get_by_role("group", name="絞込み").get_by_text("ほか").click()
     clerk.get_by_role("link", name=re.compile("^取下げ 1件")).click()
     expect(clerk.get_by_role("main").get_by_role("link", name=NAME)).to_be_visible()
     ward.settle()

@@ -1,6 +1,7 @@
-"""The homes with the samples of today, as docs/ shows them; the other pictures are taken in a flow (`ward.picture`)."""
+"""The homes and an approval with the samples of today, for docs/; the other pictures are taken in a flow."""
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.e2e.access import axe_findings
 from tests.wards import add_samples
@@ -20,3 +21,9 @@ def test_the_homes_of_the_demo_have_work_and_no_axe_finding(ward, settings, tmp_
         assert axe_findings(page) == []
         ward.picture(page, name)
     ward.picture(page, "public-home", at="/public/search/?q=住民税")
+
+    head = ward.window("shuno-kacho")
+    head.goto("/")
+    head.get_by_role("listitem").filter(has_text="案件を承認する").get_by_role("link").last.click()
+    expect(head.locator(".sheet").first).to_contain_text("第５号様式")
+    ward.picture(head, "head-approve")

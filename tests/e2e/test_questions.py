@@ -14,6 +14,7 @@ from records.contracts.inspections import next_inspections
 from records.models import OutsourcingVersion
 from records.sheets.kinds import OUTSOURCING
 from tests.e2e import access
+from tests.e2e.filing import open_from_the_menu
 from tests.e2e.leading import Walk, follow
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import reported
@@ -22,13 +23,11 @@ from tests.records.factories import migrated
 pytestmark = pytest.mark.sweep
 
 
-def ask(ward, entry, conditions, *, tab="", tally="", **window):
+def ask(ward, label, conditions, *, tally="", **window):
     """`conditions`: by column, the box to tick, or the field and what is typed into it."""
     walk = Walk(ward.window("kokai-tanto", **window))
     page = walk.page
-    follow(page.get_by_role("navigation", name="主なメニュー").get_by_role("link", name=entry, exact=True))
-    if tab:
-        follow(page.get_by_role("navigation", name="関連する一覧").get_by_role("link", name=tab, exact=True))
+    open_from_the_menu(page, label)
     page.get_by_role("link", name="条件を追加").click()
     for column, value in conditions.items():
         page.locator("#picker").get_by_text(column, exact=True).first.click()
@@ -60,11 +59,12 @@ def test_the_four_questions(ward):
 
     records = OutsourcingVersion.objects.as_of(today)
     never = [one for one in next_inspections(records.filter(sensitive_data="yes"), today) if one.last_on is None]
-    page = ask(ward, "記録票", {"要配慮個人情報": "あり", "実地検査": "未実施"}, tally="部")
+    page = ask(ward, "外部委託", {"要配慮個人情報": "あり", "実地検査": "未実施"}, tally="部")
     expect(page.locator(".tally footer")).to_contain_text(f"{len(never)}件")
     page.locator(".cond a").first.click()
     expect(page.locator("#picker [open] summary")).to_be_focused()
     assert access.findings_of_a_new_state(page, with_tree=True) == []
+    page.locator("summary", has_text="表示する項目").click()
     page.get_by_role("link", name="要配慮・実地検査等を表示").click()
     page.get_by_role("link", name="実地検査の期限").first.click()
     expect(page.locator("th[aria-sort=ascending]")).to_have_text("実地検査の期限")
@@ -83,5 +83,5 @@ def test_the_four_questions(ward):
     assert sorted(page.locator("tbody th").all_inner_texts()) == sorted(wanted)
 
     many = sorted(name for name, count in Counter(records.values_list("partner__name", flat=True)).items() if count > 5)
-    page = ask(ward, "記録票", {"外部委託の件数": ("以上", "6")}, tab="相手方")
+    page = ask(ward, "相手方", {"外部委託の件数": ("以上", "6")})
     assert sorted(page.locator("tbody th").all_inner_texts()) == many != []

@@ -104,7 +104,7 @@ def test_the_filters_of_the_list_go_along_with_the_button(department, clerk):
     businesses(department, 2)
     client = signed_in(clerk)
     page = client.get("/activities/", {"q": "業務1"}).content.decode()
-    action = re.search(r'<form class="ph selbar" id="batch" method="post" action="([^"]*)"', page)[1]
+    action = re.search(r'<form class="row selbar" id="batch" method="post" action="([^"]*)"', page)[1]
     assert bookmarks(client.post(action, {"all": "1"}).content) == ["0001-01 業務1"]
 
 

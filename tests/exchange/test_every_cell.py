@@ -7,6 +7,8 @@ from random import Random
 
 import pytest
 from django.core.management import call_command
+from openpyxl.cell.rich_text import CellRichText, TextBlock
+from openpyxl.cell.text import InlineFont
 
 from common.tables.shapes import column_letter
 from tests.exchange.test_reading import book
@@ -83,12 +85,44 @@ class Sheet:
             self.rows += [[]] * self.random.randint(0, 1)
 
 
-def holds(seed, path):
-    sheet, out = Sheet(seed), StringIO()
+def dry_run(sheet, path):
     path.write_bytes(book(sheet.rows, merges=sheet.merges)[1])
     with suppress(SystemExit):
-        call_command("import_register", "registry", str(path), "--dry-run", stdout=out)
-    answer = json.loads(out.getvalue())
+        call_command("import_register", "registry", str(path), "--dry-run", stdout=(out := StringIO()))
+    return json.loads(out.getvalue())
+
+
+def raised(text, words):
+    return CellRichText(text, TextBlock(InlineFont(vertAlign="superscript"), words))
+
+
+FAULTS = [
+    lambda text: f"{text[0]}\ufffd{text[2:]}",
+    lambda text: f"{text[0]}?{text[1:]}",
+    lambda text: text.translate(str.maketrans("見目", "\u2f92\u2f6c")),
+    lambda text: f"{text[0]}\u200b{text[1:]}",
+    lambda text: raised(text, "1"),
+    lambda text: raised(text, "概数"),
+    lambda text: "#REF!",
+]
+
+
+def holds_with_a_fault(seed, path):
+    """Where nothing else is in doubt: the same values as without the fault, or a question that holds its cell."""
+    sheet = Sheet(seed)
+    clean = dry_run(sheet, path)
+    headings = {line: name for entry in sheet.entries for name, text in entry.items() for line in (text, *text.split())}
+    cells = [(row, at) for row in sheet.rows for at, text in enumerate(row) if headings.get(text, MEMO) != MEMO]
+    row, at = sheet.random.choice(cells)
+    heading, row[at] = headings[row[at]], sheet.random.choice(FAULTS)(row[at])
+    answer = dry_run(sheet, path)
+    is_held = all(heading in [one["column"] for one in answer[key]] for key in ("questions", "errors"))
+    assert clean["wrong"] or is_held or (answer["read"], answer["wrong"]) == (clean["read"], 0), (seed, row[at])
+
+
+def holds(seed, path):
+    sheet = Sheet(seed)
+    answer = dry_run(sheet, path)
     assert all(question in answer["notes"] for question in answer["questions"]), seed
     asked = {question["column"] for question in answer["questions"]}
     read = {row["values"].get(NAME): row["values"] for row in answer["read"]}
@@ -111,3 +145,4 @@ def holds(seed, path):
 def test_each_cells_text_is_stored_left_out_by_name_or_asked_about(sections, tmp_path, seeds):
     for seed in seeds:
         holds(seed, tmp_path / "a.xlsx")
+        holds_with_a_fault(seed, tmp_path / "a.xlsx")

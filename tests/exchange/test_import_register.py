@@ -172,7 +172,7 @@ def test_a_file_that_is_no_table_is_refused_at_the_door(office, content, name, w
 @pytest.mark.parametrize(
     ("content", "words"),
     [
-        (table(("1309-14", "名称"), header=HEADER[:2]), "必要な列がありません：「所管課」、「登録年月日」"),
+        (table(("1309-14", "名称"), header=HEADER[:2]), "所管課</strong>：ファイルに列がありません"),
         (table(header=HEADER), "行がありません"),
         ("業務の名称,業務の名称\nあ,い".encode(), "「業務の名称」が2列あります"),
     ],

@@ -44,8 +44,9 @@ def test_the_pages_match_a_file_once_and_remember_it(section, sign_in):
             for name in names
         ]
         response = client.post(reverse("import_register", args=["registry"]), {"file": files})
-        assert response["Location"] == reverse("import_columns", args=[ImportRun.objects.latest("pk").pk])
-        return response["Location"]
+        pk = ImportRun.objects.latest("pk").pk
+        assert response["Location"] == reverse("view_import", args=[pk])
+        return reverse("import_columns", args=[pk])
 
     columns = upload("見本A", "見本B")
     form = client.get(columns).context["form"]

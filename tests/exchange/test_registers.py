@@ -66,7 +66,7 @@ def checked(code, table):
 
 
 def test_the_registers_are_known_by_their_codes():
-    assert sorted(registers.codes()) == sorted([*CODES, *OF_RECORDS])
+    assert sorted(registers.codes()) == sorted([*CODES, *OF_RECORDS, "attendance"])
 
 
 @pytest.mark.parametrize("code", CODES)

@@ -34,9 +34,10 @@ _rows, ward = shared(build)
 class Page:
     """The review of one file, as a browser without JavaScript uses it."""
 
-    def __init__(self, client, rows):
+    def __init__(self, client, rows=None):
         self.client = client
-        upload(client, book(rows)[1], "台帳.xlsx")
+        if rows:
+            upload(client, book(rows)[1], "台帳.xlsx")
         self.pk = ImportRun.objects.latest("pk").pk
         self.open(reverse("view_import", args=[self.pk]))
 
@@ -145,6 +146,68 @@ def test_a_layout_that_the_reader_does_not_know_is_remembered(review):
     assert (page.run.status, page.run.new) == (RunState.READY, 3)
     again = review(*rows("丁", "戊", "己", "庚", "辛"))
     assert (again.run.status, again.run.new) == (RunState.READY, 5)
+
+
+FORMS = {
+    "one heading": [["事務の名称", "見本講座の受付事務"], ["ねらい", "受講者を決める"], ["書き留める事柄", "氏名"]],
+    "long labels": [["事務の名称", "受付事務"], ["取り扱うねらい", "案内"], ["書き留める事柄", "氏名"]],
+    "two a row": [["事務の名称", "受付事務", "担当課", "収納課"], ["ねらい", "案内", "書き留める事柄", "氏名"]],
+}
+
+
+@pytest.mark.parametrize("name", FORMS)
+def test_a_form_with_few_known_headings_is_never_stored_as_a_list_unasked(dry_run, name):
+    given = ["--set", "所管課=収納課", "--set", f"登録年月日={DAY}"]
+    answer, code = dry_run(FORMS[name], *given)
+    assert (code, "表の形" in answer["questions"][0]["message"]) == (1, True)
+    answer, code = dry_run(FORMS[name], *given, "--apply", "form=")
+    assert (code, [row["values"]["業務の名称"] for row in answer["read"]]) == (0, [FORMS[name][0][1]])
+
+
+def test_a_list_whose_columns_bear_it_out_is_not_asked_about(dry_run):
+    rows = [["事務の名称", "覚え"], ["甲の事務", "控え"], ["乙の事務", "写し"]]
+    answer, code = dry_run(rows, "--set", "所管課=収納課", "--set", f"登録年月日={DAY}")
+    assert (code, [one["column"] for one in answer["questions"]]) == (0, ["覚え"])
+
+
+def test_the_shape_is_asked_first_and_the_answers_serve_the_next_file(review):
+    first, *rest = FORMS["one heading"]
+    page = review(first, *rest)
+    assert page.texts(f"{QUESTIONS}//button") == ["一覧（1行が1件）", "単票（1枚が1件）", "横の一覧（1列が1件）"]
+    page.press("単票", QUESTIONS)
+    assert page.texts("//h2[@id='h-questions']") == ["確認が必要 3件"]
+    page.press("まとめて除外", QUESTIONS)
+    page.press("全行に設定", QUESTIONS, choice="収納課")
+    assert page.press("全行に設定", QUESTIONS, choice="5.4.1") == 422
+    assert page.tree.xpath(f"{QUESTIONS}//input[@name='choice']/@value") == ["5.4.1"]
+    page.press("全行に設定", QUESTIONS, choice=DAY)
+    assert (page.run.status, page.run.new) == (RunState.READY, 1)
+    again = review([first[0], "別の事務"], *rest)
+    assert again.tree.xpath(f"{QUESTIONS}//input[@name='choice']/@value") == ["収納課", DAY]
+    assert again.texts("//h2[@id='h-questions']") == ["確認が必要 2件"]
+
+
+def test_a_missing_value_is_given_row_by_row_and_an_unknown_one_beside_its_question(review, ward):
+    page = review(HEAD[:2], ["甲", "税収課"], ["乙", "税収課"], ["丙", "収納課"])
+    page.press("行ごとに入力", QUESTIONS)
+    page.press("確定", QUESTIONS, choice="区民部 税務課")
+    names = page.tree.xpath("//input[@form='fill-form']/@name")
+    page.press("行ごとの入力を確定", **dict(zip(names, ["R2.4.1", "", "R4.4.1"], strict=True)))
+    page.press("空欄の行に設定", QUESTIONS, choice=DAY)
+    page.press("この内容で取り込む")
+    stored = ActivityVersion.objects.order_by("pk").values_list("department", "registered_on__year")
+    assert list(stored) == [(ward[1].pk, 2020), (ward[1].pk, 2021), (ward[0].pk, 2022)]
+
+
+def test_alike_questions_are_one_and_a_harmless_answer_is_remembered(review):
+    page = review(HEAD, *([f"業務{at}", "収納課", f"{DAY} {at}:30"] for at in range(1, 21)))
+    assert page.texts("//h2[@id='h-questions']") == ["確認が必要 1件"]
+    assert len(page.texts(f"{QUESTIONS}//details//li")) == 19
+    page.press("このままにする", QUESTIONS)
+    again = review(HEAD, ["別の業務", "収納課", f"{DAY} 23:15"])
+    assert (page.run.status, again.run.status) == (RunState.READY, RunState.READY)
+    again.press("回答を解除")
+    assert again.run.status == RunState.ASKING
 
 
 def test_a_long_sheet_is_drawn_in_parts_beside_its_entries(review):

@@ -1,15 +1,41 @@
-"""What the dashboard lists, without a request."""
+"""What the task sources hold for a user, without a request."""
+
+from dataclasses import dataclass, field
 
 from django.utils import timezone
 
-from home import dashboard
-from web.tasks import queries
+from home.inbox import ROWS
+from web.tasks import TaskSource, queries
+
+
+@dataclass
+class Group:
+    """The first tasks of the sources of one code; `total` counts all, and `url` is their list."""
+
+    source: TaskSource
+    code: str
+    url: str
+    rows: list = field(default_factory=list)
+    total: int = 0
 
 
 def groups(user, day=None, only=""):
     """The user's groups on `day`; `only` those whose code begins so."""
-    sources = queries.offered(user, day or timezone.localdate())
-    return dashboard.groups(queries.find(one for one in sources if one.code.startswith(only)), {})
+    sources, by_code = queries.offered(user, day or timezone.localdate()), {}
+    for found in queries.find(one for one in sources if one.code.startswith(only)):
+        source = found.source
+        group = by_code.setdefault(source.code, Group(source, source.code, str(source.list_url)))
+        group.rows += found.read(ROWS)
+        group.total += found.total
+    return list(by_code.values())
+
+
+def listed(page, pile="own"):
+    """The tasks on a response of the home, by their source's code."""
+    found = {}
+    for row in getattr(page.context["inbox"], pile).rows:
+        found.setdefault(row.source.code, []).append(row.task)
+    return found
 
 
 def days_left(task, day=None):

@@ -34,6 +34,10 @@ def test_a_finding_waits_for_its_department_then_for_the_office_until_it_is_done
     assert waiting(other) == {}
     (group,) = groups(clerk, DUE_ON + timedelta(days=1))
     assert all("期限を過ぎています" in row.detail for row in group.rows)
+    for day, is_awaited in ((TODAY, True), (DUE_ON + timedelta(days=1), False)):
+        assert {(row.verb, row.is_awaited) for row in groups(office, day)[0].rows} == {
+            ("指摘事項の改善を督促する", is_awaited)
+        }
 
     reported(first)
     assert waiting(clerk) == {"audit_findings": [("あとの指摘", days["あとの指摘"])]}
@@ -48,5 +52,6 @@ def test_an_audit_to_come_is_told_to_the_department_and_to_who_audits_it():
     office = audit.auditors.get().department
     people = [person(Role.HEAD, audit.department), person(Role.CLERK, office), person(Role.AUDITOR), person(Role.IT)]
     assert [list(waiting(user)) for user in people] == [["audits"], ["audits"], ["audits"], []]
+    assert [groups(user, TODAY)[0].rows[0].is_awaited for user in people[:3]] == [True, False, False]
     (group,) = groups(people[0], HELD_ON + timedelta(days=1))
     assert group.rows[0].detail == "予定日を過ぎています"

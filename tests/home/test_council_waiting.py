@@ -15,9 +15,9 @@ from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting
-from tests.home.dashboards import groups
+from tests.home.dashboards import days_left, groups
 from tests.organization.factories import person
-from tests.records.factories import accepted
+from tests.records.factories import accepted, submitted
 
 pytestmark = pytest.mark.django_db
 
@@ -83,3 +83,12 @@ def test_without_a_meeting_ahead_the_secretariat_sees_what_waits_for_one_and_how
     shown = client.get(reverse("home")).text
     assert reverse("create_meeting") in shown
     assert reverse("view_proposal", args=[file.pk]) in shown
+
+
+def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting_are_due():
+    office, today = person(Role.OFFICE), timezone.localdate()
+    submitted()
+    term = sitting().term
+    for held_in, due_in, expected in ((3, -1, None), (12, 5, 5)):
+        meeting_of(term, today + timedelta(days=held_in), papers_due_on=today + timedelta(days=due_in))
+        assert days_left(groups(office, only="to_accept")[0].rows[0]) == expected

@@ -23,6 +23,7 @@ from home.demo.loading import finish
 from incidents.models import Incident, IncidentStatus
 from organization.models import User
 from printing import sheets
+from printing.models import SheetLayout
 from records.contracts.yearly_contracts import contracts_of
 from records.models import Proposal, Survey, SurveyStatus
 from records.papers.sheets import PAPER
@@ -36,6 +37,7 @@ from reports.models import AnnualReport
 from safeguards.board.rows import read_board
 from tests.ending import end_transaction
 from tests.wards import add_samples, copy_ward
+from web.tasks import TaskSource
 from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
@@ -69,6 +71,8 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     assert (annual_report(2021), printed(real, today)) == before
     assert Proposal.objects.exclude(title__startswith=MARK).count() == len(real)
     assert stocks_on(today)[today] == {"activities": 500, "files": 297, "outsourcings": 611, "linkages": 75}
+    numbered = SheetLayout.objects.as_of(today).exclude(form_label="")
+    assert [str(one) for one in numbered] == ["第５号様式 電算結合記録票", "第３号様式 目的外利用記録票"]
     check_open_cases(today)
     check_homes(today)
     check_report_and_public_pages(today)
@@ -117,6 +121,11 @@ def check_homes(today):
         page = client.get(reverse("home"))
         late = re.findall(r"([\d,]+)\s*日超過", strip_tags(page.text))
         assert (page.status_code, [days for days in late if int(days.replace(",", "")) > 60]) == (200, []), user
+        for source, task, *_ in page.context["inbox"].own.rows:
+            assert task.verb != TaskSource.verb, source.code
+            step = client.get(task.step_url or task.url)
+            step = client.get(step["Location"]) if "Location" in step else step
+            assert step.status_code == 200, (user, task)
         assert [due.title for due in dues(user, today) if (today - due.day).days > 60] == [], user
 
 

@@ -13,6 +13,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
+from tests.home.dashboards import groups
 from tests.organization.factories import DivisionFactory, person
 from tests.records.factories import section
 
@@ -32,11 +33,8 @@ def home(user):
 
 def waiting(user):
     """{code of a group of files: (total, its titles, address of all)}."""
-    groups = home(user).context["groups"]
     return {
-        group.code: (group.total, [row.title for row in group.rows], group.url)
-        for group in groups
-        if group.code.startswith("file")
+        group.code: (group.total, [row.title for row in group.rows], group.url) for group in groups(user, only="file")
     }
 
 
@@ -58,6 +56,22 @@ def test_of_a_department_shows_its_drafts_with_returned_ones_first(role, departm
     }
 
 
+def test_a_file_whose_size_does_not_say_whether_to_publish_it_is_a_task_that_opens_those_files(department):
+    clerk, unknown = person(Role.CLERK, department), registered_file(department, name="未記入")
+    counted(registered_file(department, name="幅がある"), "500人以上")
+    counted(registered_file(department, name="少ない"), "999人")
+    registered_file(department, name="掲載しない", is_withheld=True, withholding_reason="見本の理由")
+    file_draft(department)
+    (group,) = groups(clerk, only="uncounted")
+    assert [row.title for row in group.rows] == ["未記入", "幅がある"]
+    client = Client()
+    client.force_login(clerk)
+    assert client.get(f"{group.url}&format=json").json()["count"] == 2
+    assert client.get(group.rows[0].step_url).status_code == 200
+    counted(unknown, "1,000人")
+    assert groups(person(Role.OFFICE), only="uncounted")[0].total == 1
+
+
 def test_shows_every_duty_to_the_office_and_to_each_department_its_own(department):
     counted(registered_file(department, name="公表する"), "1,000人")
     fallen = counted(counted(registered_file(department, name="消す"), "1,000人"), "999人", date(2024, 4, 1))
@@ -73,7 +87,7 @@ def test_shows_every_duty_to_the_office_and_to_each_department_its_own(departmen
     }
     assert waiting(person(Role.CLERK, department)) == {"files_at_the_office": (2, ["公表する", "消す"], "")}
     at_home = home(person(Role.CLERK, department))
-    assert (at_home.context["to_do"].total, "情報公開課が個人情報ファイル簿の公表を行います" in at_home.text) == (
+    assert (at_home.context["inbox"].own.total, "情報公開課が個人情報ファイル簿の公表を行います" in at_home.text) == (
         0,
         True,
     )
@@ -87,7 +101,7 @@ def test_the_list_of_all_duties_holds_as_many_as_the_figure_says(department):
         counted(registered_file(department, name=f"ファイル{number}"), "1,000人")
     office = person(Role.OFFICE)
     (total, titles, url) = waiting(office)["file_duties"]
-    assert (total, len(titles)) == (12, 10)
+    assert (total, len(titles)) == (12, 12)
     client = Client()
     client.force_login(office)
     assert client.get(url).context["list"]["pager"].total == 12

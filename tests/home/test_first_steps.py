@@ -1,4 +1,4 @@
-"""はじめての設定: a new ward is led from an empty database to its registers."""
+"""初期設定: eight questions start a municipality, and what they leave open is a task."""
 
 from datetime import date
 
@@ -6,73 +6,102 @@ import pytest
 from django.urls import reverse
 
 from disclosures.models import Ground, TermPolicy
-from home.first_steps import STEPS, left_for, states
+from dispatches.models import ApprovalPolicy
 from incidents.models import CauseCode, IncidentKind
-from organization.models import DepartmentKind, Role, Ward
-from organization.services import save_ward
+from organization.models import Assignment, Department, DepartmentKind, Role, Ward
+from tests.home.dashboards import listed
 from tests.incidents.factories import IncidentKindFactory
 from tests.organization.factories import OrganFactory, person
-from tests.registry.factories import registered_activity
 
 pytestmark = pytest.mark.django_db
-HOME, PAGE = "home", "first_steps"
+TOWN = {
+    "name": "見本町", "kind": "町", "office": "総務課", "officers": "one", "approval": "recorded",
+    "duties": ["requests"], "council": "none", "term": "unknown",
+}  # fmt: skip
 
 
-def test_the_administrator_of_an_empty_database_is_led_to_each_step_and_the_page_opens(client):
-    admin = person(Role.ADMIN, OrganFactory(kind=DepartmentKind.ORGAN))
-    client.force_login(admin)
-    assert reverse(PAGE) in client.get(reverse(HOME)).content.decode()
-    page = client.get(reverse(PAGE)).content.decode()
-    for step in STEPS:
-        assert f'href="{step.url}"' in page
-        assert client.get(step.url).status_code == 200
+@pytest.fixture
+def answer(client):
+    client.force_login(person(Role.ADMIN, OrganFactory(kind=DepartmentKind.ORGAN, name="区長")))
+    return lambda **changed: client.post(reverse("answer_first_questions"), TOWN | changed)
 
 
-def test_what_is_done_is_ticked_and_what_others_do_has_no_button(client):
-    officer = person(Role.OFFICE)
-    registered_activity()
-    done = {state.step.code for state in states(officer) if state.is_done}
-    assert done == {"departments", "users", "activities"}
-    client.force_login(officer)
-    page = client.get(reverse(PAGE)).content.decode()
-    assert "管理者が行います" in page  # the ward's name
-    assert left_for(officer) == len(STEPS) - 3
-    assert left_for(person(Role.CLERK)) == 0
-    assert not Ward.objects.exists()
+@pytest.mark.parametrize("role", [role for role in Role if role not in (Role.ADMIN, Role.SYSTEM)])
+def test_only_the_administrator_answers(client, role):
+    client.force_login(person(role))
+    assert client.post(reverse("answer_first_questions"), TOWN).status_code == 403
 
 
-def is_done(user, code):
-    return next(state.is_done for state in states(user) if state.step.code == code)
+def unconfirmed(client):
+    return [task.title for task in listed(client.get(reverse("home"))).get("open_settings", [])]
+
+
+@pytest.mark.both_engines
+def test_the_answers_are_set_once(client, answer):
+    assert client.get(reverse("home")).context["first_steps"]
+    assert answer(term="shorter", days="１５").status_code == 303
+    assert "初期設定は完了しています" in answer(name="別の町").text
+    ward = Ward.objects.get()
+    assert (ward.name, ward.has_one_officer, ApprovalPolicy.objects.get().mode) == ("見本町", True, "recorded")
+    assert {"council", "audits", "requests"} - set(ward.modules_off.split()) == {"requests"}
+    office = Assignment.objects.get(role=Role.OFFICE).department
+    assert (office.name, office.parent.name) == ("総務課", "町長")
+    assert set(TermPolicy.objects.values_list("kind", "days", "is_confirmed")) == {
+        ("disclosure", 15, True), ("correction", 30, False), ("suspension", 30, False),
+    }  # fmt: skip
+    assert not client.get(reverse("home")).context["first_steps"]
+
+
+def test_an_unanswered_legal_choice_counts_by_the_act_and_is_a_task_until_it_is_confirmed(client, answer):
+    answer()
+    assert TermPolicy.objects.at_statutory_maximum().count() == 3
+    assert unconfirmed(client) == ["開示等請求の期限", "手数料と写しの費用"]
+    fees = {"request_fee": 0, "sheet_cost": 10, "payment": "窓口", "position": 1, "lock": 0}
+    assert client.post(reverse("create_master", args=["fee-schedules"]), fees).status_code == 303
+    assert unconfirmed(client) == ["開示等請求の期限"]
+
+
+def test_a_large_office_is_told_whom_to_register_and_each_open_setting_has_its_page(client, answer):
+    duties = ["files", "requests", "incidents", "activities", "audits"]
+    answer(officers="many", approval="in_application", duties=duties, council="meetings")
+    assert not Assignment.objects.filter(role=Role.OFFICE).exists()
+    assert unconfirmed(client)[:3] == ["担当者", "決裁する課長", "監査の担当者"]
+    settings = client.get(reverse("first_steps")).context["settings"]
+    assert [client.get(one.url).status_code for one in settings] == [200] * 10
+
+
+@pytest.mark.parametrize(
+    ("changed", "words"),
+    [
+        ({"kind": "市"}, "名称の末尾が、種類（市）と異なります"),
+        ({"term": "shorter", "days": "30"}, "1～29の数字"),
+        ({"term": "shorter"}, "1～29の数字"),
+        ({"days": "15"}, "「条例で短縮」を選択"),
+        ({"duties": ["records"]}, "「業務登録」が必要です"),
+        ({"preview": "1"}, "「町長」「町民」"),
+    ],
+)
+def test_a_refusal_or_a_preview_keeps_what_was_typed_and_saves_nothing(answer, changed, words):
+    page = answer(**changed).text
+    assert words in page
+    assert 'value="総務課"' in page
+    assert (Ward.objects.count(), Department.objects.get().name) == (0, "区長")
+
+
+def test_a_municipality_that_was_set_up_without_the_questions_is_not_asked_and_has_no_new_task(client, answer):
+    person(Role.OFFICE)
+    assert "form" not in client.get(reverse("first_steps")).context
+    assert (answer().status_code, unconfirmed(client)) == (422, [])
 
 
 @pytest.mark.both_engines
 def test_one_button_gives_the_forms_their_choices_once_and_leaves_the_wards_own(client):
     officer, own = person(Role.OFFICE), IncidentKindFactory()
     client.force_login(officer)
-    assert not is_done(officer, "choices")
     for _click in range(2):
         assert client.post(reverse("starting_choices")).status_code == 303
-    assert is_done(officer, "choices")
+    assert set(TermPolicy.objects.values_list("days", "extension_days", "valid_from")) == {(30, 30, date(2023, 4, 1))}
     assert list(IncidentKind.objects.all()) == [own]
     assert Ground.objects.filter(code="78-1-2").count() == 1
     assert CauseCode.objects.first().source_note.startswith("見本")
     assert "個人番号カード" in client.get(reverse("receive_request")).text
-
-
-def test_the_municipality_is_asked_for_until_it_has_an_address_and_a_telephone():
-    admin, ward = person(Role.ADMIN), Ward(name="見本市")
-    for name, done in (("address", False), ("telephone", True)):
-        setattr(ward, name, "見本")
-        save_ward(ward, actor=admin)
-        assert is_done(admin, "ward") is done
-
-
-def test_the_acts_terms_are_offered_kind_by_kind_and_a_day_is_typed_as_everywhere(client):
-    officer, url = person(Role.OFFICE), reverse("admin:disclosures_termpolicy_add")
-    client.force_login(officer)
-    for _kind in range(3):
-        assert not is_done(officer, "terms")
-        offered = {box.name: box.value() for box in client.get(url).context["adminform"].form if box.value()}
-        assert client.post(url, offered | {"valid_from": "R5.4.1"}).status_code == 302
-    assert is_done(officer, "terms")
-    assert set(TermPolicy.objects.values_list("days", "extension_days", "valid_from")) == {(30, 30, date(2023, 4, 1))}

@@ -19,7 +19,7 @@ from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Status
 from registry.services import return_activity
 from tests.ending import end_transaction
-from tests.home.dashboards import days_left
+from tests.home.dashboards import days_left, groups, listed
 from tests.organization.factories import person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
@@ -40,7 +40,7 @@ def opened(user):
 
 def waiting(user):
     """What stands on the first page of `user`: {code of the group: titles of its rows}."""
-    return {group.code: [row.title for row in group.rows] for group in opened(user).context["groups"]}
+    return {code: [task.title for task in tasks] for code, tasks in listed(opened(user)).items()}
 
 
 def titled(title, status, department, **values):
@@ -77,13 +77,13 @@ def test_of_the_office_shows_submitted_files_oldest_first_and_those_without_a_de
     files.accepted()
     files.decided()
     titled("承認待ち", Status.AWAITING_HEAD, department)
-    groups = opened(person(Role.OFFICE)).context["groups"]
-    assert [group.code for group in groups] == ["to_accept", "to_decide"]
-    assert [(row.title, row.day) for row in groups[0].rows] == [
+    page = opened(person(Role.OFFICE))
+    assert (list(listed(page)), list(listed(page, "awaited"))) == (["to_accept"], ["to_decide"])
+    assert [(row.title, row.day) for row in listed(page)["to_accept"]] == [
         ("さき", date(2021, 12, 20)),
         ("あと", date(2022, 1, 24)),
     ]
-    assert groups[1].total == 1
+    assert "他の課などの対応待ち 1件" in page.text
 
 
 def test_of_the_office_shows_submitted_businesses_but_not_the_drafts_of_departments(department):
@@ -96,8 +96,9 @@ def test_of_the_office_shows_submitted_businesses_but_not_the_drafts_of_departme
 def test_of_a_department_shows_its_businesses_that_came_back(department):
     version = submitted_activity(department, name="差し戻された業務")
     return_activity(version, reason="対象者が広すぎます。", actor=person(Role.OFFICE))
-    (group,) = opened(person(Role.CLERK, department)).context["groups"]
-    assert [(row.title, row.state[1]) for row in group.rows] == [("差し戻された業務", "差戻し")]
+    (task,) = listed(opened(person(Role.CLERK, department)))["activity_drafts"]
+    assert (task.title, task.verb) == ("差し戻された業務", "差戻しに対応する")
+    assert task.step_url == reverse("edit_activity", args=[version.pk])
 
 
 @pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])
@@ -110,8 +111,7 @@ def test_of_the_providing_department_shows_what_it_is_asked_to_confirm_until_it_
 
 
 def endings(user):
-    page = opened(user).context
-    return [group for group in (*page["groups"], *page["watched"]) if "ending" in group.code]
+    return [group for group in groups(user) if "ending" in group.code]
 
 
 def ending_on(last_day, department, **values):
@@ -155,43 +155,42 @@ def test_leaves_out_a_use_that_a_change_already_follows(department):
     assert endings(person(Role.CLERK, department)) == []
 
 
-def test_of_all_others_shows_the_newest_records_in_force():
+@pytest.mark.parametrize(
+    ("role", "fragment", "page"),
+    [
+        (Role.AUDITOR, "trail_state", "trail_check_list"),
+        (Role.ADMIN, "stopped_parts", "system_state"),
+        (Role.OFFICE, "year_so_far", "annual_report"),
+        (Role.SECRETARIAT, "next_meeting", "meeting_list"),
+    ],
+)
+def test_a_former_panel_leads_to_the_page_of_its_subject(client, role, fragment, page):
+    client.force_login(person(role))
+    answer = client.get(reverse(fragment), follow=True)
+    assert (answer.redirect_chain[0][0], answer.status_code) == (reverse(page), 200)
+
+
+def test_records_in_force_are_on_nobodys_home():
     files.decided()
-    files.submitted()
-    ending_on(timezone.localdate() + timedelta(days=260), files.section("税務課"))  # begins in 60 days
     for role in (Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN):
-        page = opened(person(role))
-        assert [row.title for row in page.context["newest"]] == [files.LINKAGE_VALUES["activity_name"]], role
-        assert "新たに効力が生じた記録票" in page.content.decode()
-
-
-def test_tells_the_administrator_of_people_departments_and_then_what_stands_still(client):
-    client.force_login(person(Role.ADMIN))
-    page, fragment = client.get(reverse("home")), reverse("stopped_parts")
-    figures = {figure.label: figure for figure in page.context["administration"]}
-    assert figures["担当のある利用者"].number == 1
-    assert f'hx-get="{fragment}"' in page.text
-    assert reverse("system_state") in page.text
-    assert "一括処理のプログラム" not in page.text  # no first page waits for what does not answer
-    assert "一括処理のプログラム" in client.get(fragment).text
-    assert opened(person(Role.OFFICE)).context["administration"] == []
+        assert files.LINKAGE_VALUES["activity_name"] not in opened(person(role)).text
 
 
 def test_says_when_nothing_waits(department):
     assert "現在、対応が必要な事項はありません" in opened(person(Role.HEAD, department)).content.decode()
 
 
-def test_counts_all_rows_shows_the_first_ten_and_leads_to_the_list_of_all(department):
-    for number in range(12):
-        activity_draft(department, name=f"業務{number:02}")
-    clerk = person(Role.CLERK, department)
-    page = opened(clerk)
-    (group,) = page.context["groups"]
-    assert (len(group.rows), group.total) == (10, 12)
-    client = Client()
-    client.force_login(clerk)
-    assert client.get(group.url).context["list"]["count"] == "下書き 12件"
-    assert "作成中の業務登録（全12件）" in page.content.decode()
+def test_shows_the_first_fifty_counts_the_rest_and_leads_to_all(client, department):
+    for _ in range(52):
+        activity_draft(department)
+    titled("あとの案件", Status.DRAFT, department)
+    client.force_login(person(Role.CLERK, department))
+    page = client.get(reverse("home"))
+    assert {code: len(tasks) for code, tasks in listed(page).items()} == {"drafts": 1, "activity_drafts": 49}
+    assert ("要対応 53件" in page.text, "ほか3件" in page.text) == (True, True)
+    (url,) = page.context["inbox"].own.lists
+    assert client.get(url).context["list"]["count"] == "下書き 52件"
+    assert len(client.get(reverse("home") + page.context["more_url"]).context["inbox"].own.rows) == 53
 
 
 MOST = {Role.CLERK: 18, Role.HEAD: 17, Role.OFFICE: 20, Role.AUDITOR: 6}
@@ -219,25 +218,25 @@ def statements_of(user):
     client.force_login(user)
     with CaptureQueriesContext(connection) as statements:
         client.get(reverse("home"))
-    noted = [one["sql"].split()[0] for one in statements if not one["sql"].startswith("SELECT")]
-    assert noted == ["PRAGMA", "INSERT", "PRAGMA"]  # the first visit of a session notes which tasks were seen
-    return len(statements) - len(noted)
+    return len(statements)
 
 
-def test_of_the_auditor_fetches_whether_the_trail_is_whole_and_what_was_changed_last(client, department):
-    def told():
-        end_transaction()  # the chain takes what was written
-        return client.get(reverse("trail_state")).text
+def test_of_the_auditor_shows_a_fault_of_the_trail_until_a_verification_finds_none():
+    auditor, when = person(Role.AUDITOR), timezone.now()
+    for faults, expected in ((0, {}), (2, {"trail_faults": ["異常2件"]}), (0, {})):
+        check = TrailCheck(begun_at=when, ended_at=when, is_full=True, links=1, fault_count=faults)
+        check.save_as(SYSTEM, action="check_trail")
+        assert waiting(auditor) == expected
 
-    def verified(**result):
-        when = timezone.now()
-        TrailCheck(begun_at=when, ended_at=when, is_full=True, **result).save_as(SYSTEM, action="check_trail")
 
-    client.force_login(person(Role.AUDITOR))
-    assert f'hx-get="{reverse("trail_state")}"' in client.get(reverse("home")).text
-    assert "毎晩、自動で検証します" in told()
-    titled("さいごの変更", Status.DRAFT, department)
-    verified(links=1234, fault_count=0)
-    assert all(words in told() for words in ("異常なし", "履歴1,234件を検証しました", "さいごの変更"))
-    verified(links=1235, fault_count=2)
-    assert "異常2件" in told()
+def test_a_second_visit_reads_no_register_and_the_first_after_a_write_shows_it(client, department):
+    activity_draft(department)
+    client.force_login(person(Role.CLERK, department))
+    for total in (1, 2):
+        end_transaction()
+        assert client.get(reverse("home")).context["inbox"].own.total == total
+        with CaptureQueriesContext(connection) as statements:
+            client.get(reverse("home"))
+        after_the_user = [one["sql"] for one in statements if not one["sql"].startswith('SELECT "organization_user"')]
+        assert [sql for sql in after_the_user if "registry_activityversion" in sql] == []
+        activity_draft(department)

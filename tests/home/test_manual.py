@@ -54,8 +54,22 @@ def test_a_page_leads_to_its_task_with_pictures_and_without_files_for_others(cli
     assert ".md" not in html
 
 
+def test_the_file_opens_with_one_short_page_a_role():
+    readers = {*Role, "public"} - {Role.SYSTEM}
+    opening = list(tasks().values())[: len(readers)]
+    assert {task.pages[0] for task in opening} == {f"{role}_day" for role in readers}
+    assert max(len(task.text) for task in opening) < 700
+
+
+def test_every_link_and_picture_is_there_and_no_picture_is_left_over():
+    assert all(task.html for task in tasks().values())  # which looks up each link's task and each picture's size
+    docs = [*settings.BASE_DIR.glob("README*.md"), *settings.BASE_DIR.glob("docs/*.md")]
+    shown = {name for path in docs for name in re.findall(r"images/([\w-]+\.webp)", path.read_text())}
+    assert shown == {path.name for path in settings.BASE_DIR.glob("docs/images/*.webp")}
+
+
 def test_every_quoted_label_is_one_of_the_application():
     sources = "".join((settings.BASE_DIR / name).read_text() for name in files() if "/migrations/" not in name)
     quoted = {label for task in tasks().values() for label in re.findall("「(.+?)」", task.text)}
-    composed = {"速報を作成", "通知文を作成", "確報を作成"}  # of a paper's name; test_lead_incidents.py presses them
+    composed = {"確報を作成"}  # of a paper's name; test_lead_incidents.py presses it
     assert {label for label in quoted if label not in sources} == composed

@@ -128,7 +128,7 @@ def test_a_page_that_is_not_there_is_answered(page, clerk, department):
 
 
 def test_says_when_nothing_is_found_or_nothing_can_be_looked_for(clerk):
-    assert "「該当なし」は見つかりませんでした。" in words(clerk.get(URL, {"q": "該当なし"}))
+    assert "「該当しないことば」は見つかりませんでした。" in words(clerk.get(URL, {"q": "該当しないことば"}))
     assert "検索語を入力してください。" in words(clerk.get(URL))
     assert "文字または数字を含む検索語を入力してください。" in words(clerk.get(URL, {"q": "・・"}))
 

@@ -49,6 +49,9 @@ def test_the_office_sees_its_open_inquiries_with_what_is_late_and_how_many_have_
     assert waiting(office) == {"spreads_under_way": [("照会", False)]}
     assert waiting(office, today + timedelta(days=8)) == {"spreads_under_way": [("照会", True)]}
     (group,) = groups(office, today)
+    late = groups(office, today + timedelta(days=8))[0].rows[0]
+    assert (group.rows[0].is_awaited, late.is_awaited, late.button) == (True, False, "督促")
+    assert late.step_url.endswith("/remind/")
     asked = made.answers.count()
     assert group.rows[0].detail == f"未回答 {asked}／{asked}件"
     for row in made.answers.all():

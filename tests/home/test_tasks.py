@@ -13,33 +13,40 @@ from common import fiscal_year
 from common.countdown import Countdown
 from history.writing import SYSTEM
 from home import shortcuts
-from home.dashboard import Group, table, to_do
+from home.inbox import Inbox, _first, _read, sections
 from organization.models import Role, User
-from registry.services import return_activity, submit_activity
 from reports.models import AnnualReport
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
-from web.tasks import Task, TaskSource, register
+from web.tasks import Task, TaskSource, queries, register
+from web.tasks.queries import Found
 from web.tasks.registry import sources_for
 
-
-def source(code):
-    return next(one for one in sources_for(User(), date.min) if one.code == code)
+TODAY = date(2026, 6, 1)  # a Monday
 
 
-def task(url, left):
-    return Task(url, url, countdown=None if left is None else Countdown(left))
+def source(code, days, **fields):
+    """The source of that code with a task for each number of days left; None: without a deadline."""
+    one = next(one for one in sources_for(User(), TODAY) if one.code == code)
+    left = [None if number is None else Countdown(number) for number in days]
+    tasks = [Task(code, f"/{code}/{place}/", countdown=its, **fields) for place, its in enumerate(left)]
+    return Found(one, User.objects.none(), len(tasks), tasks)
 
 
-def group(code, days, total=0):
-    rows = [task(f"/{code}/{place}/", left) for place, left in enumerate(days)]
-    return Group(source(code), rows, total or len(rows))
+@pytest.fixture
+def inbox(monkeypatch):
+    """The list that such sources give."""
 
+    def of(*found, room=50):
+        for one in found:
+            one.source.tasks, one.source.memo = list, ""
+        monkeypatch.setattr(queries, "find", lambda sources: found)
+        read = _read([], room)
+        return Inbox(_first([read.own], room), _first([read.awaited], room))
 
-def days(lines):
-    return [row.countdown and row.countdown.days for _, row in lines]
+    return of
 
 
 def signed_in(user):
@@ -48,24 +55,38 @@ def signed_in(user):
     return client
 
 
-def test_the_nearest_deadline_comes_first_and_a_long_group_hides_no_other():
-    found = table([group("drafts", [None]), group("inspections", range(-9, 0), 30), group("referrals", [2])], room=5)
-    assert days(found.shown) == [-9, -8, -7, 2, None]
-    assert (len(found.folded), [one.code for one in found.cut], found.total) == (6, ["inspections"], 32)
-
-
-def test_a_case_keeps_its_deadline_and_legal_deadlines_within_a_week_are_tasks():
-    incidents = [
-        Group(source(code), [task("/incidents/1/", left)], 1)
-        for code, left in (("incidents_to_accept", None), ("incident_clocks", 3))
+def test_overdue_comes_first_then_by_day_under_four_headings(inbox):
+    own = inbox(source("referrals", [-2, 0, 4, 5]), source("to_approve", [None]), source("inspections", [-9])).own
+    assert [(words, [row.days for row in rows]) for words, rows in sections(own.rows, TODAY)] == [
+        ("期限超過", [-9, -2]),
+        ("本日中", [0]),
+        ("今週（6月5日まで）", [3, 4]),
+        ("来週以降", [5]),
     ]
-    found = to_do([*incidents, group("requests", [7, 8, None], 20), group("scheduled", [None])])
-    assert (days(found.shown), found.total) == ([3, 7], 2)
 
 
-def test_a_legal_deadline_in_its_last_week_is_never_folded_and_more_than_were_read_are_not_lost():
-    found = to_do([group("inspections", range(-9, 0)), group("requests", [7] * 10, 14)])
-    assert (days(found.shown).count(7), [one.code for one in found.cut], found.total) == (10, ["requests"], 23)
+@pytest.mark.parametrize(
+    ("arrived", "target"),
+    [(date(2026, 5, 29), date(2026, 6, 12)), (date(2026, 5, 24), date(2026, 6, 5)), (date(2026, 1, 5), TODAY)],
+    ids=["two weeks after it arrived", "not on a Sunday", "never overdue"],
+)
+def test_undated_work_has_a_target_day(inbox, arrived, target):
+    (row,) = inbox(source("to_register", [None], since=arrived)).own.rows
+    assert row.target == target
+
+
+def test_a_long_source_hides_neither_another_nor_a_legal_deadline_in_its_last_week(inbox):
+    own = inbox(
+        source("inspections", range(-90, 0)), source("requests", [5, 6, 7, 8]), source("drafts", [None]), room=7
+    ).own
+    assert ([row.days for row in own.rows][:6], own.rows[6].source.code) == ([-90, -89, -88, 5, 6, 7], "drafts")
+    assert (own.more, own.total) == (88, 95)
+
+
+def test_what_others_owe_is_folded_until_it_is_late_and_then_a_reminder(inbox):
+    found = inbox(source("surveys_under_way", [-1, 0, 3]), source("scheduled", [None]))
+    assert [(row.days, row.task.verb) for row in found.own.rows] == [(-1, "状況調査の回答を督促する")]
+    assert (found.awaited.total, found.counts()) == (3, {"home": 1})
 
 
 @pytest.mark.parametrize(
@@ -93,9 +114,10 @@ def test_the_menu_counts_what_the_dashboard_lists_and_a_case_that_waits_in_two_w
     for role, counts in ((Role.OFFICE, both | {"activity_list": 1}), (Role.CLERK, both)):
         client = signed_in(person(role, department))
         home = client.get(reverse("home"))
-        assert ("案件（要対応 1件）" in home.text, "data-counts" in home.text) == (True, False)
-        assert client.get(reverse("menu_counts")).json() == counts
-        assert home.context["to_do"].total == sum(counts.values())
+        total = sum(counts.values())
+        assert (f"ホーム（要対応 {total}件）" in home.text, "data-counts" in home.text) == (True, False)
+        assert client.get(reverse("menu_counts")).json() == counts | {"home": total}
+        assert len(home.context["inbox"].own.rows) == total
 
 
 @pytest.mark.django_db
@@ -106,7 +128,7 @@ def test_the_counts_are_kept_for_a_minute_but_not_after_ones_own_write_or_for_an
 
     def shown():
         page = client.get(reverse("proposal_list")).text
-        return "fetched" if f'data-counts="{reverse("menu_counts")}"' in page else page.count("業務登録（要対応 1件）")
+        return "fetched" if f'data-counts="{reverse("menu_counts")}"' in page else page.count("ホーム（要対応 1件）")
 
     assert shown() == "fetched"
     client.get(reverse("menu_counts"))
@@ -125,40 +147,23 @@ def test_the_counts_are_kept_for_a_minute_but_not_after_ones_own_write_or_for_an
 
 
 @pytest.mark.django_db
-def test_what_arrived_since_the_last_visit_is_never_folded_away():
-    department, office = files.section("収納課"), person(Role.OFFICE)
-    waiting = [submitted_activity(department, name=f"業務{number}") for number in range(11)]
-
-    def shown(client):
-        return [row.title for _, row in client.get(reverse("home")).context["to_do"].shown]
-
-    client, first = signed_in(office), [f"業務{number}" for number in range(7)]
-    assert shown(client) == first
-    submitted_activity(department, name="新着")  # beyond the ten that are read
-    submit_activity(return_activity(waiting[8], reason="誤り", actor=office), actor=SYSTEM)
-    elsewhere = signed_in(office)
-    assert shown(elsewhere) == shown(elsewhere) == [*first, "業務8", "新着"]
-    assert shown(signed_in(office)) == first
-
-
-@pytest.mark.django_db
-def test_each_role_finds_its_ways_to_start_and_at_most_one_primary_button(client):
+def test_each_role_finds_its_ways_to_start(client):
     def buttons(user):
         client.force_login(user)
         return {one.label: one.css for one in client.get(reverse("home")).context["buttons"]}
 
     clerk, office = person(Role.CLERK), person(Role.OFFICE)
     assert buttons(clerk) == {"事故を報告": "btn-d"}
-    assert [tile.url for tile in shortcuts.tiles(clerk)][1:] == [
+    assert [tile.url for tile in shortcuts.starts(clerk)][1:] == [
         *(
             f"{reverse('find_procedures')}?kind={code}"
             for code in ("outsourcing", "linkage", "out-of-purpose", "provision")
         ),
         reverse("find_procedures"),
     ]
-    assert shortcuts.tiles(office) == []
-    assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": "btn-p"}
-    assert buttons(office) == {"運用状況を作成": "btn-n", "事故を報告": "btn-d", "請求を受付": "btn-p"}
+    assert shortcuts.starts(office) == []
+    assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": ""}
+    assert buttons(office) == {"運用状況を作成": "", "事故を報告": "btn-d", "請求を受付": ""}
     today = timezone.localdate()
     issued = AnnualReport(
         fiscal_year=fiscal_year.of(today) - 1, status="issued", issued_on=today, printed={"sheet": {}}
@@ -173,6 +178,6 @@ def test_a_role_that_was_given_today_shows_on_the_next_visit(client):
     files.submitted(department=department)
     user = person(Role.AUDITOR, department)
     client.force_login(user)
-    assert client.get(reverse("home")).context["to_do"].total == 0
+    assert client.get(reverse("home")).context["inbox"].own.total == 0
     AssignmentFactory(user=user, department=department, role=Role.OFFICE)
-    assert client.get(reverse("home")).context["to_do"].total == 1
+    assert client.get(reverse("home")).context["inbox"].own.total == 1

@@ -52,6 +52,8 @@ class IncidentCourse(IncidentSteps):
         f"{REPORTS_SENT} exempt_notice:persons=20 edit_tellings:persons=280 edit_tellings:reach=undelivered"
         " edit_tellings:reach=told edit_tellings:reach=returned close_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties follow_the_page follow_the_page close_incident",
+        f"{PROMPT_SENT} edit_incident:count=40 answer_duties decide_publication:way=withheld revoke_sending"
+        " close_incident record_sending",
         f"{PROMPT_SENT} cancel_incident follow_the_page follow_the_page",
     )
     ENDS = (
@@ -99,8 +101,8 @@ class IncidentCourse(IncidentSteps):
         if self.case.status != IncidentStatus.CLOSED:
             self.memory.sent_while_open = sent
         elif uncovered := self.uncovered_duties():
-            # A paper may turn out after the closing not to have left; the page then asks to reopen the case.
-            assert self.memory.sent_while_open - sent, uncovered
+            # Whether a paper has left may be corrected after the closing; the page then asks to reopen the case.
+            assert self.memory.sent_while_open != sent, uncovered
             assert leading_step(self.office.browser, self.case).title == "対応の再開"
 
     def finish(self):

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from history.periods import in_force
 from incidents.models import Incident, IncidentKind, LeakPolicy
 from tests.wards import copy_ward
 
@@ -16,5 +17,5 @@ def test_a_demo_ward_reports_by_its_kinds_and_has_no_ordinance_on_special_care(w
     assert (Incident.objects.count(), IncidentKind.objects.count()) == (cases, 7)
     policy = LeakPolicy.objects.as_of(date(2024, 5, 10)).get()
     assert (policy.names_ordinance_care, "見当たらない" in policy.basis) == (False, True)
-    assert policy.in_force(date(2023, 4, 1))
-    assert not policy.in_force(date(2023, 3, 31))
+    assert in_force(policy, date(2023, 4, 1))
+    assert not in_force(policy, date(2023, 3, 31))

@@ -101,6 +101,18 @@ def test_d4_an_exemption_covers_its_number(office):
     assert ("本人（5名）への通知が不達" in said, "15名：本人への通知が困難" in said) == (True, True)
 
 
+def test_neither_an_edited_nor_an_earlier_telling_names_more_persons_than_are_left(office):
+    incident = leak("120名分")
+    url = reverse("edit_telling", args=[incident.pk, told(incident, 60, TODAY, reach="owed").pk])
+    told(incident, 30, TODAY, reach="owed")
+    assert "対象となる本人は90人" in post(office, url, persons="600").text
+    with refused(ValidationError, match="対象となる本人は30人"):
+        told(incident, 50, KNOWN, reach="owed")
+    assert post(office, url, persons="90").status_code == 303
+    told(incident, 50, KNOWN, reach="owed")  # everybody was told since
+    assert numbers(incident) == (120, 0, 0, 0)
+
+
 def test_a_correction_goes_to_those_who_had_the_paper_and_they_stay_told_meanwhile():
     first = issued(complete(drafted(leak("120名分"), NOTICE)), persons=60, reach="owed")
     correction = complete(correct_dispatch(dispatch_of(first), on=TODAY, actor=SYSTEM))

@@ -57,7 +57,10 @@ def test_in_a_renumbered_table_another_text_is_no_correction_unless_it_names_its
     assert (error["row"], error["column"]) == (12, "番号")
     assert f"11番だった事故（管理番号{before[10][0]}）を直す行か" in error["message"]
     unnumbered = table.replace("\n11\t", "\n\t")
-    assert figures(run(unnumbered, "--dry-run")[0]) == {"rows": 27, "new": 1, "changed": 0, "same": 26, "wrong": 0}
+    (twin,) = run(unnumbered, "--dry-run")[0]["errors"]
+    assert "「医療費支払通知書」を紛失" in twin["message"]
+    accepted = run(unnumbered, "--dry-run", "--accept", twin["column"])[0]
+    assert figures(accepted) == {"rows": 27, "new": 1, "changed": 0, "same": 26, "wrong": 0}
 
 
 def test_a_table_may_bring_the_codes_of_causes_and_gives_them_to_cases_that_are_there(run):

@@ -195,7 +195,9 @@ def test_only_the_office_takes_cases_over_and_sees_what_the_file_says_first():
     assert "所管：「学務課」は組織にないため、名称だけを残します。" in page
     assert "1　誤送付　令和3年5月　生活衛生課" in page
     assert not Incident.objects.exists()
-    run = answer.context["run"]
+    run, (asked,) = answer.context["run"], answer.context["questions"]
+    assert "種別をまたぎます" in asked["message"]
+    office.post(reverse("answer_import_question", args=[run.pk]), {"question": asked["key"], "answer": "accept"})
     office.post(reverse("confirm_import", args=[run.pk]))
     case = Incident.objects.get(kind__name="紛失")
     assert (case.status, case.cause, case.source_note) == (IncidentStatus.CLOSED, "確認不足", "表6.csv　2番")

@@ -106,6 +106,15 @@ def test_an_installed_file_is_outdated_by_what_it_lacks_and_not_by_what_the_site
     assert found == [(unit, ["KillMode=mixed"]), (site, ["proxy_set_header Host $host;"])]
 
 
+def test_a_timer_may_have_its_own_hour_but_not_lack_the_time_zone(tmp_path):
+    timer = tmp_path / "systemd/system/nerima-privacy-backup.timer"
+    timer.parent.mkdir(parents=True)
+    timer.write_text(FILES.text(timer.name).replace("03:30", "01:00"))
+    assert list(FILES.outdated(tmp_path)) == []
+    timer.write_text(timer.read_text().replace(" Asia/Tokyo", ""))
+    assert [lacking for _, _, lacking in FILES.outdated(tmp_path)] == [["OnCalendar=… Asia/Tokyo"]]
+
+
 def test_the_units_of_a_package_call_its_own_python():
     package = SystemFiles(configured.BASE_DIR, is_installed=True)
     assert f"ExecStart={sys.executable} -m nerima_privacy serve --production" in package.text("nerima-privacy.service")

@@ -28,7 +28,7 @@ from operations.health import backups, notifications
 from operations.health.problems import problems
 from organization import demo
 from organization.models import MailTiming, Role
-from tests.home.dashboards import groups
+from tests.home.dashboards import groups, listed
 from tests.notices.conftest import worker
 from tests.notices.test_chores import mailed
 from tests.notices.test_jobs import due_now
@@ -65,28 +65,21 @@ def verified(faults=0):
     )
 
 
-def figure(client):
-    with signs().of_worker():
-        return client.get(reverse("stopped_parts")).context["figure"]
-
-
 def test_an_old_backup_or_none_is_a_task_of_administrator_and_office_that_leads_to_the_way_out(client, settings):
     people = {role: person(role) for role in (Role.CLERK, Role.AUDITOR, Role.OFFICE, Role.ADMIN)}
-    client.force_login(people[Role.ADMIN])
-    assert (groups(people[Role.ADMIN]), figure(client).note) == ([], "すべて正常です")
+    assert groups(people[Role.ADMIN]) == []
     old = (timezone.now() - timedelta(days=40)).timestamp()
     os.utime(settings.LAST_BACKUP, (old, old))
-    assert (found(), figure(client).number, figure(client).note) == ({"backup": "遅延"}, 1, "バックアップ")
+    assert found() == {"backup": "遅延"}
     settings.LAST_BACKUP.unlink()
     assert [role for role, user in people.items() if groups(user)] == [Role.OFFICE, Role.ADMIN]
     for role in (Role.OFFICE, Role.ADMIN):
         client.force_login(people[role])
         home = client.get(reverse("home"))
-        ((_, task),) = home.context["to_do"].shown
+        (task,) = listed(home)["problems"]
         assert (task.title, "bin/backup を実行" in home.text) == ("バックアップが一度も実施されていません", True)
-        assert home.context["first_steps"]  # a new ward is still led through them
         assert 'id="problem-backup"' in client.get(task.url).text
-        assert client.get(reverse("menu_counts")).json() == {"system_state": 1}
+        assert client.get(reverse("menu_counts")).json() == {"system_state": 1, "home": 1}
 
 
 def test_a_backup_that_failed_is_a_problem_at_once_and_until_one_is_whole(tmp_path):
@@ -208,7 +201,6 @@ def test_the_demo_is_calm_and_says_why_but_not_as_a_wards_server(client, setting
     settings.LAST_BACKUP.unlink()
     client.force_login(person(Role.ADMIN))
     assert found(days=40) == {}
-    assert "見本の区のため" in figure(client).note
     assert "見本の区のため" in client.get(reverse("system_state")).text
     settings.REFUSE_UNSAFE_START = True
     assert found(days=40).keys() == {"backup", "verification"}

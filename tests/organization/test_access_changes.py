@@ -85,8 +85,8 @@ def test_the_only_administrator_gets_the_role_and_everybody_is_told_that_it_is_b
     office = person(Role.OFFICE, department)
     add_role(admin, admin, department, change_reason="兼務")
     assert "office" in roles(admin)
-    dashboard = browser(auditor).get(reverse("trail_state")).text
-    for told in (auditor.notices.get().text, office.notices.get().text, dashboard):
+    listed = browser(auditor).get(reverse("access_change_list")).text
+    for told in (auditor.notices.get().text, office.notices.get().text, listed):
         assert all(words in told for words in ("役割「情報公開課」の付与", "令和2年4月1日", "【遡及】", "兼務"))
 
 
@@ -94,7 +94,7 @@ def test_the_only_administrator_gets_the_role_and_everybody_is_told_that_it_is_b
 def test_ones_own_role_waits_for_the_second_administrator(admin, second, auditor, department):
     assert add_role(admin, admin, department, change_reason="兼務").url == reverse("access_change_list")
     assert "承認依頼" in second.notices.get().text
-    assert "承認待ち" in browser(second).get("/").content.decode()
+    assert "権限の変更を承認する" in browser(second).get("/").content.decode()
     decide(admin)
     assert decide(auditor).status_code == 403
     assert roles(admin) == {"admin"}

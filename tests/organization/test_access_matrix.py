@@ -53,7 +53,7 @@ ROWS = {
 }
 ROLES = set(Role) - {Role.SYSTEM}
 # Words in addresses that no page beside them has.
-WORDS = {"rule": "K8", "day": "2022-04-01", "kind": "disclosure"}
+WORDS = {"rule": "K8", "day": "2022-04-01", "kind": "disclosure", "code": "linkage-record"}
 
 
 @pytest.fixture(scope="module")
@@ -96,7 +96,8 @@ def beginning(name):
 
 def sent_without_a_row():
     """{address: name} of what has no page and names no row."""
-    worded = {name for name in SENT - ROWS.keys() if set(form_of(name)[1]) <= WORDS.keys()} - {"print_records"}
+    worded = {name for name in SENT - ROWS.keys() if set(form_of(name)[1]) <= WORDS.keys()}
+    worded -= {"print_records", "blank_table"}  # whose words are others; the latter stands beside its register's page
     found = {reverse(name, kwargs={one: WORDS[one] for one in form_of(name)[1]}): name for name in worded}
     return found | {reverse("print_records", args=[kind]): "print_records" for kind in KINDS.values()}
 

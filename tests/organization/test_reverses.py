@@ -134,6 +134,12 @@ def test_the_exceptions_are_still_needed():
     assert set(ON_OTHER_PAGES) <= reverses
 
 
+def fields_set_by(node):
+    if isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "store_as":
+        return {keyword.arg for keyword in node.keywords}
+    return {node.attr} if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store) else set()
+
+
 def test_a_service_that_sets_a_status_is_not_passed_off_as_an_edit():
     only = {action for action, rule in RULES.items() if rule.only}
     sources = [(ROOT / name).read_text() for name in files() if "services" in name]
@@ -143,8 +149,7 @@ def test_a_service_that_sets_a_status_is_not_passed_off_as_an_edit():
         for function in ast.parse(source).body
         if isinstance(function, ast.FunctionDef) and function.name in only
         for node in ast.walk(function)
-        if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store)
-        if node.attr in {"status", "state", "stage"}
+        if fields_set_by(node) & {"status", "state", "stage"}
     }
     assert moving == set(MOVES_A_STATE)
 

@@ -43,6 +43,21 @@ def test_a_username_is_given_once():
         add_user(username="shuno", name="別の人", password=None, actor=SYSTEM)
 
 
+def test_a_username_that_differs_only_in_case_is_refused_and_an_old_pair_can_still_be_edited(client):
+    UserFactory(username="shuno")
+    with pytest.raises(ValidationError, match="「shuno」と、大文字・小文字のみ異なります"):
+        add_user(username="Shuno", name="別の人", password=None, actor=SYSTEM)
+    old = User(username="SHUNO", name="別の人").save_as(SYSTEM, action="edit_organization")
+    client.force_login(person(Role.ADMIN))
+
+    def saved(username):
+        typed = {"username": username, "name": "改名した人", "change_reason": "訂正"}
+        return client.post(reverse("admin:organization_user_change", args=[old.pk]), typed)
+
+    assert "大文字・小文字のみ異なります" in saved("sHUNO").text
+    assert [saved(name).status_code for name in ("SHUNO", "kokuho", "Kokuho")] == [302] * 3
+
+
 def test_without_a_password_nobody_can_sign_in_with_an_empty_one(client):
     user = add_user(username="shuno", name="収納課 担当", password=None, actor=SYSTEM)
     assert not user.has_usable_password()

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from history.changes import entries
 from history.writing import SYSTEM
 from organization.models import Role
 from records.models import OutOfPurposeUseVersion
@@ -96,3 +97,10 @@ class TestAUseThatItsProviderHasNotConfirmed:
         object_to_provision(the_record(proposal), reason=REASON, actor=person(Role.HEAD, provider_of(proposal)))
         with refused(ProviderNotAsked):
             call(proposal, office)
+
+
+def test_the_history_credits_the_route_to_the_office_and_not_to_the_head_whose_approval_proposed_it():
+    proposal = approve_proposal(awaiting_head(), actor=SYSTEM, on=date(2023, 4, 3))
+    record = the_record(call(proposal, person(Role.OFFICE)))
+    routes = [(one.action, it.after) for one in entries([record]) for it in one.changes if it.label == "手続区分"]
+    assert routes == [("accept_proposal", "届出")]

@@ -16,7 +16,6 @@ from councils.models import BlockKind
 from councils.papers.services import NotDistributable, distribute, require_distributable
 from history.facts import FactsChanged
 from history.writing import SYSTEM
-from home.dashboard import Group, table
 from organization.models import Department, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
@@ -50,7 +49,6 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.web.test_page_versions import version_in
 from tests.writes import nothing_written, refused, rolled_back
-from web.tasks import Task
 
 pytestmark = pytest.mark.django_db
 OLD, NEW, MAY = "見本甲株式会社", "見本乙株式会社", NEXT + timedelta(days=40)
@@ -143,9 +141,6 @@ def test_the_table_and_the_head_see_the_successor_and_the_new_sheet_names_it(war
     assert differences() == {"委託先の名称": OLD, "委託先の住所": ward.old.address}
     task = tasks(ward.clerk)[sheet.get_absolute_url()]
     assert (task.day, task.countdown) == (LAST, Countdown.to(LAST, TODAY))
-    drafts = Group(SimpleNamespace(assumed_days=1), [Task("下書き", f"/{number}/") for number in range(3)], 3)
-    misfits = Group(SimpleNamespace(assumed_days=30), [Task("移行した記録の確認", "/misfits/"), task], 2)
-    assert (misfits, task) in table([drafts, misfits], room=2).shown
 
 
 def test_the_heads_old_page_is_refused_with_what_has_changed_since(ward, client):
@@ -394,3 +389,13 @@ def test_a_sheet_whose_sources_never_changed_is_not_read_and_more_that_differ_co
             assert len(tasks(ward.clerk)) == OutsourcingVersion.objects.filter(valid_from=NEXT).count() == more + 1
             counts.append(statements(lambda: queries.of_user(ward.clerk, TODAY)))
     assert counts[0] == counts[1]
+
+
+def test_the_undo_of_a_renaming_lists_the_sheets_that_keep_the_wrong_name(ward, client):
+    edit_partner(ward, name="見本丙株式会社")
+    sheet = renew(ward)
+    client.force_login(ward.office)
+    undo = html.fromstring(client.get(reverse("undo_partner_rename", args=[ward.old.pk])).text)
+    assert undo.xpath("//*[@aria-labelledby='h-remainders']//a/@href") == [sheet.get_absolute_url()]
+    successions.undo_partner_rename(ward.old, reason=WHY, lock=fresh(ward.old).lock, actor=ward.office)
+    assert (fresh(sheet).partner_name, [*tasks(ward.clerk)]) == ("見本丙株式会社", [sheet.get_absolute_url()])

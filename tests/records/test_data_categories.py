@@ -87,7 +87,7 @@ def test_a_table_says_it_in_its_own_words():
 @pytest.mark.both_engines
 def test_inspections_are_columns_for_those_who_may_see_them(ward):
     *_, clerk, office = ward
-    inspected = ("甲", "なし", "実施済", "R6.2.29", "R7.2.28")
+    inspected = ("甲", "記載なし", "実施済", "R6.2.29", "R7.2.28")
     columns = ("再委託", "実地検査", "前回の実地検査", "実地検査の期限")
     never, done = listed(office, *columns)
     assert (never[:4], bool(never[4]), done) == (("乙", "あり", "未実施", ""), True, inspected)

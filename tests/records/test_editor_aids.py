@@ -27,6 +27,7 @@ from tests.records.factories import (
 )
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 TYPED = OUTSOURCING_VALUES | {"lock": 1}
@@ -64,15 +65,21 @@ def test_the_checks_stand_at_their_fields_and_follow_what_is_typed(client, clerk
     page = client.get(editor)
     assert "誓約書" in beside(page, "protection")
     assert "執務場所" in beside(page, "work")
-    assert "契約方法を記入" in beside(page, "contract_method")
-    assert 'href="#id_volume"' in page.text
+    assert [beside(page, name) for name in ("contract_method", "volume", "clauses")] == ["", "", ""]
+    with rolled_back():
+        steps.request_approval(record.proposal, actor=clerk)
+        steps.send_back_proposal(record.proposal, reason="再考", actor=person(Role.HEAD, record.proposal.department))
+        returned = client.get(editor)
+        assert "契約方法を記入" in beside(returned, "contract_method")
+        assert 'href="#id_volume"' in returned.text
     typed = {"protection": MEASURES, "activity_number": "13-", "contract_from": "R5.4.1", "period_to": "あした？"}
+    typed["responsible"] = "別の係長"
     client.post(address("autosave_record", record), TYPED | typed)
     checks.answer_check(record.proposal, rule="K9", reason="郵送のみのため", lock=0, actor=clerk)
     for query in ("alone", "whole"):
         page = client.get(editor, {"aids": query})
         assert (beside(page, "protection"), beside(page, "work")) == ("", "")
-        assert "業務登録が選択されていません" in beside(page, "activity_number")
+        assert "責任者の職名" in beside(page, "responsible")
     steps.request_approval(record.proposal, actor=clerk)
     assert client.get(editor, {"aids": "alone"}).status_code == 204
 
@@ -135,6 +142,8 @@ def test_the_request_for_approval_links_to_the_fields(client, clerk, record):
 def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, clerk, record):
     editor, url = address("edit_record", record), address("attach_clauses", record)
     assert client.post(editor, TYPED | {"protection": "契約で定める。", "then": url})["Location"] == url
+    steps.request_approval(record.proposal, actor=clerk)
+    steps.send_back_proposal(record.proposal, reason="再考", actor=person(Role.HEAD, record.proposal.department))
     assert "特記事項を添付してください" in beside(client.get(editor), "clauses")
     assert client.post(url, {"upload": SimpleUploadedFile("a.pdf", b"no PDF")}).status_code == 422
     assert not Attachment.objects.exists()

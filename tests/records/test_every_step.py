@@ -170,6 +170,11 @@ TRIED_BY = {
             "test_paper_pages.py",
             "test_what_was_autosaved_can_be_thrown_away_and_a_colleague_does_not_see_it",
         ),
+        (
+            "answer_questions resume_proposal",
+            "test_interview.py",
+            "test_one_can_stop_half_way_and_resume_but_not_go_on",
+        ),
         ("proposal_checks", "test_check_pages.py", "test_another_department_does_not_see_them"),
         ("filing_text", "test_filing.py", "test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file"),
         (

@@ -52,7 +52,7 @@ def test_the_answers_make_one_proposal_with_what_the_registers_know(client, depa
     assert not Proposal.objects.exists()
     first = client.post(url, START)
     outsourcing, linkage, use = Proposal.objects.get().records()
-    assert first["Location"] == f"/records/outsourcing/{outsourcing.pk}/edit/"
+    assert first["Location"] == reverse("resume_proposal", args=[outsourcing.proposal_id])
     assert {one.activity for one in (outsourcing, linkage, use)} == {own.activity}
     assert (linkage.partner_name, linkage.partner_address) == ("見本株式会社", "見本町1")
     assert (outsourcing.partner, outsourcing.subject) == (Partner.objects.get(), START["title"])
@@ -61,7 +61,7 @@ def test_the_answers_make_one_proposal_with_what_the_registers_know(client, depa
 
 def test_a_business_and_a_partner_may_both_be_new(client, department):
     preset = client.get(reverse("find_procedures"), {"kind": "provision"})
-    assert (preset.status_code, preset.context["form"]["kind"].value()) == (200, ["provision"])
+    assert [kind.code for kind in client.get(preset["Location"]).context["kinds"]] == ["provision"]
     url = result(**NEW, kind="provision", partner_name="見本協会")
     assert reverse("create_activity") in client.get(url).text
     client.post(url, START | {"registers_partner": "on"})

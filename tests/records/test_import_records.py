@@ -97,16 +97,16 @@ def test_a_partner_is_created_once_whatever_the_spelling():
         "見本印刷　㈱",
         "(福)見本会",
         "社会福祉法人 見本会",
-        "㈱見本印刷",
         "未定",
     ]
     drafts = bring(
         "outsourcings", HEADER, *([TAX, "収納課", f"作業{n}", one, "R3.4.1"] for n, one in enumerate(spellings))
     )
-    assert {one.name for one in Partner.objects.all()} == {"見本印刷株式会社", "(福)見本会", "㈱見本印刷"}
+    assert {one.name for one in Partner.objects.all()} == {"見本印刷株式会社", "(福)見本会"}
     assert [one.partner_name for one in OutsourcingVersion.objects.order_by("pk")] == spellings
     assert "「見本印刷（株）」は、相手方「見本印刷株式会社」と同じ" in notes(drafts[1:2])
-    assert "別の相手方として扱います" in notes(drafts[5:6])
+    (twin,) = bring("outsourcings", HEADER, [TAX, "収納課", "配送", "㈱見本印刷", "R3.4.1"])
+    assert "「見本印刷株式会社」とよく似ています" in twin.faults[0].message
 
 
 def test_a_period_in_one_cell_and_a_business_by_its_number_alone():

@@ -163,7 +163,7 @@ class TestOnASubmittedUse:
         steps.withdraw_proposal(file, reason=REASON, actor=clerk)
         assert outcome(lambda: ask(file, clerk, OFFICE)) is NotPermitted
         client.force_login(clerk)
-        assert [group.code for group in client.get(reverse("home")).context["groups"]] == []
+        assert client.get(reverse("home")).context["inbox"].own.total == 0
 
     def test_a_question_speaks_of_what_is_in_its_own_file(self, file, office):
         other = the_record(submitted(LINKAGE))
@@ -196,7 +196,7 @@ class TestOnASubmittedUse:
     ):
         inquiry = ask(file, office, IT, text="暗号の方式は足りていますか。")
         page = signed_in(person(Role.IT)).get(reverse("home"))
-        assert [(group.code, group.total) for group in page.context["groups"]] == [("inquiries", 1)]
+        assert [row.task.verb for row in page.context["inbox"].own.rows] == ["照会に回答する"]
         for role in (Role.SECRETARIAT, Role.ADMIN, Role.CLERK):
             assert signed_in(person(role)).get(inquiry.get_absolute_url()).status_code in {403, 404}
 

@@ -57,7 +57,7 @@ def test_a_department_is_shown_what_its_records_lack_and_fills_it_in(client, sec
     migrated(LINKAGE)
     migrated(OUTSOURCING, department=section, end=typed_date("R4.3.31"))
     client.force_login(person(Role.CLERK, section))
-    assert [group.total for group in client.get(reverse("home")).context["groups"]] == [1]
+    assert client.get(reverse("home")).context["inbox"].own.total == 1
     assert client.get(reverse("incomplete_record_list")).context["rows"] == [record]
     url = reverse("complete_record", args=[PROVISION, record.pk])
     assert "入力された項目がありません" in client.post(url, {"lock": 0}).text

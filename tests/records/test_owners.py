@@ -4,9 +4,12 @@ from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from file_register import services as files
+from history.errors import DomainError
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
@@ -20,20 +23,25 @@ from records.proposals.services import steps, undoing
 from records.register.services import amending, record_ends
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Route
+from registry import corrections
+from registry.models import ActivityVersion
+from registry.services import abolish_activity, register_activity, revise_activity
 from registry.signals import activity_moved
 from registry.transfers.services import complete_due_transfers, transfer_activity, undo_activity_transfer
+from tests.file_register.factories import registered_file
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
 from tests.records.factories import section, the_record, token
 from tests.records.test_comments import signed_in
-from tests.registry.factories import registered_activity
+from tests.registry.factories import registered_activity, submitted_activity
 from tests.wards import shared
-from tests.writes import nothing_written
+from tests.writes import nothing_written, refused
 
 pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 NUMBER, REASON = "9004-06", "見本の理由"
+DAY = timedelta(days=1)
 WHY = {"reason": REASON, "actor": SYSTEM}
 
 
@@ -194,3 +202,71 @@ def test_an_upgrade_brings_along_what_an_earlier_release_left_behind(ward, monke
     assert (owner(ward.ended), Proposal.objects.get(pk=ward.end.pk).department) == (ward.new, ward.new)
     with nothing_written():
         upgrading.after_migrate("default")
+
+
+@pytest.mark.parametrize("is_undone", [True, False])
+def test_a_transfer_that_an_abolition_held_back_takes_effect_with_its_undo_or_correction(ward, monkeypatch, is_undone):
+    record = the_record(made.migrated(OUTSOURCING, department=ward.old, business=ward.business))
+    move(ward, on=TODAY + DAY)
+    abolish_activity(fresh(ward.version), on=TODAY, **WHY)
+    now = timezone.now
+    monkeypatch.setattr(timezone, "now", lambda: now() + 2 * DAY)
+    if is_undone:
+        corrections.undo_activity_abolition(ward.version, **WHY)
+    else:
+        corrections.correct_activity_abolition(ward.version, on=TODAY + 9 * DAY, **WHY)
+        with refused(ValidationError, "先に移管を取り消して"):
+            corrections.correct_activity_abolition(ward.version, on=TODAY, **WHY)
+    assert who_may(ward, "end_record", fresh(record)) == ["taker"]
+
+
+def test_a_change_that_a_coming_successor_has_begun_goes_with_a_transfer_and_comes_back(ward):
+    heir = section("納税課")
+    reorganize([ward.old], [heir], on=TODAY + 40 * DAY, **WHY)
+    change = revise_activity(
+        ActivityVersion.objects.get(department=heir), reason=REASON, actor=person(Role.CLERK, heir)
+    )
+    transfer = move(ward)
+    assert fresh(change).department == ward.new
+    undo_activity_transfer(transfer, **WHY)
+    assert fresh(change).department == heir
+
+
+def test_a_files_abolition_is_corrected_past_a_transfer_and_back_which_can_still_be_undone(ward):
+    version = registered_file(ward.old, activities=[ward.version.activity])
+    files.abolish_personal_file(version, on=TODAY - DAY, **WHY)
+    transfer = move(ward)
+    moved = files.correct_file_abolition(version, on=TODAY + DAY, **WHY)
+    back = files.correct_file_abolition(moved, on=TODAY - DAY, **WHY)
+    assert (moved.department, back, back.valid_to, back.department) == (ward.new, version, TODAY - DAY, ward.old)
+    undo_activity_transfer(transfer, **WHY)
+    assert [one.valid_to for one in version.file.versions.filter(status="registered")] == [TODAY - DAY]
+
+
+def holders(version, *days):
+    return [version.activity.versions.as_of(day).get().department.name for day in days]
+
+
+@pytest.mark.parametrize("days", [-5, 0, 5])
+def test_a_first_draft_follows_a_renaming_before_on_or_after_its_first_day(ward, days):
+    version, day = submitted_activity(section("保育課")), TODAY + days * DAY
+    reorganize([version.department], [NewDepartment("こども課", ward.old.parent)], on=TODAY, **WHY)
+    register_activity(version, on=day, actor=SYSTEM)
+    assert holders(version, day, TODAY + 5 * DAY) == ["保育課" if days < 0 else "こども課", "こども課"]
+
+
+@pytest.mark.parametrize("days", [-5, 5])
+def test_the_office_is_asked_who_gets_a_first_draft_whose_department_is_split(ward, days):
+    version, day = submitted_activity(section("保育課")), TODAY + days * DAY
+    parts = [NewDepartment(name, ward.old.parent) for name in ("入園課", "保育園課")]
+    reorganize([version.department], parts, on=TODAY, **WHY)
+    with refused(DomainError, "引き継ぐ課を選択"):
+        register_activity(version, on=day, actor=SYSTEM)
+    client, url = signed_in(ward.office), reverse("register_activity", args=[version.pk])
+    form = client.post(url, {"on": str(day)}).context["form"]
+    assert ([*form.errors], len(form.fields["heir"].queryset)) == (["heir"], 2)
+    assert (
+        client.post(url, {"on": str(day), "heir": form.fields["heir"].queryset.get(name="保育園課").pk}).status_code
+        == 303
+    )
+    assert holders(version, day, TODAY + 5 * DAY) == ["保育課" if days < 0 else "保育園課", "保育園課"]

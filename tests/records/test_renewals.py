@@ -14,6 +14,7 @@ from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role, User
+from organization.paper_approvals import PaperApproval, PaperApprovalMissing
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
 from records.contracts.forms.renewals import RenewalForm
@@ -30,7 +31,8 @@ from records.sheets.services.data_categories import confirm_data_categories
 from registry.transfers.services import transfer_activity
 from tests.home.dashboards import groups
 from tests.organization.factories import person
-from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
+from tests.organization.one_officer import choose_one_officer
+from tests.records.contracts import LAST, NEXT, TODAY, contract, marked, requested
 from tests.records.factories import section, token
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -145,6 +147,16 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
     assert [one.valid_to for one in due(ward.own)] == [None, NEXT, None]
     renewals.submit_renewal(batch, actor=ward.head)
     assert successor(ward.endless).valid_from == NEXT
+
+
+def test_the_only_officer_renews_with_a_decision_on_paper(ward):
+    choose_one_officer()
+    officer = person(Role.OFFICE)
+    batch = marked(ward.own, officer)
+    with refused(PaperApprovalMissing):
+        renewals.submit_renewal(batch, actor=officer)
+    officer.paper_approval = PaperApproval(TODAY, "収納課長")
+    assert "収納課長決裁" in renewals.submit_renewal(batch, actor=officer).history.latest().history_change_reason
 
 
 def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client):

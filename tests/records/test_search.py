@@ -193,7 +193,7 @@ def test_the_first_words_of_a_paper_are_found_before_anybody_saves_it():
     assert found("電算結合記録票（案）", kinds=["proposal"]) == [("proposal", proposal.pk)]
 
 
-def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client):
+def test_one_page_shows_hits_of_all_kinds_within_nine_statements(client):
     department = DepartmentFactory(name="収納課")
     registered_activity(department, name="税の共通語")
     registered_file(department, name="税の共通語ファイル")
@@ -213,7 +213,7 @@ def test_one_page_shows_hits_of_all_kinds_within_eight_statements(client):
     assert {result.shown.state for result in shown} == {"in_force", "draft", "ended"}
     for result in shown:
         assert client.get(result.shown.url).status_code == 200
-    assert statements(lambda: client.get(address)) <= 8
+    assert statements(lambda: client.get(address)) <= 9  # one reads the names of the forms
 
 
 @pytest.mark.both_engines

@@ -23,6 +23,7 @@ from reports.models import AnnualReport, CommissionMatter
 from reports.services.matters import answer_matter, edit_matter
 from tests.assessments.factories import assessed, work
 from tests.disclosures.factories import received
+from tests.home.dashboards import listed
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
@@ -138,12 +139,12 @@ def test_what_the_commission_asks_stands_on_the_first_page_until_it_is_answered(
     assert office.post(new, typed).status_code == 303
     assert office.post(new, typed).status_code == 303  # the second click lands on the first's page
     row = CommissionMatter.objects.get()
-    groups = {group.code: group for group in office.get(reverse("home")).context["clocks"]}
-    assert [(one.title, (one.day - today).days) for one in groups["matters"].rows] == [("資料の提出の求め", 10)]
+    tasks = listed(office.get(reverse("home")))["matters"]
+    assert [(one.title, (one.day - today).days) for one in tasks] == [("資料の提出の求め", 10)]
     url = reverse("answer_matter", args=[row.pk])
     assert office.post(url, boxes(office, url) | {"answer": ""}).status_code == 422
     assert office.post(url, boxes(office, url) | {"answer": "資料を提出した。"}).status_code == 303
-    assert "matters" not in {group.code for group in office.get(reverse("home")).context["clocks"]}
+    assert "matters" not in listed(office.get(reverse("home")))
     assert "回答済" in office.get(row.get_absolute_url()).content.decode()
 
 

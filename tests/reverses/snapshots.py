@@ -15,6 +15,7 @@ from django.db import connection
 from django.utils import timezone
 
 from history import chain
+from history.keyed_texts import decrypted, keyed_columns
 from organization.models import Assignment, Department, User
 from tests.reverses.views import views
 from tests.reverses.ward import WATCHERS
@@ -70,6 +71,10 @@ def _plain(value):
 def _fields(model):
     names = [field.attname for field in model._meta.concrete_fields if field.name not in LOCKS]
     rows = model._base_manager.order_by("pk").values(*names)
+    for name in keyed_columns(model):  # the same words have another ciphertext each time
+        texts = decrypted(row[name] or "" for row in rows)
+        for row in rows:
+            row[name] = texts.get(row[name], row[name])
     return {row.pop(model._meta.pk.attname): {name: _plain(value) for name, value in row.items()} for row in rows}
 
 

@@ -69,9 +69,9 @@ def listed(route, user):
 
 def tasks(source):
     return {
-        pk: {"title": task.title, "detail": task.detail, "state": task.state[1], "day": task.day}
+        (task.url, task.title): {"title": task.title, "detail": task.detail, "state": task.state[1], "day": task.day}
         for found in queries.find([type(source)(source.user, source.day, {}, **_options(source))])
-        for pk, task in found.read(also=list(found.revisions))[0].items()
+        for task in found.read(found.total)
     }
 
 

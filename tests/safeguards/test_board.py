@@ -12,7 +12,11 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from audits.precheck import without_training
 from audits.rotation.schedule import Schedule
+from audits.services.findings import add_finding
+from audits.services.results import answer_audit, settle_audit
+from common.protection import Level
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -24,6 +28,8 @@ from safeguards.board.report import draft
 from safeguards.board.rows import read_board
 from safeguards.models import Designation, Duty, SafeguardReminder
 from safeguards.services import plans, reminders
+from tests.assessments.factories import assessed, work
+from tests.audits import factories as audits
 from tests.audits.factories import found
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory
@@ -33,6 +39,7 @@ from tests.reports.factories import matter
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
 from tests.writes import refused
+from web.figures import Figure
 
 NA = "not_applicable"
 LISTS = ["designation_list", "trainee_list", "self_check_list", "remedy_list", "log_period_list", "log_review_list"]
@@ -97,6 +104,32 @@ def test_so_it_does_before_and_after_a_split(ward):
     reorganize([ward.tax], parts, choices=choices, **DECEMBER)
     assert_figures_equal_their_lists(client)
     assert (states()["課税課"][:4], states()["税制課"][:4]) == (["done"] * 4, [NA, NA, "done", "done"])
+
+
+def test_the_answers_to_the_commission_have_the_boards_figures_and_open_the_rows_that_they_count(ward):
+    day, client = date(YEAR, 9, 10), signed_in(ward.office)
+    audit, _ = (audits.planned(one, fiscal_year=YEAR, planned_on=day) for one in (ward.tax, ward.late))
+    answer_audit(audit, held_on=day, remarks="", answers={}, lock=audit.lock, actor=SYSTEM, on=TODAY)
+    add_finding(audit, item=None, text="施錠の記録がない", due_on=TODAY, actor=SYSTEM, on=TODAY)
+    settle_audit(audit, actor=SYSTEM, on=TODAY)
+    audits.trained(ward.tax, day)
+    twice = work(ward.nursery, name="保育に関する事務")
+    for on in (date(YEAR - 1, 5, 1), date(YEAR, 5, 1), day):
+        assessed(twice, Level.ALL, on, on=TODAY, reviewed_on=on, review_body="点検委員会")
+    pages = [client.get(reverse("commission_answers"), {"year": YEAR, "of": of}) for of in ("enforcement", "my_number")]
+    rows = [row for page in pages for row in page.context["rows"] if row.url and row.number is not None]
+    assert [client.get(f"{row.url}&format=json").json()["count"] for row in rows] == [row.number for row in rows]
+    told = {row.question: Figure(row.number, row.url) for row in rows}
+    board = assert_figures_equal_their_lists(client)
+    held = next(fact.figure for answer in draft(board) for fact in answer.facts if fact.unit == "回")
+    figures = [held, board.totals[Duty.TRAINING].done, board.totals[Duty.AUDIT].done]
+    assert figures == [told[row.question] for row in rows if row.part == "研修と監査"]
+    assert [one.count for one in (*figures, told["年度に受けた第三者点検"])] == [1, 3, 1, 2]
+
+
+def test_an_audits_precheck_knows_the_attendance_that_the_board_shows(ward):
+    days = date(YEAR, 4, 1), TODAY
+    assert [without_training(one, [one.pk], *days).exists() for one in (ward.tax, ward.nursery)] == [False, True]
 
 
 def test_the_draft_answers_only_what_its_figures_say(ward):

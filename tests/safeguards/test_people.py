@@ -7,9 +7,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from lxml import html
 
 from common.tables.writing import xlsx_bytes
-from history.errors import DomainError
 from history.writing import SYSTEM, Write
 from organization.models import OrganizationChange
 from organization.moves.cancellations import cancel_change
@@ -19,6 +19,7 @@ from organization.rules import NotPermitted
 from safeguards import imports
 from safeguards.models import CourseAttendance, Designation
 from safeguards.services import courses, roster
+from tests.exchange.test_review import QUESTIONS, Page
 from tests.safeguards import factories as made
 from tests.safeguards.conftest import TODAY, YEAR, page_after, signed_in
 from tests.writes import refused, rolled_back
@@ -45,7 +46,11 @@ def test_a_file_keeps_number_name_and_post_and_says_what_it_left(ward):
     client, sent = signed_in(ward.office), {"kind": "handler", "valid_from": "12/1", "token": uuid.uuid4()}
 
     def send(name, content):
-        return page_after(client, reverse("designate_staff"), sent | {"file": SimpleUploadedFile(name, content)}).text
+        before = Designation.objects.count()
+        preview = client.post(reverse("designate_staff"), sent | {"file": SimpleUploadedFile(name, content)}).text
+        assert ("まだ登録されていません" in preview, Designation.objects.count()) == (True, before)
+        form = html.fromstring(preview).get_element_by_id("page-form")
+        return page_after(client, reverse("designate_staff"), dict(form.form_values())).text
 
     page = send("名簿.xlsx", table)
     assert all(words in page for words in ("2件を登録しました", "「生年月日」は、保存していません", "「給与事務」は、"))
@@ -57,6 +62,30 @@ def test_a_file_keeps_number_name_and_post_and_says_what_it_left(ward):
     exported = client.get(reverse("designation_list"), {"export": "csv-cp932"}).content
     assert "8件は、指定済みのため" in send("名簿.csv", exported)
     assert roster.cancel_designation(rows[0], reason="誤り", with_others=True, actor=ward.clerk) == 2
+
+
+def test_a_roster_loses_its_marks_and_total_and_asks_about_a_doubtful_name(ward):
+    text = "職員番号,氏名\n31,見本 一子※1\n32,⻑⾕川 二郎\n33,見本 ?郎\n合計,3名"
+    table = imports.read_lines("a.csv", text.encode(), imports.ROSTER)
+    assert [line.cells["name"] for line in table.rows] == ["見本 一子", "長谷川 二郎", "見本 ?郎"]
+    assert [note[:7] for note in table.notes] == ["5行目は、合計"]
+    client, url, token = signed_in(ward.office), reverse("designate_staff"), uuid.uuid4()
+
+    def previewed():
+        sent = {"kind": "manager", "department": ward.clerk.assignments.get().department_id, "valid_from": "12/1"}
+        page = client.post(url, sent | {"token": token, "file": SimpleUploadedFile("a.csv", text.encode())})
+        return form_of(page)
+
+    def form_of(page):
+        return dict(html.fromstring(page.text).get_element_by_id("page-form").form_values())
+
+    asked = client.post(url, previewed())
+    assert (asked.status_code, "4行目：「見本 ?郎」：文字化け" in asked.text) == (422, True)
+    assert not Designation.objects.filter(token=token).exists()
+    assert client.post(url, form_of(asked) | {"confirmed_names": "見本 ?郎"}).status_code == 303
+    assert Designation.objects.filter(token=token).count() == 3
+    token = uuid.uuid4()
+    assert client.post(url, previewed()).status_code == 303  # a name on the roster is not asked about again
 
 
 def test_a_table_with_a_fault_saves_nothing_and_names_its_row(ward):
@@ -89,6 +118,19 @@ def test_an_end_is_entered_and_taken_back_but_never_overlaps(ward):
         with refused(ValidationError, "重複"):
             roster.edit_designation(row, values={"valid_to": None}, lock=1, actor=ward.tax_clerk)
     assert roster.edit_designation(row, values={"valid_to": None}, lock=1, actor=ward.tax_clerk).valid_to is None
+
+
+def test_two_managers_of_one_department_at_once_are_saved_with_a_warning(ward):
+    department, manager = ward.nursery, {"kind": "manager", "valid_from": LATER}
+    assert made.designate(department, "71", kind="manager").notes == []
+    (warning,) = made.designate(department, "72", **manager).notes
+    assert all(words in warning for words in ("保育課の保護責任者", "「見本 71」と「見本 72」", "解除日"))
+    first, client = Designation.objects.get(number="71"), signed_in(ward.office)
+    for lock, (last, overlaps) in enumerate([(LATER + timedelta(days=1), True), (LATER, False)]):
+        sent = {"name": first.name, "valid_from": first.valid_from, "valid_to": last, "lock": lock}
+        page = page_after(client, reverse("edit_designation", args=[first.pk]), sent).text
+        first.refresh_from_db()
+        assert (first.valid_to, "期間が重複しています" in page) == (last, overlaps)
 
 
 def test_the_roster_follows_moves_and_their_cancellation(ward):
@@ -126,46 +168,82 @@ def test_a_cancelled_reorganisation_gives_the_roster_back(ward):
     assert listed(day) == before
 
 
-def imported(ward, text, attended_on=None):
-    table = lines(text, imports.ATTENDANCE)
-    return courses.import_attendance(
-        ward.course, lines=table, attended_on=attended_on, token=uuid.uuid4(), actor=ward.office, on=TODAY
+def imported(ward, text, attended_on=""):
+    client, file = signed_in(ward.office), SimpleUploadedFile("a.csv", text.encode("cp932"))
+    client.post(reverse("import_attendance", args=[ward.course.pk]), {"file": file, "attended_on": attended_on})
+    return Page(client)
+
+
+def attended():
+    return list(
+        CourseAttendance.objects.standing().filter(number__startswith="002").values_list("number", "attended_on")
     )
 
 
 def test_e_learning_lists_of_several_shapes_enter_those_who_finished(ward):
-    day = date(YEAR, 12, 3)
-    tables = [
+    tables = {
         f"受講者一覧\nユーザーID,氏名,ステータス,修了日時\n21,見本　0021,修了,{YEAR}/12/03 10:15:00\n"
-        "22,見本 0022,受講中,\n99,他,修了,",
-        "職員番号\t受講日\n0021\t12月3日\n0022\t-\n0011\t12/1",
-        "職員番号,合否,受講日\n0021,合格,12/3\n0022,不合格,12/3\n0021,合格,12/4",
-        "職員番号,研修名,進捗率\n0021,基礎研修,100%\n0022,基礎研修,80%\n0022,別の研修,100%",
-        "職員番号,受講状況\n0021,受講済み\n0022,",
-        "職員番号\n0021",
-    ]
-    for text in tables:
+        "22,見本 0022,受講中,\n99,他,修了,": "「99」は名簿にない",
+        "職員番号\t受講日\n0021\t12月3日\n0022\t-\n0011\t12/1": "修了としました",
+        "職員番号,修了日,最終受講日\n0021,12/3,12/4\n0022,,12/4": "",
+        "職員番号,合否,受講日\n0021,合格,12/3\n0022,不合格,12/3\n0021,合格,12/4": "",
+        "職員番号,研修名,進捗率\n0021,基礎研修,100%\n0022,基礎研修,80%\n0022,別の研修,100%": "",
+        "職員番号,研修名,進捗率\n0021,別の研修,100%": "一覧は、「別の研修」のものです",
+        "職員番号,受講状況\n0021,受講済み\n0022,": "",
+        "職員番号\n0021": "修了としました",
+    }
+    for text, question in tables.items():
         with rolled_back(text):
-            assert imported(ward, text, day).saved == 1
-            assert CourseAttendance.objects.values_list("number", "attended_on").last() == ("0021", day)
-    assert "名簿にない職員番号：99" in imported(ward, tables[0]).notes
+            page = imported(ward, text, "12/3")
+            if question:
+                assert question in page.texts(QUESTIONS)[0]
+                page.press("このままにする", QUESTIONS)
+            assert (attended(), page.texts(f"{QUESTIONS}//li")) == ([], [])
+            page.press("この内容で取り込む")
+            assert attended() == [("0021", date(YEAR, 12, 3))]
+
+
+def test_nobody_has_attended_because_a_column_was_not_understood(ward):
+    text = "職員番号,学習進捗,最終受講日\n0021,100%,12/2\n0022,40%,12/2"
+    page = imported(ward, text)
+    assert (page.run.new, "列「学習進捗」" in page.texts(QUESTIONS)[0]) == (0, True)
+    page.press("除外", QUESTIONS)
+    assert page.run.new == 0
+    page.press("元に戻す")
+    page.press("確定", QUESTIONS, choice="受講状況")
+    page.press("この内容で取り込む")
+    assert attended() == [("0021", date(YEAR, 12, 2))]
+    assert imported(ward, text).run.same == 2
     courses.cancel_attendance(CourseAttendance.objects.last(), reason="誤り", actor=ward.clerk)
-    assert imported(ward, tables[0]).saved == 1
+    assert imported(ward, text).run.new == 1
+
+
+def test_the_review_calls_an_absentee_not_entered_and_the_import_not_final(ward):
+    page = imported(ward, "職員番号,合否,受講日\n0021,合格,12/3\n0022,不合格,12/3")
+    assert page.texts("//td[@class='outcome']") == ["新規", "登録なし"]
+    assert page.texts("//form[contains(@action, '/confirm/')]") == ["この内容で取り込む（新規1件、変更0件）"]
 
 
 def test_attendance_is_never_guessed(ward):
     faults = {
         "職員番号,受講状況,受講日\n0021,保留,12/3": "受講状況「保留」",
-        "職員番号,氏名,受講日\n0021,別人,12/3": "名簿の「見本 0021」",
-        "職員番号,受講日\n0021,12/11": "本日までの日",
-        f"職員番号,受講日\n0021,{YEAR}/3/31": "年度の初日から",
-        "職員番号\n0021": "受講した日がありません",
+        "職員番号,氏名,修了日\n0021,別人,12/3": "名簿の「見本 0021」",
+        "職員番号,修了日\n0021,12/11": "本日までの日",
+        f"職員番号,修了日\n0021,{YEAR}/3/31": "年度の初日から",
+        "職員番号,合否\n0021,合格": "受講した日がありません",
         "職員番号,研修名\n0021,甲\n0022,乙": "複数の研修",
-        "職員番号,研修名,受講日\n0021,別の研修,12/3": "一覧は、「別の研修」のものです",
     }
     for text, words in faults.items():
-        with refused((ValidationError, DomainError), words):
-            imported(ward, text)
+        page = imported(ward, text)
+        assert (page.run.status, words in page.texts(QUESTIONS)[0]) == ("wrong", True), text
+
+
+def test_the_service_names_the_row_that_it_refuses(ward):
+    given = {"attended_on": TODAY, "token": uuid.uuid4(), "actor": ward.office, "on": TODAY}
+    with refused(ValidationError, "5行目：受講状況「保留」"):
+        courses.import_attendance(
+            ward.course, lines=[imports.Line("5行目", {"number": "21", "result": "保留"})], **given
+        )
 
 
 def test_a_department_ticks_its_own_absentees(ward):

@@ -1,5 +1,6 @@
 """deploy/: systemd and nginx understand it, the units call what there is, and only the service reads the ward."""
 
+import os
 import re
 import subprocess
 import sys
@@ -48,3 +49,18 @@ def test_nginx_knows_every_word_of_its_configuration(tmp_path):
     whole = tmp_path / "nginx.conf"
     whole.write_text(f"events {{}} http {{ include {DEPLOY / 'nginx.conf'}; }}", encoding="utf-8")
     assert crossplane.parse(str(whole), strict=True)["errors"] == []
+
+
+@pytest.mark.parametrize("timer", sorted(DEPLOY.glob("*.timer")), ids=lambda path: path.stem)
+def test_a_timer_goes_off_at_night_in_japan_on_a_server_in_utc(timer):
+    (when,) = re.findall(r"^OnCalendar=(.+)$", timer.read_text(encoding="utf-8"), re.M)
+    said = subprocess.check_output(["systemd-analyze", "calendar", when], env=os.environ | {"TZ": "UTC"}, text=True)
+    assert "18:30:00 UTC" in said
+
+
+def test_the_database_container_refuses_the_data_of_another_major_version(tmp_path):
+    (tmp_path / "PG_VERSION").write_text("11\n")
+    place = os.environ | {"PGDATA": str(tmp_path)}
+    done = subprocess.run([DEPLOY / "container/database"], env=place, capture_output=True, text=True, check=False)
+    assert (done.returncode, "PostgreSQL 11 のもの" in done.stderr, "-T restore" in done.stderr) == (1, True, True)
+    assert [path.name for path in tmp_path.iterdir()] == ["PG_VERSION"]

@@ -4,6 +4,7 @@ import http.client
 import re
 import socket
 import subprocess
+from contextlib import contextmanager
 from urllib.parse import quote, urlsplit
 
 import pytest
@@ -11,9 +12,11 @@ from django.conf import settings
 
 from tests.e2e.serving import served
 from tests.setup.ports import free_port
+from tests.signin.slapd import certificate
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.django_db(transaction=True)
+SITE = (settings.BASE_DIR / "deploy/nginx.conf").read_text()
 TEMPORARY = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
 
 
@@ -22,22 +25,37 @@ def listens(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
+@contextmanager
+def nginx(folder, site, port):
+    site = re.sub(r"error_log.*\n", "\n", site.replace("listen 80", f"listen unix:{folder}/80"))
+    paths = "".join(f"{name}_temp_path {folder}/{name};" for name in TEMPORARY)
+    main = f"daemon off; master_process off; pid {folder}/pid; events {{}} http {{ {paths} {site} }}"
+    (folder / "nginx.conf").write_text(main)
+    with subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", folder / "nginx.conf"]) as process:
+        try:
+            eventually(lambda: listens(port))
+            yield
+        finally:
+            process.terminate()
+
+
 @pytest.fixture
 def proxy(tmp_path):
     port = free_port()
     with served() as (application, _):
-        site = (settings.BASE_DIR / "deploy/nginx.conf").read_text().replace("http://127.0.0.1:8000", application)
-        site = site.replace("443 ssl http2", f"127.0.0.1:{port}").replace("listen 80", f"listen unix:{tmp_path}/80")
-        site = re.sub(r"(ssl_certificate|error_log).*\n", "\n", site)
-        paths = "".join(f"{name}_temp_path {tmp_path}/{name};" for name in TEMPORARY)
-        main = f"daemon off; master_process off; pid {tmp_path}/pid; events {{}} http {{ {paths} {site} }}"
-        (tmp_path / "nginx.conf").write_text(main)
-        with subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", tmp_path / "nginx.conf"]) as nginx:
-            try:
-                eventually(lambda: listens(port))
-                yield http.client.HTTPConnection("127.0.0.1", port, timeout=20)
-            finally:
-                nginx.terminate()
+        site = SITE.replace("http://127.0.0.1:8000", application).replace("443 ssl http2", f"127.0.0.1:{port}")
+        with nginx(tmp_path, re.sub(r"ssl_certificate.*\n", "\n", site), port):
+            yield http.client.HTTPConnection("127.0.0.1", port, timeout=20)
+
+
+def test_tls_before_1_2_is_refused_where_the_machine_would_allow_it(tmp_path):
+    port, weak = free_port(), "DEFAULT:@SECLEVEL=0"
+    certificate(tmp_path, "privacy.example.jp")
+    site = re.sub("/etc/ssl(/private)?", str(tmp_path), SITE).replace("listen 443", f"listen 127.0.0.1:{port}")
+    client = ["openssl", "s_client", "-connect", f"127.0.0.1:{port}", "-cipher", weak]
+    with nginx(tmp_path, f"ssl_protocols TLSv1.1 TLSv1.2 TLSv1.3; ssl_ciphers {weak}; {site}", port):
+        tried = [subprocess.run([*client, f"-tls1_{at}"], input=b"", capture_output=True, check=False) for at in "123"]
+    assert [one.returncode == 0 for one in tried] == [False, True, True]
 
 
 def test_an_upload_over_the_limit_gets_the_applications_page(proxy):

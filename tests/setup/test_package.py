@@ -37,7 +37,9 @@ def command(site_packages, tmp_path):
     def start(*arguments, **variables):
         environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "PYTHONPATH": str(site_packages)}
         return subprocess.Popen(
-            [sys.executable, "-c", ENTRY_POINT, *arguments],
+            [sys.executable, "-P", "-c", ENTRY_POINT, *arguments],  # as a script: without the current folder
+            stdin=subprocess.DEVNULL,
+            start_new_session=True,  # without a terminal
             cwd=tmp_path,
             env=environment | variables,
             stdout=subprocess.PIPE,
@@ -105,6 +107,23 @@ def test_a_command_before_the_first_start_names_the_data_folder_and_the_way_out(
     assert (status, "Traceback" in output) == (1, False)
     assert str(tmp_path) in output
     assert "nerima-privacy serve" in output
+
+
+def test_a_new_ward_without_a_terminal_says_so_and_nothing_is_imported_from_the_current_folder(command, tmp_path):
+    for name in ("web", "axes"):
+        (tmp_path / f"{name}.py").write_text("raise SystemError")
+    (tmp_path / "data").mkdir()
+    migrated.begin(tmp_path / "data/ward.sqlite3")
+    (tmp_path / "data/migrate-unfinished").touch()  # as a start leaves it that is killed after the last migration
+    status, output = result(command("serve", "--new-ward", PORT=str(free_port()), VAR_DIR="data"))
+    assert (status, "Traceback" in output, "端末から実行してください" in output) == (1, False, True), output
+    assert ("続きを実行します" in output, (tmp_path / "data/migrate-unfinished").exists()) == (True, False)
+
+
+def test_an_interpreter_that_a_command_starts_ignores_the_current_folder_too(command, tmp_path):
+    (tmp_path / "web.py").write_text("raise SystemError")
+    child = "import subprocess, sys; sys.exit(subprocess.call([sys.executable, '-c', 'import web']))"
+    assert result(command("manage", "shell", "-v0", "-c", child)) == (0, "")
 
 
 @pytest.mark.sweep

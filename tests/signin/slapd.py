@@ -10,6 +10,8 @@ from tests.waiting import eventually
 BASE = "dc=example,dc=jp"
 READER, READERS_PASSWORD = f"cn=reader,{BASE}", "yomu-dake"
 PASSWORD = "庁内の-kagi"
+CODES = ("532", "773", "775")  # the account `code532` is refused with that code of Active Directory
+REFUSAL = "80090308: LdapErr: DSID-0C09030B, comment: AcceptSecurityContext error, data {}, v893"
 CONFIGURATION = """
 include /etc/ldap/schema/core.schema
 attributetype (1.2.840.113556.1.4.221 NAME 'sAMAccountName' EQUALITY caseIgnoreMatch
@@ -18,6 +20,7 @@ attributetype (1.2.840.113556.1.4.8 NAME 'userAccountControl' SYNTAX 1.3.6.1.4.1
 objectclass (1.2.840.113556.1.5.9 NAME 'user' MUST cn MAY (sAMAccountName $ userAccountControl $ userPassword))
 modulepath /usr/lib/ldap
 moduleload back_mdb
+moduleload retcode
 allow bind_anon_dn
 TLSCertificateFile {folder}/server.pem
 TLSCertificateKeyFile {folder}/server.key
@@ -25,6 +28,8 @@ database mdb
 suffix "{base}"
 directory {folder}
 security tls=1
+overlay retcode
+retcode-parent "ou=codes,{base}"
 """  # bind_anon_dn: as Active Directory, it accepts a name without a password
 
 
@@ -45,10 +50,13 @@ def listens(port):
 def served(folder, accounts):
     """Its ldaps:// and ldap:// URLs and its certificate. `accounts`: the userAccountControl of each name."""
     trusted = certificate(folder, "server")
-    (folder / "slapd.conf").write_text(CONFIGURATION.format(folder=folder, base=BASE))
+    refusals = "".join(f'retcode-item "cn={code}" 49 op=bind text="{REFUSAL.format(code)}"\n' for code in CODES)
+    (folder / "slapd.conf").write_text(CONFIGURATION.format(folder=folder, base=BASE) + refusals)
     entries = [
         f"dn: {BASE}\nobjectClass: dcObject\nobjectClass: organization\no: example\n",
         f"dn: {READER}\nobjectClass: user\nuserPassword: {READERS_PASSWORD}\n",
+        *(f"dn: ou={name},{BASE}\nobjectClass: organizationalUnit\n" for name in ("codes", "empty")),
+        *(f"dn: cn={code},ou=codes,{BASE}\nobjectClass: user\nsAMAccountName: code{code}\n" for code in CODES),
         *(
             f"dn: cn=見本 {name},{BASE}\nobjectClass: user\nsAMAccountName: {name}\n"
             f"userAccountControl: {flags}\nuserPassword: {PASSWORD}\n"

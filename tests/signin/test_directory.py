@@ -51,6 +51,20 @@ def test_whom_the_office_does_not_know_is_told_so_and_no_account_is_made(come, c
     assert not User.objects.filter(username="dare").exists()
 
 
+def test_a_name_matches_regardless_of_case_and_of_two_neither_is_guessed(come, client):
+    User(username="Kato", name="見本").save_as(SYSTEM, action="edit_organization")
+    assert come("\N{KELVIN SIGN}ato").status_code == 403
+    assert come("kATO").headers["Location"] == "/search/"
+    client.logout()
+    User(username="kato", name="見本").save_as(SYSTEM, action="edit_organization")
+    answer = come("kato")
+    assert (answer.status_code, "大文字と小文字" in answer.text, "_auth_user_id" in client.session) == (
+        403,
+        True,
+        False,
+    )
+
+
 def test_who_has_left_does_not_come_in_by_the_directory_either(come, clerk):
     clerk.is_active = False
     clerk.save_as(SYSTEM, action="edit_organization", reason="退職")

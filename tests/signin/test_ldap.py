@@ -1,5 +1,10 @@
 """Signing in with the directory's password, against a real slapd."""
 
+import socket
+from contextlib import suppress
+from multiprocessing import active_children
+from threading import Thread
+
 import pytest
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
@@ -7,10 +12,11 @@ from axes.models import AccessAttempt, AccessFailureLog, AccessLog
 from django.urls import reverse
 
 from history.writing import SYSTEM
-from operations.diagnosis.connections import check_directory
+from operations.diagnosis.connections import check_directory, check_usernames
 from organization.models import Role, User
 from signin.ldap import directory
-from signin.ldap.backend import DOWN, LDAP_BACKEND
+from signin.ldap.backend import DOWN, LDAP_BACKEND, REFUSED
+from signin.names import AMBIGUOUS
 from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.signin import slapd
@@ -30,7 +36,8 @@ def server(tmp_path_factory):
 
 
 @pytest.fixture(autouse=True)
-def _configured(server, settings):
+def _configured(server, settings, monkeypatch):
+    monkeypatch.setattr(directory, "_failed_at", {})
     settings.LDAP_SERVER, settings.LDAP_CA_FILE = [server[0]], server[2]
     settings.LDAP_BASE_DN = slapd.BASE
     settings.LDAP_BIND_DN, settings.LDAP_BIND_PASSWORD = slapd.READER, slapd.READERS_PASSWORD
@@ -65,7 +72,8 @@ def test_an_account_of_the_application_signs_in_and_is_logged(way, server, setti
     assert is_in(client)
     assert AccessLog.objects.get().username == "tanto"
     assert "この画面では変更できません" in client.get(reverse("password_change")).text
-    assert list(check_directory()) == []
+    assert [one.is_warning for one in check_directory()] == [True] * (way == "second server")
+    assert list(check_usernames()) == []
 
 
 def test_who_is_refused(sign_in, client):
@@ -79,7 +87,7 @@ def test_who_is_refused(sign_in, client):
         assert (response.status_code, DOWN in response.text, is_in(client)) == (200, False, False), (name, password)
     assert User.objects.count() == 2
     assert directory.find("tan*") == []
-    assert not directory.accepts(directory.find("tanto")[0], "")
+    assert directory.refusal(directory.find("tanto")[0], "") is not None
 
 
 def test_an_account_that_the_directory_lacks_keeps_its_own_password(sign_in, client):
@@ -130,3 +138,75 @@ def test_a_directory_that_is_down_or_not_trusted_is_named_and_the_administrator_
     assert "LDAP_SERVER" in next(check_directory()).message
     sign_in("kanri", LOCAL)
     assert is_in(client)
+
+
+@pytest.mark.parametrize("scheme", ["ldaps", "ldap"])
+def test_a_server_that_never_finishes_tls_is_given_up_and_then_asked_last(
+    scheme, server, settings, sign_in, client, monkeypatch
+):
+    held = []
+
+    def stall(listener):
+        with suppress(OSError):
+            while True:
+                held.append(listener.accept()[0])
+                if scheme == "ldap" and held[-1].recv(999):
+                    held[-1].send(bytes.fromhex("300c02010178070a010004000400"))  # agrees to STARTTLS
+
+    monkeypatch.setattr(directory, "TIMEOUT", 2)
+    account("tanto")
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        Thread(target=stall, args=[listener], daemon=True).start()
+        settings.LDAP_SERVER = [f"{scheme}://127.0.0.1:{listener.getsockname()[1]}", server[0]]
+        sign_in("tanto", PASSWORD)
+        listener.shutdown(socket.SHUT_RDWR)
+    assert (is_in(client), len(held)) == (True, 1)
+    with held[0] as connection:
+        connection.settimeout(5)
+        while connection.recv(999):  # until it is closed: nothing is left hanging
+            pass
+    assert active_children() == []
+
+
+def test_an_expired_password_is_explained_and_a_lockout_reads_as_any_refusal(sign_in, client):
+    for code, words in [("532", "有効期限が切れています"), ("773", "変更が必要です"), ("775", REFUSED)]:
+        assert words in sign_in(account(f"code{code}"), PASSWORD).text
+        assert not is_in(client)
+    assert [attempt.username for attempt in AccessAttempt.objects.all()] == ["code775"]
+    assert REFUSED in sign_in("dare-demo-nai", PASSWORD).text
+
+
+@pytest.mark.parametrize(("name", "gets_in"), [("taishoku", False), ("kanri", False), ("gaibu", True)])
+def test_an_administrators_own_password_does_not_count_while_the_directory_has_the_account(
+    name, gets_in, sign_in, client
+):
+    sign_in(account(name, Role.ADMIN, LOCAL), LOCAL)
+    assert is_in(client) == gets_in
+
+
+def test_names_match_regardless_of_case_and_of_two_neither_is_guessed(sign_in, client):
+    account("Tanto")
+    sign_in("tANTO", PASSWORD)
+    assert (is_in(client), AccessLog.objects.get().username) == (True, "Tanto")
+    client.logout()
+    account("tanto")
+    assert AMBIGUOUS not in sign_in("tanto", "chigau").text
+    for name in ("tanto", "Tanto", "TANTO"):
+        assert (AMBIGUOUS in sign_in(name, PASSWORD).text, is_in(client)) == (True, False)
+    (finding,) = check_usernames()
+    assert ("「Tanto」と「tanto」" in finding.message, finding.is_warning) == (True, False)
+
+
+@pytest.mark.parametrize("name", ["tanto", "darenimo"])
+def test_all_spellings_of_a_name_share_one_lockout(name, sign_in):
+    account("Tanto")
+    spellings = [name[:at].upper() + name[at:] for at in range(5)]
+    assert [sign_in(one, "chigau").status_code for one in spellings] == [200, 200, 200, 200, 429]
+
+
+def test_doctor_names_a_base_without_accounts_or_without_any_of_the_users(settings):
+    account("gaibu")
+    assert ["LDAP_BASE_DN" in one.message for one in check_usernames()] == [True]
+    settings.LDAP_BASE_DN = f"ou=empty,{slapd.BASE}"
+    (finding,) = check_directory()
+    assert ("利用者が見つかりません" in finding.message, finding.is_warning) == (True, False)

@@ -11,12 +11,13 @@ from django.contrib.auth import views as auth
 from django.contrib.auth.forms import PasswordChangeForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
 from django.urls import path
 from django_htmx.http import HttpResponseClientRedirect
 
 from common.forms import WardForm
 from operations.health.views import health_live
-from web.context_processors import Item, Section
+from web.menu import MENU
 
 CHOICES = [("family_register", "戸籍等事項"), ("economy", "経済状況"), ("living", "生活状況")]
 
@@ -70,26 +71,15 @@ class Seen:
 SEEN = Seen()
 
 
-def _line(label: str, short: str, icon: str, url: str, here: str, count: int | None = None) -> SimpleNamespace:
-    """One line of the navigation; a count of at most 9 stands for work to do."""
-    return Item(label=label, short=short, icon=icon, url=url, count=count, current=url == here)
-
-
 def shell(request: HttpRequest) -> dict:
     """Context processor in the place of organization's: the same shape, without a database."""
     here = request.path
     if here == "/login/":
         return {}
-    work = [
-        _line("はじめの画面", "はじめ", "home", "/", here),
-        _line("案件", "案件", "doc", "/editor/", here, count=7),
-    ]
-    registers = [
-        _line("業務登録", "業務", "docs", "/list/", here, count=496),
-        _line("電算結合", "結合", "link", "/list/?kind=linkage", here, count=75),
-    ]
+    links = [("案件", "/editor/", here == "/editor/"), ("業務登録", "/list/", here == "/list/")]
+    entries = [(MENU[0], [("要対応", "/", False)], []), (MENU[1], links, [("相手方", "/list/?kind=partner", False)])]
     who = SimpleNamespace(name="収納 太郎", department="区民部 収納課", role="所管課 担当")
-    nav = (Section("仕事", tuple(work)), Section("台帳", tuple(registers)))
+    nav = render_to_string("ui/_nav.html", {"entries": entries, "current": "activity_list", "count": 7})
     return {"shell": SimpleNamespace(today=date(2022, 1, 12), who=who, nav=nav)}
 
 

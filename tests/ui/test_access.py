@@ -78,7 +78,7 @@ def test_the_first_stop_of_the_keyboard_leads_to_the_text(ui, watched):
 def test_what_has_the_focus_shows_it_in_black_and_yellow(ui, watched):
     watched.goto(ui + "/list/")
     watched.keyboard.press("Tab")  # the browser shows the ring to those who use the keyboard
-    for selector in (".btn-p", ".nav a", ".fchip", "form button.bar-btn", "#list-search"):
+    for selector in (".btn-p", ".nav a", ".views a", "form button.bar-btn", "#list-search"):
         watched.focus(f"{selector} >> nth=0")
         style = watched.evaluate(
             "(({outline, outlineOffset, boxShadow}) => [outline, outlineOffset, boxShadow])"
@@ -90,7 +90,7 @@ def test_what_has_the_focus_shows_it_in_black_and_yellow(ui, watched):
 def test_forced_colours_keep_borders_and_the_place_in_the_menu(ui, window):
     page = window(forced_colors="active")
     page.goto(ui + "/list/")
-    outline = page.locator(".nav [aria-current]").evaluate("element => getComputedStyle(element).outlineStyle")
+    outline = page.locator(".nav [aria-current=page]").evaluate("element => getComputedStyle(element).outlineStyle")
     border = page.locator(".chip").first.evaluate("element => getComputedStyle(element).borderTopStyle")
     assert (outline, border) == ("solid", "solid")
 

@@ -1,6 +1,8 @@
 """`manage upgrade` on the data of each earlier release, as that release left it."""
 
 import json
+import os
+import re
 import sqlite3
 import subprocess
 import sys
@@ -13,6 +15,7 @@ import pytest
 from django.conf import settings
 
 from tests.elsewhere import another_machine, manage
+from tests.setup.ports import free_port
 
 pytestmark = pytest.mark.sweep
 HERE = Path(__file__).parent
@@ -51,11 +54,21 @@ def lay_out(release, place):
         pytest.param("1f4fe232", marks=pytest.mark.only_on("postgresql")),
     ],
 )
-def test_it_keeps_the_earlier_tables_in_a_backup_then_migrates_and_verifies(release, tmp_path):
+def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_verifies(release, tmp_path):
     with another_machine(tmp_path / "var") as place:
         then = lay_out(release, place)
+        start = {"cwd": settings.BASE_DIR, "env": os.environ | place | {"PORT": str(free_port())}, "text": True}
+        with subprocess.Popen([sys.executable, "manage.py", "upgrade"], stdout=subprocess.PIPE, **start) as first:
+            next(line for line in first.stdout if re.match(r" +([2-9]|\d\d+)/\d+ \w+\.\d{4}|［2/", line))
+            first.kill()
+        served = subprocess.run([sys.executable, "-m", "nerima_privacy", "serve"], capture_output=True, **start)
+        status, diagnosis, _ = manage(place, "doctor")
+        assert (served.returncode, status) == (3, 1)
+        for text in (served.stderr, diagnosis):
+            assert all(words in text for words in ("更新が完了していません", "manage upgrade", "restore ")), text
         status, said, complaint = manage(place, "upgrade")
         assert (status, "履歴に異常はありません" in said) == (0, True), said + complaint
+        assert "更新が完了していません" not in manage(place, "doctor")[1]
         (backup,) = (tmp_path / "var/backups").iterdir()
         assert (
             f"restore {tmp_path}/var-failed/backups/{backup.name} --identity {tmp_path}/var-failed/backup-key" in said

@@ -6,6 +6,7 @@ from lxml import html
 from organization.permissions import RULES
 from web.menu import PAGES
 
+ENTRIES, UNDER = "//nav[@id='menu']/ul/li/a", "//nav[@id='menu']//div[@class='pages']//a"
 # The button that adds a row, by list.
 NEW = {
     "proposal_list": "create_proposal",
@@ -30,7 +31,7 @@ NEW = {
 
 
 def assert_menu_leads_to_every_list(role, answers):
-    """Entries and tabs lead to each list of `role`, which is marked and has its new button. `answers`: by address."""
+    """The entries lead to each list of `role`, which is marked and has its new button. `answers`: by address."""
 
     def opened(url):
         answer = answers[url.removesuffix("?own=1")]
@@ -38,13 +39,12 @@ def assert_menu_leads_to_every_list(role, answers):
         return html.fromstring(answer.text)
 
     pages = {}
-    for entry in opened("/").xpath("//nav[@id='menu']//a/@href"):
-        tabs = opened(entry).xpath("//nav[@aria-label='関連する一覧']/a/@href")
-        for url in tabs or [entry]:
+    for entry in opened("/").xpath(f"{ENTRIES}/@href"):
+        for url in opened(entry).xpath(f"{UNDER}/@href"):
             page = pages[url.removesuffix("?own=1")] = opened(url)
             if url != reverse("admin:index"):
-                assert page.xpath("//nav[@id='menu']//a[@aria-current]/@href") == [entry]
-                assert page.xpath("//nav[@aria-label='関連する一覧']/a[@aria-current]/@href") == ([url] if tabs else [])
+                assert page.xpath(f"{ENTRIES}[@aria-current]/@href") == [entry]
+                assert page.xpath(f"{UNDER}[@aria-current]/@href") == [url]
     assert set(pages) == {reverse(page.route or name) for name, page in PAGES.items() if role in RULES[name].grants}
     for name, action in NEW.items():
         if role in RULES[name].grants:

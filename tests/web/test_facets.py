@@ -79,7 +79,7 @@ def test_a_computed_column_is_asked_in_the_same_way():
 def test_conditions_are_chips_and_stay_in_every_link_and_form(office):
     with rows_a_page(1):
         shown = page(office, "f.種別=誤送付&f.発生.from=R5.4.1&sort=件名&page=2")
-    chips = shown.xpath("//*[contains(@class, 'cond')]")
+    chips = shown.xpath("//*[@class='fchip cond']")
     assert [chip[0].text for chip in chips] == ["種別：誤送付", "発生：令和5年4月1日から"]
     assert set(QueryDict(chips[0][1].get("href")[1:])) == {"f.発生.from", "sort"}
     assert " ".join(shown.xpath("//h1/following-sibling::span")[0].text_content().split()) == "3件中 2件"

@@ -29,7 +29,7 @@ def test_a_chip_switches_its_own_filter_and_the_search_form_keeps_the_chips(clie
     chips = "//*[@aria-label='絞込み']/a/@href"
     assert (off.xpath(chips), on.xpath(chips)) == (["?q=a&initial=%E7%94%B2"], ["?q=a"])
     assert on.xpath("//form[@id='list-tools']/input[@name='initial']/@value") == ["甲"]
-    assert [bool(one.xpath("//a[@class='push'][@href='?']")) for one in (page_of(client), on)] == [False, True]
+    assert [bool(one.xpath("//a[.='条件をすべて解除'][@href='?']")) for one in (page_of(client), on)] == [False, True]
 
 
 def test_one_column_gives_the_escaped_cell_and_the_text_of_the_file(client, office, partners):

@@ -114,7 +114,7 @@ def test_every_register_is_exported_by_its_resource_and_leads_to_its_import(rows
     AssignmentFactory(user=user, role=Role.ADMIN)
     client.force_login(user)
     tables = {model: table.register for model, table in admin.site._registry.items() if getattr(table, "register", "")}
-    assert set(tables.values()) == set(registers.codes()) - {"yearly_figures"}  # 移行値 has no admin
+    assert set(tables.values()) == set(registers.codes()) - {"yearly_figures", "attendance"}  # they have no admin
     for model, code in tables.items():
         resource = registers.get(code).resource
         columns, cells = whole(resource, resource().get_queryset())

@@ -8,6 +8,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.models import QuerySet
 from django.utils.module_loading import autodiscover_modules
 
+from common import municipality
 from organization.models import User
 from organization.permissions import RULES
 from web.menu import PAGES
@@ -48,7 +49,9 @@ def sources_for(user: User, day: date) -> list[TaskSource]:
 
 def open_rows(code: str, day: date) -> list[QuerySet]:
     """For reminders: what is open of each source with this code, whoever's task it is. Raises LookupError."""
-    found = [source.rows() for source in sources_for(User(), day) if source.code == code]
+    municipality.current()  # a job has not read which modules are on
+    sources = [source for source in sources_for(User(), day) if source.code == code]
+    found = [source.rows() if source.is_on() else source.rows().none() for source in sources]
     if not found:
         raise LookupError(code)
     return found

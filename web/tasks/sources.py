@@ -1,9 +1,8 @@
-"""The declaration of one kind of thing that waits, and what the dashboard and the calendar get from it."""
+"""The declaration of one kind of thing that waits, and what the home and the calendar get from it."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
-from enum import Enum, auto
 from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar
@@ -13,25 +12,17 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from common.countdown import Countdown
-from organization import rules
-from organization.models import User
+from organization import modules, rules
+from organization.models import Role, User
 
 T = TypeVar("T")
 WEEK, MONTH = 7, 30
 RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]
 
 
-class Place(Enum):
-    """Where the dashboard shows a source."""
-
-    TABLE = auto()  # 要対応, or 進行中・予定 for a source that no list counts
-    CLOCK = auto()  # legal terms: a panel of their own, and in 要対応 during their last week
-    FOLDED = auto()  # a closed panel, for what is only watched
-
-
 @dataclass(frozen=True)
 class Task:
-    """One line of the dashboard. Without a countdown, `day` is shown under its source's `day_label`."""
+    """One row of the home. Without a countdown it gets a target day, counted from `since` or else from `day`."""
 
     title: str
     url: str
@@ -41,6 +32,9 @@ class Task:
     countdown: Countdown | None = None
     step_url: str = ""  # where its button leads, if not to `url`
     button: str = ""  # if not that of its source
+    verb: str = ""  # likewise; it makes a row of a source that is only watched the user's task
+    is_awaited: bool = False  # the next step is somebody else's
+    since: date | None = None
 
 
 @dataclass(frozen=True)
@@ -80,10 +74,12 @@ class TaskSource:
 
     code: str
     title: str
+    verb = "内容を確認する"  # what the user does, as a sentence
     order: int  # among tasks that are equally urgent, the lowest comes first
     queryset: QuerySet  # what is open, for whomever; override `rows` where that depends on the day
     actions: tuple[str, ...]  # any of them settles it, so the permission table says whose task it is
-    counted_in: str | None  # the menu's list; None where the next step is somebody else's
+    counted_in: str | None  # the list of its cases; None where the next step is somebody else's
+    late_verb = late_button = ""  # of such a source: what the user does once the day has passed (督促)
 
     # For where the permission table also lets others help out: whose task it is, and whose it is not.
     roles: Collection[str] = ()
@@ -93,23 +89,21 @@ class TaskSource:
     name, detail, calendar_name = "{row}", "", "{name}"
     page = ""  # the route of the case's page, where the row has no URL of its own
     due = ""  # the field of its day, which may lie across a relation
-    day_label = ""
-    counts_down = True  # False: the day is only shown, under `day_label`
-    assumed_days = MONTH  # a task without a countdown is sorted as if it had so many days left
-    button = "開く"
+    counts_down = True  # False: the day is no deadline
+    assumed_days = MONTH  # from its arrival to the target day (目安) of a task without a deadline
+    button, form = "開く", ""  # `form`: the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
-    place = Place.TABLE
+    is_legal = False  # its days are the law's, so in their last week its rows are shown before others
     calendar: Calendar | None = None
-    when_empty = ""  # what the dashboard says where there is none; as a rule nothing
 
     related: Sequence[str] = ()  # for `select_related`
     ordering: Sequence[Any] = ()  # by default the nearest day first
-    limit: int | None = 10  # so many are read; the others are counted
-    case_field = "pk"  # a case that waits in two ways counts once: the foreign key to it, where the row is its part
-    can_return = False  # a row that was sent back and forth arrives again each time
+    case_field = "pk"  # the foreign key to the case, where the row is its part
+    can_return = False  # a row is sent back and forth, so it arrived when it was last written
+    is_live = False  # it reads the clock or files, so nothing of it is kept
     is_computed = False  # `read` decides in Python what waits, and returns a list
     # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
-    # Only where the bench shows that the dashboard needs it.
+    # Only where the bench shows that the home needs it.
     memo = ""
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
@@ -119,6 +113,10 @@ class TaskSource:
     def rows(self) -> QuerySet:
         """What is open on the day. Filters only: all sources' rows are asked for in one query."""
         return self.queryset.all()
+
+    def is_on(self) -> bool:
+        """Whether its module is."""
+        return not self.actions or any(map(modules.is_on, self.actions))
 
     def is_offered(self) -> bool:
         """Whether anything of this kind can wait for the user; no query."""
@@ -140,16 +138,12 @@ class TaskSource:
         rows = rows.order_by(*self.ordering or [*by_day, "pk"])
         return rows.select_related(*self.related) if self.related else rows
 
-    def key(self, item: Any) -> int:
-        """Of a computed source: the primary key of the case that an item of `read` is about."""
-        return int(item.pk)
-
     def is_pressing(self, item: Any) -> bool:
         """Of a computed source: whether an item is a task already, or as yet only in the calendar."""
         return True
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        """The lines of the items that the dashboard shows."""
+        """The lines of the items that the home shows."""
         return [self.task(item) for item in items]
 
     def task(self, row: Any) -> Task:
@@ -159,10 +153,6 @@ class TaskSource:
     def countdown(self, deadline: date) -> Countdown:
         """The days left of a line."""
         return Countdown.to(deadline, self.day)
-
-    def note(self, items: list[Any]) -> str:
-        """What holds for those items together."""
-        return ""
 
     def is_in_calendar(self) -> bool:
         """Whether the user's calendar has this source; no query."""
@@ -187,9 +177,19 @@ class TaskSource:
         late = "　期限を過ぎています" if day and day < self.day else ""
         fields.setdefault("countdown", self.countdown(day) if day and self.counts_down else None)
         fields.setdefault("detail", self.detail.format(row=row, late=late))
+        if self.form:
+            fields.setdefault("step_url", reverse(self.form, args=[row.pk]))
         if "state" not in fields:
             fields["state"] = getattr(row, "shown_state", None) or (row.status, row.get_status_display())
         return Task(self.name.format(row=row), self.url_of(row), **fields)
+
+    def owed_by(self, department: int | None, task: Task, late_verb: str) -> Task:
+        """`task` for that department. Office and auditor only wait for it, and remind it once it is late."""
+        oversees = self.user.roles_today & {Role.OFFICE, Role.AUDITOR}
+        if not oversees or department in {None, *self.user.department_ids_today}:
+            return task
+        is_late = task.countdown is not None and task.countdown.days < 0
+        return replace(task, verb=late_verb, button="確認", step_url="", is_awaited=not is_late)
 
     def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
         """The declared calendar entry of `row`, but for `fields`; none without a day."""
@@ -238,7 +238,7 @@ class Drafts(TaskSource):
     def line(self, row: Any, **fields: Any) -> Task:
         if row.return_reason:
             fields["detail"] = f"差戻し：{Truncator(row.return_reason).chars(60)}"
-            fields |= {"state": ("returned", "差戻し"), "button": "修正"}
+            fields |= {"state": ("returned", "差戻し"), "button": "修正", "verb": "差戻しに対応する"}
         return super().line(row, **fields)
 
 

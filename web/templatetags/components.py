@@ -1,7 +1,6 @@
 """The components of staff pages. Load with `{% load components %}`; each tag's docstring shows its use."""
 
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 from html import escape
 from typing import Any
 from urllib.parse import urlsplit
@@ -9,7 +8,6 @@ from urllib.parse import urlsplit
 from django import template
 from django.template import Context
 from django.template.defaulttags import CsrfTokenNode
-from django.template.loader import render_to_string
 from django.urls import Resolver404, get_script_prefix, resolve, reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -196,6 +194,16 @@ def more_actions(content: str, label: str = "その他の操作") -> SafeString:
 
 
 @register.simple_block_tag
+def about(content: str) -> SafeString:
+    """`{% about %}<p>…</p>{% endabout %}`: a list's explanation, folded beside its heading."""
+    return format_html(
+        '<details class="menu about" data-menu><summary>{}説明</summary><div class="menu-box">{}</div></details>',
+        ui.icon("info"),
+        content,
+    )
+
+
+@register.simple_block_tag
 def table(content: str, caption: Any, *headings: str) -> SafeString:
     """`{% table "回答の一覧" "課" "件数|r" %}<tr>…</tr>{% endtable %}`; behind a bar stand a heading's classes."""
     parts = (heading.partition("|") for heading in headings)
@@ -227,11 +235,15 @@ def tabs(context: Context, label: str, key: int, *pages: str) -> SafeString:
     return format_html('<nav class="seg sec" aria-label="{}">{}</nav>', label, anchors)
 
 
-@register.simple_tag
-@lru_cache(maxsize=512)
-def menu(sections: tuple[Any, ...], tabs: tuple[Any, ...], counts_url: str) -> SafeString:
-    """`{% menu shell.nav shell.tabs shell.counts_url %}`: drawn once for the same entries, current page and counts."""
-    return render_to_string("ui/_nav.html", {"sections": sections, "tabs": tabs, "counts_url": counts_url})
+@register.filter
+def fitting(filters: Iterable[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
+    """`list.filters|fitting`: those that fit beside a list's heading or are switched on, and the rest."""
+    parts: dict[str, list[dict[str, Any]]] = {"first": [], "more": []}
+    room = 24  # characters, in a window of 1366 px
+    for one in filters:
+        room -= len(str(one["label"])) + 1
+        parts["first" if room >= 0 or one["pressed"] else "more"].append(one)
+    return parts
 
 
 @register.simple_tag

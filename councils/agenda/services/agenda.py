@@ -15,6 +15,7 @@ from councils.agenda.changes import outdated_fields
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
+from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import (
     AgendaBlock,
     AgendaItem,
@@ -105,23 +106,20 @@ def add_block(meeting: Meeting, *, kind: str, actor: Actor, heading: str = "") -
         heading=heading or BlockKind(kind).label,
         position=_behind(meeting.blocks.all()),
     )
-    block.full_clean()
-    return block.save_as(actor, action="add_agenda_block")
+    return block.store_as(actor, action="add_agenda_block")
 
 
 @transaction.atomic
 def edit_block(block: AgendaBlock, *, heading: str, actor: Actor) -> AgendaBlock:
     """区分の見出し; raises ValidationError for none."""
     rules.require(actor, "edit_agenda_block", block.meeting)
-    block.heading = heading
-    block.full_clean()
-    return block.save_as(actor, action="edit_agenda_block")
+    return block.store_as(actor, action="edit_agenda_block", heading=heading)
 
 
 @transaction.atomic
 def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
     """区分の取りやめ; raises BlockNotEmpty while it holds items."""
-    _locked(block.meeting)
+    lock_meeting(block.meeting)
     rules.require(actor, "edit_agenda_block", block.meeting)
     if block.items.filter(is_removed=False).exists():
         raise BlockNotEmpty(block)
@@ -147,8 +145,7 @@ def add_item(
 
     Raises Misplaced, ValidationError.
     """
-    meeting = _locked(block.meeting)
-    rules.require(actor, "add_agenda_item", meeting)
+    meeting = locked_meeting(block.meeting, actor, "add_agenda_item")
     if token and (there := AgendaItem.objects.filter(token=token, meeting=meeting).first()):
         return there
     return _add_item(
@@ -245,20 +242,20 @@ def edit_agenda_item(
     item.presenter = presenter
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
-    item.full_clean()
-    return item.save_as(actor, action="edit_agenda_item")
+    return item.store_as(actor, action="edit_agenda_item")
 
 
 @transaction.atomic
 def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
-    """The items take the present titles and departments; typed words stay."""
-    meeting = _locked(meeting)
-    rules.require(actor, "refresh_agenda", meeting)
+    """The items take the present titles and departments, and go with a withdrawn proposal; typed words stay."""
+    meeting = locked_meeting(meeting, actor, "refresh_agenda")
     for item, name, value in outdated_fields(meeting):
+        if name == "proposal":
+            remove_agenda_item(item, reason="案件が取り下げられたため", actor=actor)
+            continue
         item.check_lock(item.lock)  # whoever has it open sees that it changed
         setattr(item, name, value)
-        item.full_clean()
-        item.save_as(actor, action="refresh_agenda")
+        item.store_as(actor, action="refresh_agenda")
     return meeting
 
 
@@ -268,8 +265,7 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> A
 
     Once the members are convened the reason is needed. Raises ReasonRequired, ItemSettled.
     """
-    meeting = _locked(item.meeting)
-    rules.require(actor, "remove_agenda_item", meeting)
+    meeting = locked_meeting(item.meeting, actor, "remove_agenda_item")
     if meeting.status != MeetingStatus.PREPARING and not reason.strip():
         raise ReasonRequired(rules.RULES["remove_agenda_item"].label)
     if _is_settled(item):
@@ -291,8 +287,7 @@ def arrange_agenda(meeting: Meeting, *, order: Order, agenda_lock: int, actor: A
     Raises StaleAgenda when the agenda is not the one that was arranged (`agenda_lock`, its blocks and items), Misplaced
     when an item would come into a block that is not for it.
     """
-    meeting = _locked(meeting)
-    rules.require(actor, "arrange_agenda", meeting)
+    meeting = locked_meeting(meeting, actor, "arrange_agenda")
     blocks = {block.pk: block for block in meeting.blocks.filter(is_removed=False)}
     items = {item.pk: item for item in meeting.items.filter(is_removed=False).select_related("block", "consultation")}
     named = [item for _, inside in order for item in inside]
@@ -326,9 +321,7 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
     if earlier is not None and number not in (None, earlier.number):
         raise HasItsNumber(item, earlier)
     consultation = earlier or _new_consultation(item, number, ground or ground_of(meeting, item.subject), actor)
-    item.consultation = consultation
-    item.full_clean()
-    item.save_as(actor, action="number_consultation")
+    item.store_as(actor, action="number_consultation", consultation=consultation)
     return consultation
 
 
@@ -363,9 +356,7 @@ def _put(item: AgendaItem, block: AgendaBlock, place: int, actor: Actor) -> None
         return
     if not fits(item, block.kind):
         raise Misplaced(item.title, block.kind)
-    item.block, item.position = block, place
-    item.full_clean()
-    item.save_as(actor, action="arrange_agenda")
+    item.store_as(actor, action="arrange_agenda", block=block, position=place)
 
 
 def _add_item(block: AgendaBlock, actor: Actor, action: str, **values: object) -> AgendaItem:
@@ -374,8 +365,7 @@ def _add_item(block: AgendaBlock, actor: Actor, action: str, **values: object) -
         raise Misplaced(item.title, block.kind)
     if block.kind == BlockKind.CONSULTATION:
         require_lawful(block.meeting, item.title, item.subject)
-    item.full_clean()
-    return item.save_as(actor, action=action)
+    return item.store_as(actor, action=action)
 
 
 def _new_consultation(item: AgendaItem, number: int | None, ground: str, actor: Actor) -> Consultation:
@@ -402,16 +392,10 @@ def _numbered(consultation: Consultation, actor: Actor, action: str, reason: str
     if (other := same.exclude(pk=consultation.pk).first()) is not None:
         words = f"この諮問番号は、既に使われています（諮問第{fullwidth(other.number)}号「{other.title}」）。"
         raise ValidationError({"number": words})
-    consultation.full_clean()
     try:
-        with transaction.atomic():
-            return consultation.save_as(actor, action=action, reason=reason)
+        return consultation.store_as(actor, action=action, reason=reason)
     except IntegrityError as refusal:  # two secretaries at the same moment: the first has written
         raise ValidationError({"number": "この諮問番号は、既に使われています。"}) from refusal
-
-
-def _locked(meeting: Meeting) -> Meeting:
-    return Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
 
 
 def _behind(rows: QuerySet) -> int:

@@ -4,10 +4,9 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from councils.agenda.services.agenda import add_block, add_item
-from councils.meetings.services.meetings import lock_meeting
+from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, Result
 from history.writing import Actor
-from organization import rules
 
 _COPIED = ("title", "subject", "presenter", "amendment", "is_public", "closed_ground")
 
@@ -25,14 +24,12 @@ def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
 def add_carried_items(meeting: Meeting, *, actor: Actor) -> list[AgendaItem]:
     """Put them on the agenda; a 諮問 keeps its number."""
     action = "add_carried_items"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     added = []
     for old in carried_over(meeting).select_related("block"):
         block = meeting.blocks.filter(kind=old.block.kind, is_removed=False).last()
         block = block or add_block(meeting, kind=old.block.kind, actor=actor)
         item = add_item(block, actor=actor, **{name: getattr(old, name) for name in _COPIED})
         item.carried_from, item.consultation = old, old.consultation
-        item.full_clean()
-        added.append(item.save_as(actor, action=action))
+        added.append(item.store_as(actor, action=action))
     return added

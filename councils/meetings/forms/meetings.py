@@ -1,6 +1,5 @@
 """会議と出欠の入力らん."""
 
-import uuid
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
@@ -12,7 +11,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from common import wareki
-from common.formfields import ClockField, WholeDateField
+from common.formfields import ClockField
 from common.forms import WardForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
@@ -21,16 +20,11 @@ from councils.meetings import stretches
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, Office, Restart, Term
-from web.forms import ECHO, area
+from web.forms import area, day_box, text_box, token_field
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999
 _WRITTEN = ("is_written", "replies_due_on")
-
-
-def day_field(label: str, *, required: bool = True, help_text: str = "") -> WholeDateField:
-    """A box for one whole day, which echoes what it understood."""
-    return WholeDateField(label=label, required=required, help_text=help_text, widget=forms.TextInput(attrs=ECHO))
 
 
 def count_field(label: str, *, least: int = 0) -> forms.IntegerField:
@@ -44,20 +38,14 @@ class OpennessForm(WardForm):
     """公開か非公開か: a closed meeting needs its ground."""
 
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
-    closed_ground = forms.CharField(
-        label="非公開の理由",
-        required=False,
-        widget=area(3),
-        validators=[reason_text],
-        help_text="非公開の場合は必須です。",
-    )
+    closed_ground = text_box("非公開の理由", required=False, help_text="非公開の場合は必須です。")
 
     is_written = forms.BooleanField(
         label="書面開催にする",
         required=False,
         help_text="開催日は、結果の日付とする日です。時刻と場所は保存しません。書面開催の可否は、条例や規則で確認してください。",
     )
-    replies_due_on = day_field("書面の回答期限", required=False, help_text="書面開催の場合は必須です。")
+    replies_due_on = day_box("書面の回答期限", required=False, help_text="書面開催の場合は必須です。")
 
     def clean(self) -> dict[str, Any]:
         """A closed meeting needs its ground, and a written one its deadline."""
@@ -89,22 +77,20 @@ def usual_body() -> Body | None:
 class CreateMeetingForm(OpennessForm):
     """会議の登録."""
 
-    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選択してください")
+    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.all(), empty_label="選択してください")
     term = forms.ModelChoiceField(
         label="期", queryset=Term.objects.none(), required=False, empty_label="開催日から自動で設定"
     )
     number = count_field("回", least=1)
-    held_on = day_field("開催日")
+    held_on = day_box("開催日")
     starts_at = ClockField(label="開会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
+    token = token_field()
     field_order = ("body", "term", "number", "held_on", "starts_at", "place", "papers_due_on", *_WRITTEN)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
-        self.fields["body"].queryset = Body.objects.all()
         self.fields["body"].initial = usual_body()
         self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
         self.fields["term"].label_from_instance = lambda term: f"{term.body.short_name}　{term}"
@@ -153,11 +139,11 @@ class EditMeetingForm(OpennessForm):
     """会議の編集."""
 
     number = forms.IntegerField(label="回", min_value=1, max_value=MOST, widget=forms.TextInput(attrs=COUNT))
-    held_on = day_field("開催日")
+    held_on = day_box("開催日")
     starts_at = ClockField(label="開会の時刻", required=False)
     ends_at = ClockField(label="閉会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
+    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     observers = count_field("傍聴人の数")
     field_order = ("number", "held_on", "starts_at", "ends_at", "place", "papers_due_on", "observers", *_WRITTEN)
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -188,7 +174,7 @@ class ConveneForm(WardForm):
         label="発信者", required=False, max_length=200, help_text="会長が招集するときは、会長の職名と氏名に改めます。"
     )
     has_seal = forms.BooleanField(label="公印を押す（未選択の場合は公印省略）", required=False)
-    reply_by = day_field("出欠の回答期限", required=False)
+    reply_by = day_box("出欠の回答期限", required=False)
     text = forms.CharField(label="追記事項", required=False, widget=area(4), validators=[long_text])
     allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
@@ -376,9 +362,7 @@ class ChairForm(WardForm):
 class WardSideForm(WardForm):
     """区側の出席者: one title a line."""
 
-    titles = forms.CharField(
-        label=localize_lazy("区側の出席者（1行に1職名）"), required=False, widget=area(8), validators=[long_text]
-    )
+    titles = text_box(localize_lazy("区側の出席者（1行に1職名）"), rows=8, required=False, validators=[long_text])
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments: each title once, in the order typed."""

@@ -5,10 +5,9 @@ from typing import Any
 from django import forms
 
 from common.formfields import WholeDateField
-from common.validators import reason_text
 from common.wareki import format_date
 from councils.models import Attendance, Meeting
-from web.forms import StepForm, area
+from web.forms import StepForm, text_box
 
 
 class RepliesForm(StepForm):
@@ -27,9 +26,7 @@ class RepliesForm(StepForm):
                 initial=format_date(row.replied_on, "short") if row.replied_on else "",
                 widget=forms.TextInput(attrs={"class": "in-d w-date"}),
             )
-            self.fields[f"reply-{row.pk}"] = forms.CharField(
-                label=f"回答の内容：{row}", required=False, initial=row.reply, widget=area(1), validators=[reason_text]
-            )
+            self.fields[f"reply-{row.pk}"] = text_box(f"回答の内容：{row}", rows=1, required=False, initial=row.reply)
 
     def rows(self) -> list[tuple[Attendance, list[forms.BoundField]]]:
         """Each member with the two fields."""

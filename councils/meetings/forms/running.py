@@ -7,11 +7,11 @@ from django import forms
 
 from common.formfields import ClockField
 from common.forms import WardForm
-from common.validators import reason_text
 from councils.agenda.agenda import Part
 from councils.meetings.quorum import clock_of
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING
+from web.forms import text_box
 
 MOST_VOTES = 999
 _CONTINUED = "継続審議（持越し）"
@@ -83,18 +83,8 @@ class SettleForm(ItemsForm):
         required=False,
         widget=forms.TextInput(attrs={"list": "phrases"}),
     )
-    conditions = forms.CharField(
-        label="付された条件",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
-        validators=[reason_text],
-    )
-    dissent = forms.CharField(
-        label="反対の意見",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}),
-        validators=[reason_text],
-    )
+    conditions = text_box("付された条件", rows=2, required=False)
+    dissent = text_box("反対の意見", rows=2, required=False)
     optional_notes = {
         "conditions": "条件付承認のときは必須",
         "phrase": "空欄のときは結果の名称",
@@ -163,6 +153,4 @@ class SettleForm(ItemsForm):
 class UndoForm(WardForm):
     """結果の訂正."""
 
-    reason = forms.CharField(
-        label="理由", widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}), validators=[reason_text]
-    )
+    reason = text_box("理由")

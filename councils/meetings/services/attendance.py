@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.meetings.locks import locked_meeting
 from councils.meetings.roster import roster_of
 from councils.meetings.stretches import Stretch
 from councils.meetings.stretches import format_stretches as written
@@ -36,8 +37,7 @@ class NotYetThere(DomainError):
 class NobodyAttends(DomainError):
     """A written meeting has replies."""
 
-    def __init__(self) -> None:
-        super().__init__("書面開催の会議には、出席を記録できません。「出欠」のページで、書面の回答を記録してください。")
+    default_message = "書面開催の会議には、出席を記録できません。「出欠」のページで、書面の回答を記録してください。"
 
 
 class OutsideAppointment(DomainError):
@@ -91,8 +91,7 @@ def call_members(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
 
     Raises AmbiguousTermError.
     """
-    meeting = _locked(meeting)
-    rules.require(actor, "call_members", meeting)
+    meeting = locked_meeting(meeting, actor, "call_members")
     here = set(meeting.attendances.values_list("appointment", flat=True))
     roster = [seat for seat in roster_of(meeting.body, meeting.held_on, meeting.term) if seat.pk not in here]
     return [
@@ -128,13 +127,10 @@ def record_presence(
     for presence in attendance.presences.filter(is_removed=False):
         presence.is_removed = True
         presence.save_as(actor, action="record_presence")
-    attendance.came = came
-    attendance.full_clean()
-    attendance.save_as(actor, action="record_presence")
+    attendance.store_as(actor, action="record_presence", came=came)
     for arrived_at, left_at in stretches if came else ():
         presence = Presence(attendance=attendance, arrived_at=arrived_at, left_at=left_at)
-        presence.full_clean()
-        presence.save_as(actor, action="record_presence")
+        presence.store_as(actor, action="record_presence")
     return attendance
 
 
@@ -145,8 +141,7 @@ def record_presences(meeting: Meeting, entries: Sequence[Entry], *, actor: Actor
     Two secretaries at the door may write at once: a member whom only the other changed stays as the other wrote.
     Raises StaleAttendance (both changed the same member), and what `record_presence` raises; then nothing is written.
     """
-    meeting = _locked(meeting)
-    rules.require(actor, "record_presence", meeting)
+    meeting = locked_meeting(meeting, actor, "record_presence")
     rows = meeting.attendances.select_related("appointment__member", "meeting").prefetch_related("presences")
     by_pk = {row.pk: row for row in rows}
     changed = [one for one in entries if one.typed not in (one.shown, saved_row(by_pk[one.attendance]))]
@@ -158,16 +153,14 @@ def record_presences(meeting: Meeting, entries: Sequence[Entry], *, actor: Actor
         if (typed.came, typed.stretches) != (saved.came, saved.stretches):
             record_presence(row, came=typed.came, stretches=typed.stretches, actor=actor)
         else:
-            row.full_clean()
-            row.save_as(actor, action="record_presence")
+            row.store_as(actor, action="record_presence")
     return len(changed)
 
 
 class EmptyRosterError(DomainError):
     """Nobody is appointed on the day."""
 
-    def __init__(self) -> None:
-        super().__init__("開催日に委嘱されている委員がいません。「委員」で委嘱を登録してください。")
+    default_message = "開催日に委嘱されている委員がいません。「委員」で委嘱を登録してください。"
 
 
 @transaction.atomic
@@ -177,8 +170,7 @@ def record_all_present(meeting: Meeting, *, actor: Actor) -> list[Attendance]:
     Who answered 欠席 is absent; who answered 遅れて出席 stays unrecorded, since nobody knows the time yet.
     Raises EmptyRosterError, AmbiguousTermError, NotYetThere.
     """
-    meeting = _locked(meeting)
-    rules.require(actor, "record_all_present", meeting)
+    meeting = locked_meeting(meeting, actor, "record_all_present")
     if not meeting.attendances.exists():
         call_members(meeting, actor=actor)
     seated = list(meeting.attendances.seated().select_related("appointment__member"))
@@ -226,11 +218,6 @@ def _in_words(row: Row) -> str:
     return "・".join(filter(None, [f"回答{Answer(row.answer).label}", row.answer_note, came, written(row.stretches)]))
 
 
-def _locked(meeting: Meeting) -> Meeting:
-    """The meeting as it stands, so that two who write about its members wait for each other."""
-    return Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
-
-
 @transaction.atomic
 def remove_chairing(chairing: Chairing, *, actor: Actor) -> Chairing:
     """議長の記入の取消し."""
@@ -266,8 +253,7 @@ def take_chair(
         from_item=from_item,
         position=meeting.chairings.filter(is_removed=False).count(),
     )
-    chairing.full_clean()
-    return chairing.save_as(actor, action="take_chair")
+    return chairing.store_as(actor, action="take_chair")
 
 
 @transaction.atomic
@@ -282,6 +268,4 @@ def name_ward_side(meeting: Meeting, titles: Sequence[str], *, actor: Actor) -> 
     for place, title in enumerate(titles):
         row = before.get(title) or WardAttendee(meeting=meeting, title=title)
         if row.pk is None or row.position != place:
-            row.position = place
-            row.full_clean()
-            row.save_as(actor, action="name_ward_side")
+            row.store_as(actor, action="name_ward_side", position=place)

@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString
 
 from common import fiscal_year
 from councils.keeping import CONVOCATION
+from councils.meetings.locks import locked_meeting
 from councils.meetings.sheets import CODE, notice_values
 from councils.models import Body, Convocation, Meeting, MeetingStatus
 from dispatches.models import IN_FORCE, Dispatch
@@ -18,7 +19,6 @@ from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 from organization.municipality import signature
 from printing import output, sheets
 from printing.errors import NoLayout
@@ -31,8 +31,7 @@ PAPER_KIND = "convocation"
 class TooLateToReply(DomainError):
     """回答期限の誤り."""
 
-    def __init__(self) -> None:
-        super().__init__("回答期限は、本日から開催日までの日にしてください。")
+    default_message = "回答期限は、本日から開催日までの日にしてください。"
 
 
 @transaction.atomic
@@ -53,17 +52,14 @@ def convene_meeting(
     Without a `document_number` it gets the body's next one, without an `issuer` the municipality's head sends it.
     Raises TooLateToReply, NotApproved, MissingGlyphs, ValidationError for a blank left to fill.
     """
-    meeting = Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
-    rules.require(actor, "convene_meeting", meeting)
+    meeting = locked_meeting(meeting, actor, "convene_meeting")
     Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
     today = timezone.localdate()
     fields = {"text": text, "document_number": document_number, "issuer": issuer, "has_seal": has_seal}
     notice = _notice(meeting, today, reply_by=reply_by, **fields)
     given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
     with issues.issue(PAPER_KIND, meeting, issued_on=today, on=today, actor=actor, **given):
-        meeting.status, meeting.convened_on = MeetingStatus.CONVENED, today
-        meeting.full_clean()
-        meeting.save_as(actor, action="convene_meeting")
+        meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=today)
         notice.save_as(actor, action="convene_meeting")
         meeting.replacement = replacement(meeting)
         pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)

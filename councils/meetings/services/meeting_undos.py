@@ -6,8 +6,9 @@ from django.db import transaction
 
 from councils.agenda.candidates import ROUTES, standing, waiting
 from councils.meetings import notifications
+from councils.meetings.locks import locked_meeting
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.services.meetings import lock_meeting, save_meeting
+from councils.meetings.services.meetings import save_meeting
 from councils.meetings.services.outcomes import take_back
 from councils.meetings.services.proposal_sync import align, route_of, written_by
 from councils.minutes.drafting import headings_of
@@ -15,7 +16,6 @@ from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper, MeetingStatus, Minutes, Outcome, Result
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 from records.states import Route
 
 
@@ -27,8 +27,7 @@ class CannotGoBack(DomainError):
 def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     """開会の取消し: nobody was present and nothing was begun; the members' answers stay. Raises CannotGoBack."""
     action = "undo_opening"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
         raise CannotGoBack("結果が記録された議題があります。先に、進行のページで結果を取り消してください。")
     if Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists():
@@ -50,8 +49,7 @@ def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     """閉会・流会の取消し: the items that its end carried over are open again. Raises CannotGoBack, MovedOn."""
     action = "reopen_meeting"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     if Minutes.objects.filter(meeting=meeting, published_on__isnull=False).exists():
         raise CannotGoBack(
             "会議要録を公開しています。結果と出欠は閉会のまま訂正できます。閉会を取り消すには、先に公開を停止してください。"
@@ -80,8 +78,7 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
     Returns the items that stay removed, because their proposal has gone another way since. Raises ValidationError.
     """
     action = "undo_cancellation"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     cancelled = meeting.history.latest("history_id")
     meeting.status, meeting.cancel_reason, meeting.number = _planned_status(meeting), "", number or meeting.number
     save_meeting(meeting, actor, action, reason)
@@ -95,9 +92,7 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
         papers = [paper for paper in item.papers.filter(is_removed=True) if _went_with(paper, cancelled)]
         rows: list[AgendaItem | MeetingPaper] = [item, *papers]
         for row in rows:
-            row.is_removed = False
-            row.full_clean()
-            row.save_as(actor, action=action, reason=reason)
+            row.store_as(actor, action=action, reason=reason, is_removed=False)
         if item.proposal is not None:
             align(item.proposal, actor=actor, action=action, reason=reason)
     notifications.tell_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)

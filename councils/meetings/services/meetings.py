@@ -18,6 +18,8 @@ from councils.agenda.numbering import next_meeting_number, rule_of, series_of
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.agenda.sheets import clock
 from councils.meetings import discrepancies, notifications
+from councils.meetings.locks import lock_meeting as lock_meeting  # released here
+from councils.meetings.locks import locked_meeting
 from councils.meetings.quorum import clock_of, counts_since, members_present, quorum_needed
 from councils.meetings.roster import AmbiguousTermError
 from councils.meetings.services import outcomes
@@ -97,19 +99,15 @@ class QuorumInDoubt(DomainError):
 class HadQuorum(DomainError):
     """流会 is for a meeting without its quorum."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
-        )
+    default_message = "定足数を欠いていないため、流会にはできません。先に出欠を記録するか、閉会または中止してください。"
 
 
 class FormIsFixed(DomainError):
     """In writing or in person, once members have taken part in one way."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "結果、出席または書面の回答が記録されているため、開催方法を変更できません。先に取り消してください。"
-        )
+    default_message = (
+        "結果、出席または書面の回答が記録されているため、開催方法を変更できません。先に取り消してください。"
+    )
 
 
 @transaction.atomic
@@ -158,9 +156,7 @@ def create_meeting(
         source_note=source_note,
     )
     try:
-        meeting.full_clean()
-        with transaction.atomic():
-            return meeting.save_as(actor, action="create_meeting")
+        return meeting.store_as(actor, action="create_meeting")
     except IntegrityError as refusal:
         # Two clicks, or two secretaries, at the same moment: the first has written.
         if (existing := Meeting.objects.filter(token=token).first()) is not None:
@@ -178,8 +174,7 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     opened), OnlyReported (a day from which its 諮問 are none any more), OutsideAppointment, OutsideMeeting (who came
     does not fit the day or the times), NoBodyRule, TermNeeded, ValidationError.
     """
-    meeting = lock_meeting(meeting)
-    rules.require(actor, "edit_meeting", meeting)
+    meeting = locked_meeting(meeting, actor, "edit_meeting")
     meeting.check_lock(lock)
     if values["held_on"] != meeting.held_on:
         _require_movable(meeting, values["held_on"])
@@ -245,8 +240,7 @@ def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
 
     A meeting without a time that is opened on its day begins now.
     """
-    meeting = lock_meeting(meeting)
-    rules.require(actor, "open_meeting", meeting)
+    meeting = locked_meeting(meeting, actor, "open_meeting")
     if not can_open_on(meeting, timezone.localdate()):
         raise NotYetOpen(meeting)
     if not meeting.attendances.exists():
@@ -274,8 +268,7 @@ def close_meeting(
     `carry_over`: the items without an outcome go to the next meeting; else they raise ItemsOpen. Raises OutsideMeeting
     (somebody came after the close), QuorumInDoubt, ValidationError (times missing or in the wrong order).
     """
-    meeting = lock_meeting(meeting)
-    rules.require(actor, "close_meeting", meeting)
+    meeting = locked_meeting(meeting, actor, "close_meeting")
     if carry_over:
         outcomes.carry_over(meeting, phrase=outcomes.CARRIED, actor=actor, action="close_meeting")
     open_items = meeting.items.filter(is_removed=False).exclude(outcome__is_undone=False)
@@ -304,8 +297,7 @@ def abandon_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     Raises NotYetOpen, HadQuorum, QuorumInDoubt.
     """
     action = "abandon_meeting"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     if not can_open_on(meeting, timezone.localdate()):
         raise NotYetOpen(meeting)
     if not lacks_quorum(meeting):
@@ -339,20 +331,13 @@ def _forget_late_clock_times(meeting: Meeting, actor: Actor) -> None:
 @transaction.atomic
 def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     """中止: its files wait for another agenda, its number is free again. Raises ReasonRequired."""
-    meeting = lock_meeting(meeting)
-    rules.require(actor, "cancel_meeting", meeting)
+    meeting = locked_meeting(meeting, actor, "cancel_meeting")
     notifications.tell_departments(meeting, f"は中止となりました。理由：{reason}", actor)
     for item in meeting.items.filter(is_removed=False):
         remove_agenda_item(item, actor=actor, reason=reason)
     meeting.refresh_from_db()
     meeting.status, meeting.cancel_reason = MeetingStatus.CANCELLED, reason
-    meeting.full_clean()
-    return meeting.save_as(actor, action="cancel_meeting", reason=reason)
-
-
-def lock_meeting(meeting: Meeting) -> Meeting:
-    """The meeting as it stands, held until the end of the transaction."""
-    return Meeting.objects.select_for_update(of=("self",)).select_related("body", "term").get(pk=meeting.pk)
+    return meeting.store_as(actor, action="cancel_meeting", reason=reason)
 
 
 def _require_same_count(meeting: Meeting) -> None:
@@ -385,9 +370,7 @@ def _require_movable(meeting: Meeting, day: date) -> None:
 
 def save_meeting(meeting: Meeting, actor: Actor, action: str, reason: str = "") -> Meeting:
     """Checked and saved; a number that somebody took at the same moment is a refusal in words."""
-    meeting.full_clean()
     try:
-        with transaction.atomic():
-            return meeting.save_as(actor, action=action, reason=reason)
+        return meeting.store_as(actor, action=action, reason=reason)
     except IntegrityError as refusal:
         raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal

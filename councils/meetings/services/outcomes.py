@@ -16,6 +16,7 @@ from councils.models.votes import APPROVALS, FITTING, NO_DECISION
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from records.models import Proposal
 from records.proposals.services.conditions import conditions_of
 from records.proposals.services.locks import lock_proposal
@@ -88,8 +89,7 @@ class NumberNotGiven(DomainError):
 class NothingChosen(DomainError):
     """議題の選択なし."""
 
-    def __init__(self) -> None:
-        super().__init__("議題を選択してください。")
+    default_message = "議題を選択してください。"
 
 
 class OutsideMeeting(DomainError):
@@ -312,8 +312,7 @@ def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     """
     if outcome.item.proposal is not None:  # first, as when the undo starts from the proposal
         lock_proposal(outcome.item.proposal)
-    outcome = Outcome.objects.select_for_update(of=("self",)).select_related("item__meeting").get(pk=outcome.pk)
-    rules.require(actor, "undo_outcome", outcome)
+    outcome = locked(outcome, actor, "undo_outcome", ["item__meeting"])
     if not outcome.is_undone:
         take_back(outcome, actor=actor, action="undo_outcome", reason=reason)
     return outcome

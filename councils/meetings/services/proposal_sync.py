@@ -50,17 +50,13 @@ def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") ->
 def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = "", **values: Any) -> Outcome:
     """The item's one row, with nothing left of an outcome that was undone."""
     outcome = Outcome.objects.filter(item=item).first() or Outcome(item=item)
-    for name, value in (_BLANK | {"decided_on": item.meeting.held_on} | values).items():
-        setattr(outcome, name, value)
-    outcome.full_clean()
-    return outcome.save_as(actor, action=action, reason=reason)
+    values = _BLANK | {"decided_on": item.meeting.held_on} | values
+    return outcome.store_as(actor, action=action, reason=reason, **values)
 
 
 def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """The item is open again; the vote goes with the last outcome that rests on it."""
-    outcome.is_undone, outcome.undone_reason = True, reason
-    outcome.full_clean()
-    outcome.save_as(actor, action=action, reason=reason)
+    outcome.store_as(actor, action=action, reason=reason, is_undone=True, undone_reason=reason)
     vote = outcome.vote
     if vote is not None and not vote.outcomes.filter(is_undone=False).exists():
         vote.is_removed = True

@@ -6,11 +6,10 @@ from datetime import date
 from django.db import transaction
 from django.utils import timezone
 
-from councils.meetings.services.meetings import lock_meeting
+from councils.meetings.locks import locked_meeting
 from councils.models import Meeting
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 
 
 class ReplyRefused(DomainError):
@@ -23,8 +22,7 @@ def record_replies(
 ) -> Meeting:
     """`replies`: day and text by the key of the attendance; no day for no reply. Raises StaleEdit, ReplyRefused."""
     action = "record_replies"
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
+    meeting = locked_meeting(meeting, actor, action)
     if not meeting.is_written:
         raise ReplyRefused("書面開催の会議ではありません。「会議を編集」で書面開催に変更してください。")
     meeting.check_lock(lock)
@@ -35,7 +33,5 @@ def record_replies(
         if day is not None and day > timezone.localdate():
             raise ReplyRefused(f"{row}の回答日が、本日より後の日になっています。")
         if (day, text) != (row.replied_on, row.reply):
-            row.replied_on, row.reply = day, text
-            row.full_clean()
-            row.save_as(actor, action=action)
+            row.store_as(actor, action=action, replied_on=day, reply=text)
     return meeting.save_as(actor, action=action)

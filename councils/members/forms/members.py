@@ -6,9 +6,10 @@ from django import forms
 
 from common.forms import WardForm
 from common.rows import Column, RowsFormField
-from councils.meetings.forms.meetings import MOST, day_field, usual_body
-from councils.models import Appointment, Body, Office, OfficeHolding, Term
+from councils.meetings.forms.meetings import MOST, usual_body
+from councils.models import Appointment, Body, Office, Term
 from councils.models.categories import categories
+from web.forms import RowForm, day_box
 
 
 def offered_categories(current: str = "") -> dict[str, str]:
@@ -24,8 +25,8 @@ class SeatForm(WardForm):
         label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄の場合は、名の最初の文字とします。"
     )
     category = forms.ChoiceField(label="区分", required=False)
-    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
-    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -94,8 +95,8 @@ class AppointForm(OfTermForm, SeatForm):
 class AppointAllForm(OfTermForm):
     """名簿の委嘱: a member a row."""
 
-    starts_on = day_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
-    ends_on = day_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -116,35 +117,24 @@ class AppointAllForm(OfTermForm):
 class TermForm(WardForm):
     """期の登録."""
 
-    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.none(), empty_label="選択してください")
+    body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.all(), empty_label="選択してください")
     number = forms.IntegerField(
         label="期",
         min_value=1,
         max_value=MOST,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
     )
-    starts_on = day_field("開始日", required=False, help_text="不明の場合は空欄にします。")
-    ends_on = day_field("終了日", required=False)
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["body"].queryset = Body.objects.all()
+    starts_on = day_box("開始日", required=False, help_text="不明の場合は空欄にします。")
+    ends_on = day_box("終了日", required=False)
 
 
 class OfficeForm(WardForm):
     """役職の就任."""
 
     office = forms.ChoiceField(label="役職", choices=Office)
-    starts_on = day_field("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
-    ends_on = day_field("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
+    starts_on = day_box("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
+    ends_on = day_box("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
 
 
-class EditOfficeForm(OfficeForm):
+class EditOfficeForm(OfficeForm, RowForm):
     """役職の編集."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    @classmethod
-    def of(cls, holding: OfficeHolding) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(holding, name) for name in cls.base_fields}

@@ -41,8 +41,7 @@ def create_body(
     keys = {other.key for other in others}
     key = next(key for number in count(1) if (key := f"{kind}-{number}") not in keys)
     body = Body(key=key, name=name, short_name=short_name, kind=kind, office=office, parent=parent)
-    body.full_clean()
-    body.save_as(actor, action="create_body")
+    body.store_as(actor, action="create_body")
     rows: list[BodyRule | OutcomePhrase | Term] = [BodyRule(body=body, **rule)]
     rows += [
         OutcomePhrase(body=body, result=result, words=result.label, position=position)
@@ -51,8 +50,7 @@ def create_body(
     if term_number is not None:
         rows.append(Term(body=body, number=term_number, starts_on=starts_on, ends_on=ends_on))
     for row in rows:
-        row.full_clean()
-        row.save_as(actor, action="create_body")
+        row.store_as(actor, action="create_body")
     return body
 
 
@@ -86,8 +84,7 @@ def edit_member_categories(*, edits: Mapping[str, tuple[str, bool]], added: Sequ
     for row in changed:
         if keys.count(name_key(row.name)) > 1:
             raise ValidationError(f"「{row.name}」という区分が二つあります。別の名称にしてください。")
-        row.full_clean()
-        row.save_as(actor, action="edit_member_categories")
+        row.store_as(actor, action="edit_member_categories")
 
 
 def new_category(name: str, known: dict[str, MemberCategory]) -> MemberCategory:

@@ -43,8 +43,7 @@ def begin_term(
     """期の登録. Raises ValidationError (a number twice, days in the wrong order)."""
     rules.require_action(actor, "begin_term")
     row = Term(body=body, number=number, starts_on=starts_on, ends_on=ends_on)
-    row.full_clean()
-    return row.save_as(actor, action="begin_term")
+    return row.store_as(actor, action="begin_term")
 
 
 @transaction.atomic
@@ -76,12 +75,9 @@ def appoint(
     member = Member.objects.filter(body=body, **name).first()
     if member is None:
         member = Member(body=body, source_note=source_note, **name)
-        member.full_clean()
-        member.save_as(actor, action="appoint_member")
+        member.store_as(actor, action="appoint_member")
     last = Appointment.objects.filter(term=term, member__body=body).aggregate(last=Max("position"))["last"]
-    row.member, row.position = member, 0 if last is None else last + 1
-    row.full_clean()
-    return row.save_as(actor, action="appoint_member")
+    return row.store_as(actor, action="appoint_member", member=member, position=0 if last is None else last + 1)
 
 
 @transaction.atomic
@@ -133,11 +129,8 @@ def edit_appointment(
     _tell_apart(appointment, member.body_id, member.surname, distinction or given_name[:1])
     if (given_name, distinction) != (member.given_name, member.distinction):
         member.check_lock(member_lock)
-        member.given_name, member.distinction = given_name, distinction
-        member.full_clean()
-        member.save_as(actor, action="edit_appointment")
-    appointment.full_clean()
-    appointment.save_as(actor, action="edit_appointment")
+        member.store_as(actor, action="edit_appointment", given_name=given_name, distinction=distinction)
+    appointment.store_as(actor, action="edit_appointment")
     came = appointment.attendances.filter(came=True)
     outside = came.exclude(pk__in=came.seated()).order_by("meeting__held_on")
     if days := list(outside.values_list("meeting__held_on", flat=True)):
@@ -156,8 +149,7 @@ def hold_office(
     rules.require_action(actor, "hold_office")
     appointment = _locked(appointment)
     row = OfficeHolding(appointment=appointment, office=office, starts_on=starts_on, ends_on=ends_on)
-    row.full_clean()
-    return row.save_as(actor, action="hold_office")
+    return row.store_as(actor, action="hold_office")
 
 
 @transaction.atomic
@@ -168,9 +160,7 @@ def edit_office(
     rules.require_action(actor, "edit_office")
     holding = _standing(holding)
     holding.check_lock(lock)
-    holding.office, holding.starts_on, holding.ends_on = office, starts_on, ends_on
-    holding.full_clean()
-    return holding.save_as(actor, action="edit_office")
+    return holding.store_as(actor, action="edit_office", office=office, starts_on=starts_on, ends_on=ends_on)
 
 
 @transaction.atomic

@@ -1,6 +1,5 @@
 """会議要録の入力らん."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -10,9 +9,9 @@ from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
 from councils.minutes.services.minutes import HEADINGS
-from councils.models import AgendaItem, Minutes, Utterance
+from councils.models import AgendaItem, Minutes
 from files.kinds import MEGABYTE
-from web.forms import area
+from web.forms import RowForm, area, text_box, token_field
 
 SPEAKERS = ["委員", "会長", "副会長"]
 
@@ -42,7 +41,7 @@ class HeadingsForm(WardModelForm):
         return {"lock": given.pop("lock"), "values": given}
 
 
-class UtteranceForm(WardForm):
+class UtteranceForm(RowForm):
     """発言: by whom, what, about which item."""
 
     speaker = forms.CharField(
@@ -59,39 +58,26 @@ class UtteranceForm(WardForm):
         label="注記（印刷しない）", required=False, max_length=300, help_text="言い間違いなど、本文を修正せずに残す事項"
     )
 
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = minutes.meeting.items.filter(is_removed=False)
         titles = minutes.meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
         self.speakers = [*SPEAKERS, *titles]
 
-    @classmethod
-    def of(cls, utterance: Utterance) -> dict[str, Any]:
-        """What the boxes show of an utterance that is there."""
-        return {name: getattr(utterance, name) for name in ("speaker", "text", "item", "remark", "lock")}
-
 
 class AddUtteranceForm(UtteranceForm):
     """発言の追加."""
 
     lock = None  # type: ignore[assignment]
-    token = forms.UUIDField(widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
+    token = token_field()
 
 
 class SettleMinutesForm(WardForm):
     """確定: a reason where open marks stay."""
 
-    reason = forms.CharField(
-        label="このまま確定する理由",
+    reason = text_box(
+        "このまま確定する理由",
         required=False,
-        widget=area(3),
-        validators=[reason_text],
         help_text="「（場所名？）」のような未確認の箇所や、非公開の議題の後に議題が未選択の発言がある場合は必須です。",
     )
 

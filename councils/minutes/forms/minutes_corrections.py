@@ -1,17 +1,11 @@
 """The public note of a correction of minutes."""
 
-from django import forms
-
-from common.validators import reason_text
-from web.forms import ReasonForm, StepForm, area
+from web.forms import ReasonForm, StepForm, text_box
 
 
 class NoteForm(StepForm):
-    note = forms.CharField(
-        label="訂正の説明",
-        widget=area(3),
-        validators=[reason_text],
-        help_text="訂正日とともに、公表ページとPDFに掲載します。個人が分かる内容は入力しないでください。",
+    note = text_box(
+        "訂正の説明", help_text="訂正日とともに、公表ページとPDFに掲載します。個人が分かる内容は入力しないでください。"
     )
 
 

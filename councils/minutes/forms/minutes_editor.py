@@ -18,7 +18,7 @@ from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.minutes.transcript import MAX_TRANSCRIPT, Transcript, read_transcript
 from councils.models import Minutes, Utterance
 from history.errors import DomainError
-from web.forms import area
+from web.forms import area, text_box
 
 _PARTS = ("speaker", "text", "item", "remark")
 
@@ -36,10 +36,10 @@ class Row:
 class MinutesEditorForm(WardForm):
     """Each row carries a digest of what it showed, so that only what this user changed is written or can conflict."""
 
-    transcript = forms.CharField(
-        label="発言の貼り付け",
+    transcript = text_box(
+        "発言の貼り付け",
+        rows=4,
         required=False,
-        widget=area(4),
         validators=[text_up_to(MAX_TRANSCRIPT)],
         help_text="「（会長）開会します。」や「委員：…」のように、発言者から始まる文をまとめて貼り付けます。"
         "議題の件名だけの行があれば、議題ごとに振り分けます。",

@@ -7,6 +7,8 @@ import re
 from collections import defaultdict
 from dataclasses import replace
 
+from common.plausibility import kinds
+from common.plausibility.kinds import Kind, normalised
 from councils.minutes.importing.agenda import read_agenda
 from councils.minutes.importing.attendees import read_attendees
 from councils.minutes.importing.headings import heading_of, title_of
@@ -36,11 +38,13 @@ def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:
     parts: dict[Role, list[Line]] = defaultdict(list)
     for line in lines:
         parts[line.role].append(line)
+        if line.role not in (Role.LEFT_OUT, Role.HEADING):
+            _check(line, doubts, is_corrected=line.number in answers.texts)
     if answers == Answers() and not parts.keys() & {Role.TITLE, Role.DATE, Role.ATTENDEES, Role.ITEM, Role.SPEAKER}:
         raise NotMinutes(["標題", "日時", "出席者", "議題", "発言者"])
     values = _values(parts, doubts)
     typed = {name: text for name, text in answers.values.items() if text != values.get(name)}
-    doubts = [doubt for doubt in doubts if doubt.column not in {Value(name).label for name in typed}]
+    doubts = [one for one in doubts if one.column not in {Value(name).label for name in typed}]
     values |= typed
     title = title_of(values[Value.TITLE])
     first_date = next((line.number for line in parts[Role.DATE] or parts[Role.TITLE] if line.value), 0)
@@ -74,6 +78,16 @@ def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:
     )
     text.doubts = with_columns([*doubts, *_lacking(text)], lines)
     return text
+
+
+def _check(line: Line, doubts: list[Doubt], *, is_corrected: bool) -> None:
+    """Normalises a line that is stored, and asks about one that is implausible. What is said keeps its footnotes."""
+    kind = Kind.ITEMS if line.role in (*PEOPLE, Role.TITLE, Role.DATE, Role.PLACE) else Kind.TEXT
+    if kind is Kind.ITEMS and (usual := normalised(line.value, kind)) != line.value:
+        doubts.append(Doubt(line.number, line.text, "注の記号を除きました。"))
+        line.value = usual
+    if not is_corrected and (words := kinds.doubt(line.text, kind if line.role in PEOPLE else Kind.TEXT)):
+        doubts.append(Doubt(line.number, line.text, f"{words}行の文字を確認してください。", Weight.RISKY))
 
 
 def with_columns(doubts: list[Doubt], lines: list[Line]) -> list[Doubt]:

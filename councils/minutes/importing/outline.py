@@ -6,8 +6,10 @@ the lines below it go on from there.
 """
 
 import re
+from collections import Counter
 from collections.abc import Mapping
 
+from common.plausibility.neighbours import is_page_mark, running_key
 from councils.minutes.importing import agenda, attendees, papers, times
 from councils.minutes.importing.headings import Heading, ceremony_of, heading_of, is_title, title_of
 from councils.minutes.importing.roles import PEOPLE, SPEECH, Line, Role
@@ -16,7 +18,9 @@ from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.speech import SpeechReader
 
 _TOP = 20  # lines in which the title is looked for
-_PAGE_NUMBER = re.compile(r"[-－―‐ー]\s*\d{1,3}\s*[-－―‐ー]|\d{1,3}\s*/\s*\d{1,3}|\d{1,3}\s*ページ")
+_MINUTES = re.compile(r"(?:会議|議事)(?:要?録|要旨|概要)\s*(?:[（(【][^（(【]*[)）】])?$")
+_PAGE_MARK = "ページ番号またはページごとの標題として読みました。取り込みません。"
+_TURN = re.compile(r"^[（(【○〇◎●]|[：:\t]|(?:長|委員|事務局)$")
 _LABEL = re.compile(r"[^\t：:\d]{1,15}[\t：:]\s*")
 _NUMBERED = re.compile(rf"{NUMBERING}(?![階号名人])")
 _ROOM = re.compile(
@@ -124,13 +128,27 @@ def _joined(lines: list[Line]) -> str:
 
 
 def _without_page_marks(lines: list[Line], everything: list[Line], doubts: list[Doubt]) -> list[Line]:
-    title = fold(_joined([line for line in everything if line.role == Role.TITLE]))
+    """Page numbers, the title again in any form, and other lines that stand only beside page numbers."""
+    title = _joined([line for line in everything if line.role == Role.TITLE])
+    folded, session = fold(title), title_of(title).session
+    short = {at: line.text for at, line in enumerate(lines) if len(line.text) < 80 and not is_prose(line.text)}
+    named = {at for at, text in short.items() if _MINUTES.search(text) and not heading_of(text)}
+    pages = {at for at, text in short.items() if is_page_mark(text) or (text.isdecimal() and {at - 1, at + 1} & named)}
+    beside = {at + step for at in pages for step in (-2, -1, 1, 2)}
+    keys = {at: running_key(text) for at, text in short.items() if at in named or (pages and not _TURN.search(text))}
+    everywhere, at_pages = Counter(keys.values()), Counter(key for at, key in keys.items() if at in beside)
     kept = []
-    for line in lines:
-        if not line.is_chosen and (_PAGE_NUMBER.fullmatch(line.text) or fold(line.text) == title):
-            doubts.append(
-                Doubt(line.number, line.text, "ページ番号またはページごとの標題として読みました。取り込みません。")
-            )
+    for at, line in enumerate(lines):
+        key, is_near = keys.get(at, ""), at in beside
+        is_title_again = at in named and session is not None and title_of(line.text).session == session
+        is_running = is_near and key and (at_pages[key] >= max(2, everywhere[key] - 1) or is_title(line.text))
+        if line.is_chosen:
+            kept.append(line)
+        elif at in pages or is_title_again or fold(line.text) == folded:
+            doubts.append(Doubt(line.number, line.text, _PAGE_MARK))
+        elif is_running and not _NUMBERED.match(line.text):
+            question = "ページごとの見出しとして読みました。取り込みません。"
+            doubts.append(Doubt(line.number, line.text, question, Weight.RISKY, (Role.UTTERANCE,)))
         else:
             kept.append(line)
     return kept

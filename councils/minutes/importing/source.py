@@ -6,7 +6,7 @@ from typing import NamedTuple
 from common.limits import MAX_TEXT
 from common.tables.decoding import decode
 from common.tables.shapes import TableError
-from common.text import without_marks
+from common.text import without_marks, without_radicals
 from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError
 
 MOST_LINES = 20_000
@@ -62,6 +62,9 @@ def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Sour
             raise UnreadableFileError(f"{number}行目が{MAX_TEXT:,}文字を超えています。段落を分けてください。")
         if controls:
             doubts.append(Doubt(number, line.strip(), "制御文字を取り除きました。"))
+        if (usual := without_radicals(line)) != line:
+            doubts.append(Doubt(number, line.strip(), "部首の文字を、同じ形の漢字にしました。"))
+            line = usual
         if line.strip():
             lines.append((number, line.strip()))
         if len(lines) > MOST_LINES or number > MOST_LINES * _WITH_BLANKS:

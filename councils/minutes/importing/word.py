@@ -60,7 +60,10 @@ class _Reader:
     def _put_aside(self, aside: Aside) -> None:
         self.budget.spend("characters", len(aside.text))
         fate = "〓に置き換えました。" if aside.kind == AsideKind.SYMBOL else "取り込みません。"
-        self.notes.append((aside.text, f"{aside.kind}は、{fate}", Weight.OPEN if aside.kind.is_shown else Weight.NOTE))
+        weight = Weight.OPEN if aside.kind.is_shown else Weight.NOTE
+        if aside.kind.is_unread:
+            fate, weight = "表示どおりに読み取れません。行の文字を確認してください。", Weight.RISKY
+        self.notes.append((aside.text, f"{aside.kind}は、{fate}", weight))
 
     def _paragraph(self, paragraph: Paragraph) -> list[str]:
         """What the author struck out must not come back in published minutes."""

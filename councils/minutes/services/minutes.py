@@ -37,8 +37,7 @@ PAPER_KIND = "minutes"
 class NothingSaid(DomainError):
     """発言なし: a 要録 without a word is not settled."""
 
-    def __init__(self) -> None:
-        super().__init__("発言がないため、確認依頼はできません。")
+    default_message = "発言がないため、確認依頼はできません。"
 
 
 class UnresolvedMarks(DomainError):
@@ -63,15 +62,13 @@ class BesideClosed(DomainError):
 class ClosedMeeting(DomainError):
     """非公開の会議の要録."""
 
-    def __init__(self) -> None:
-        super().__init__("非公開の会議の要録は、公開できません。")
+    default_message = "非公開の会議の要録は、公開できません。"
 
 
 class MeetingNotOverError(DomainError):
     """The 要録 of a meeting that is still open is not the whole of it."""
 
-    def __init__(self) -> None:
-        super().__init__("会議が開催中のため、会議要録を公開できません。先に閉会してください。")
+    default_message = "会議が開催中のため、会議要録を公開できません。先に閉会してください。"
 
 
 @transaction.atomic
@@ -82,16 +79,13 @@ def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
         return there
     meeting = Meeting.objects.select_related("body", "term").get(pk=meeting.pk)  # the caller's may be outdated
     minutes = Minutes(meeting=meeting, **headings_of(meeting))
-    minutes.full_clean()
     try:
-        with transaction.atomic():
-            minutes.save_as(actor, action="begin_minutes")
+        minutes.store_as(actor, action="begin_minutes")
     except IntegrityError:  # two clicks at the same moment
         return Minutes.objects.get(meeting=meeting)
     for position, line in enumerate(skeleton_of(meeting)):
         row = Utterance(minutes=minutes, position=position, **line)
-        row.full_clean()
-        row.save_as(actor, action="begin_minutes")
+        row.store_as(actor, action="begin_minutes")
     return minutes
 
 
@@ -101,10 +95,7 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
     minutes = locked(minutes)
     rules.require(actor, "edit_minutes", minutes)
     minutes.check_lock(lock)
-    for name in HEADINGS:
-        setattr(minutes, name, values[name])
-    minutes.full_clean()
-    return minutes.save_as(actor, action="edit_minutes")
+    return minutes.store_as(actor, action="edit_minutes", **{name: values[name] for name in HEADINGS})
 
 
 @transaction.atomic
@@ -117,10 +108,7 @@ def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     if not (headings := outdated_headings(minutes)):
         return minutes
     minutes.check_lock(minutes.lock)  # whoever has them open sees that they changed
-    for name, value in headings.items():
-        setattr(minutes, name, value)
-    minutes.full_clean()
-    return minutes.save_as(actor, action="refresh_minutes")
+    return minutes.store_as(actor, action="refresh_minutes", **headings)
 
 
 @transaction.atomic
@@ -131,7 +119,7 @@ def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     if not minutes.utterances.filter(is_removed=False).exists():
         raise NothingSaid
     notifications.request_review(minutes, actor)
-    return _move(minutes, MinutesStatus.CHECKING, "send_minutes", actor)
+    return minutes.store_as(actor, action="send_minutes", status=MinutesStatus.CHECKING)
 
 
 @transaction.atomic
@@ -150,7 +138,7 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
     if (count := beside_closed(minutes)) and not reason:
         raise BesideClosed(count)
     minutes.settled_on = timezone.localdate()
-    minutes = _move(minutes, MinutesStatus.SETTLED, "settle_minutes", actor, reason)
+    minutes.store_as(actor, action="settle_minutes", reason=reason, status=MinutesStatus.SETTLED)
     issued.keep(CODE, minutes, actor=actor)
     notifications.answer_review(minutes, "確定しました。", actor)
     return minutes
@@ -189,9 +177,8 @@ def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date
             correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
         else:
             correction.status = CorrectionStatus.ABANDONED
-        correction.full_clean()
-        correction.save_as(actor, action=action)
-    return _move(minutes, MinutesStatus.PUBLISHED, action, actor)
+        correction.store_as(actor, action=action)
+    return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED)
 
 
 @transaction.atomic
@@ -204,7 +191,7 @@ def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     minutes.settled_on, minutes.return_reason = None, reason
     approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
     notifications.answer_review(minutes, "差し戻されました。", actor)
-    return _move(minutes, MinutesStatus.DRAFT, "return_minutes", actor, reason)
+    return minutes.store_as(actor, action="return_minutes", reason=reason, status=MinutesStatus.DRAFT)
 
 
 def begin_correction(minutes: Minutes, reason: str) -> MinutesCorrection:
@@ -219,12 +206,11 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
     """For a service that has locked minutes which are online. What was typed for a correction stays."""
     correction = editions.pending_correction(minutes) or begin_correction(minutes, reason)
     correction.status, correction.reason = CorrectionStatus.OFFLINE, reason.strip() or correction.reason
-    correction.full_clean()
-    correction.save_as(actor, action=action, reason=reason)
+    correction.store_as(actor, action=action, reason=reason)
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
     notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
-    return _move(minutes, MinutesStatus.DRAFT, action, actor, reason)
+    return minutes.store_as(actor, action=action, reason=reason, status=MinutesStatus.DRAFT)
 
 
 def publication_refusal(meeting: Meeting) -> DomainError | None:
@@ -248,10 +234,7 @@ def update_headings(
         return
     now = headings_of(meeting)
     if changed := [name for name in HEADINGS if getattr(minutes, name) == before[name] != now[name]]:
-        for name in changed:
-            setattr(minutes, name, now[name])
-        minutes.full_clean()
-        minutes.save_as(actor, action=action, reason=reason)
+        minutes.store_as(actor, action=action, reason=reason, **{name: now[name] for name in changed})
 
 
 def marks_left(minutes: Minutes) -> list[str]:
@@ -276,9 +259,3 @@ def locked(minutes: Minutes) -> Minutes:
     """The row as it stands, held until the end of the transaction."""
     rows = Minutes.objects.select_for_update(of=("self",)).select_related("meeting__body", "meeting__term")
     return rows.get(pk=minutes.pk)
-
-
-def _move(minutes: Minutes, status: str, action: str, actor: Actor, reason: str = "") -> Minutes:
-    minutes.status = status
-    minutes.full_clean()
-    return minutes.save_as(actor, action=action, reason=reason)

@@ -21,10 +21,9 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     """公開 → 案, while the public goes on reading what was published. Raises ReasonRequired."""
     minutes = locked(minutes)
     rules.require(actor, "correct_minutes", minutes)
-    _save(begin_correction(minutes, reason), actor, "correct_minutes", reason)
+    begin_correction(minutes, reason).store_as(actor, action="correct_minutes", reason=reason)
     minutes.status, minutes.settled_on, minutes.return_reason = MinutesStatus.DRAFT, None, ""
-    minutes.full_clean()
-    return minutes.save_as(actor, action="correct_minutes", reason=reason)
+    return minutes.store_as(actor, action="correct_minutes", reason=reason)
 
 
 @transaction.atomic
@@ -57,14 +56,12 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
         if any(getattr(row, name) != value for name, value in values.items()):
             vars(row).update(values, lock=row.lock + 1)
             row.save_as(actor, action=action, reason=reason)
-    correction.status = CorrectionStatus.ABANDONED
-    _save(correction, actor, action, reason)
+    correction.store_as(actor, action=action, reason=reason, status=CorrectionStatus.ABANDONED)
     notifications.cancel_review(minutes, actor)
     approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
     vars(minutes).update(before["headings"], return_reason=before["return_reason"], lock=minutes.lock + 1)
     minutes.status, minutes.settled_on = MinutesStatus.PUBLISHED, editions.day_of(correction, "settled_on")
-    minutes.full_clean()
-    minutes.save_as(actor, action=action, reason=reason)
+    minutes.store_as(actor, action=action, reason=reason)
     issued.keep_again(CODE, minutes, before["paper"], actor=actor)
     return minutes
 
@@ -87,8 +84,7 @@ def edit_correction_note(correction: MinutesCorrection, *, note: str, reason: st
     correction = MinutesCorrection.objects.get(pk=correction.pk)
     if correction.status != CorrectionStatus.PUBLISHED:
         raise DomainError("公開していない訂正です。説明は、訂正を公開するときに入力してください。")
-    correction.note = _note(note)
-    return _save(correction, actor, "edit_correction_note", reason)
+    return correction.store_as(actor, action="edit_correction_note", reason=reason, note=_note(note))
 
 
 def _pending(minutes: Minutes) -> MinutesCorrection:
@@ -101,8 +97,3 @@ def _note(typed: str) -> str:
     if not typed.strip():
         raise ValidationError({"note": "訂正の説明を入力してください。"})
     return "\n".join(typed.strip().splitlines())
-
-
-def _save(correction: MinutesCorrection, actor: Actor, action: str, reason: str) -> MinutesCorrection:
-    correction.full_clean()
-    return correction.save_as(actor, action=action, reason=reason)

@@ -134,5 +134,4 @@ def write_utterance(row: Utterance, actor: Actor, action: str) -> Utterance:
     row.speaker, row.text = _label(row.speaker), _lines(row.text)
     if SpeakerCheck(row.minutes.meeting).names_a_member(row.speaker):
         raise MemberNamed(row.speaker)
-    row.full_clean()
-    return row.save_as(actor, action=action)
+    return row.store_as(actor, action=action)

@@ -20,8 +20,7 @@ from history.writing import Actor
 class NotAParticipant(DomainError):
     """Only a 参加人 can be revoked, and only before the ruling."""
 
-    def __init__(self) -> None:
-        super().__init__("取り消せるのは、裁決の前の参加人だけです。")
+    default_message = "取り消せるのは、裁決の前の参加人だけです。"
 
 
 @dataclass(frozen=True)

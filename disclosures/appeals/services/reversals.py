@@ -29,8 +29,7 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = None
     appeal.ruling = appeal.inaction_finding = appeal.new_kind = ""
     appeal.seal(ruling_reason="", departure_reason="", new_reason="")
-    appeal.full_clean()
-    appeal.save_as(actor, action=_ACTION, reason=reason)
+    appeal.store_as(actor, action=_ACTION, reason=reason)
     for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
         take_back(row, actor, _ACTION, reason)
     for party in parties_of(appeal):
@@ -52,9 +51,7 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
         raise OutOfTurn("この審査請求の裁決に基づく開示の実施があります。先に実施の登録を取り消してください。")
     take_back(appeal, actor, "remove_appeal", reason)
     if case.status == RequestStatus.DECIDED and (status := settled_status(case)) != case.status:
-        case.status = status
-        case.full_clean()
-        case.save_as(actor, action="remove_appeal", reason=reason)
+        case.store_as(actor, action="remove_appeal", reason=reason, status=status)
     return appeal
 
 

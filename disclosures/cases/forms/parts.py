@@ -5,23 +5,11 @@ from typing import Any
 
 from django import forms
 
-from common.formfields import WholeDateField
-from common.validators import reason_text
 from common.wareki import format_date
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.decisions.services.documents import grounds_of
 from disclosures.models import DisclosureRequest, Phrase
-from web.forms import ECHO, CaseForm, area
-
-
-def day_box(label: str, **given: Any) -> WholeDateField:
-    """A day that says what was understood."""
-    return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **given)
-
-
-def text_box(label: str, rows: int = 3, **given: Any) -> forms.CharField:
-    """A text of several lines that is kept encrypted."""
-    return forms.CharField(label=label, widget=area(rows), validators=[reason_text], **given)
+from web.forms import CaseForm, day_box, text_box
 
 
 def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | None) -> None:
@@ -51,11 +39,30 @@ class DayForm(CaseForm):
 
 
 class RemovalForm(CaseForm):
-    """取消しの理由; it stays in the trail as it is."""
+    """取消しの理由; auditors read it in the trail."""
 
-    reason = forms.CharField(
-        label="取消しの理由",
-        widget=area(3),
-        validators=[reason_text],
-        help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。",
-    )
+    reason = text_box("取消しの理由", help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。")
+
+
+class RemoveActForm(RemovalForm):
+    """Of an act that counts as notified it asks whether that is a mistake. A released POST lacks `is_asked`."""
+
+    is_false_entry = forms.BooleanField(label="この手続は、誤って登録または通知したものである", required=False)
+    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
+    field_order = ("is_false_entry",)
+    optional_notes = {"is_false_entry": "通知済みのため、取り消すときは必須"}
+    refusal = "通知済みの手続は、誤りのときのみ取り消せます。相手方には、取消しは通知されません。"
+
+    def __init__(self, *args: Any, is_unsent: bool | None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if is_unsent:
+            del self.fields["is_false_entry"]
+
+    def clean_is_asked(self) -> None:
+        """The checkbox comes first, so it is cleaned by now."""
+        if self.cleaned_data["is_asked"] and self.cleaned_data.get("is_false_entry") is False:
+            self.add_error("is_false_entry", self.refusal)
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {"reason": self.cleaned_data["reason"]}

@@ -2,28 +2,27 @@
 
 from collections.abc import Mapping
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.db.models import Q
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
+from common import municipality
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import AskingSelect, ConditionalForm
 from disclosures.cases.forms.fields import EarlierRequestField
-from disclosures.cases.forms.parts import day_box
 from disclosures.cases.services.receiving import EDITABLE, Received
 from disclosures.decisions.forms.referring import ReferRequestForm
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
-from web.forms import ReasonForm, area
+from web.forms import ReasonForm, day_box, text_box, token_field
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"
@@ -58,21 +57,15 @@ class RequestForm(ConditionalForm):
         label="住所による区分",
         choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
-    subject = forms.CharField(
-        label="請求する個人情報の内容", widget=area(4), validators=[long_text], help_text="請求書のとおりに入力します。"
-    )
+    subject = text_box("請求する個人情報の内容", 4, validators=[long_text], help_text="請求書のとおりに入力します。")
     disclosed_on = day_box("開示を受けた日", required=False)
     disclosure = EarlierRequestField(
         label="元の開示請求の番号",
         among={"kind": RequestKind.DISCLOSURE},
         help_text=localize_lazy("この区で受けた開示のとき。例：R6-12"),
     )
-    information = forms.CharField(
-        label="開示を受けた保有個人情報",
-        required=False,
-        widget=area(2),
-        validators=[reason_text],
-        help_text="文書の件名など、情報を特定する事項です。",
+    information = text_box(
+        "開示を受けた保有個人情報", 2, required=False, help_text="文書の件名など、情報を特定する事項です。"
     )
     wished_method = forms.ChoiceField(
         label="求める開示の実施の方法", required=False, choices=[("", "記載なし"), *Method.choices]
@@ -157,10 +150,10 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     is_same = forms.ChoiceField(
         label="以前の請求との関係", required=False, choices=_SAME_PERSON, widget=forms.RadioSelect
     )
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
-        "birth_date", "is_resident", "subject", "department", "proofs",
+        "birth_date", "is_resident", "subject", "department", "new_department", "proofs",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:
@@ -168,7 +161,6 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self._same_as = same_as
         today = timezone.localdate()
         self.fields["received_on"].initial = today
-        self.fields["token"].initial = uuid4
         self.fields["kind"].choices = _kinds(today)
         self.fields["kind"].widget.asks = _ASKED_BY_KIND
         who = self.fields["requester_kind"]
@@ -178,6 +170,20 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self.fields["department"] = asked = ReferRequestForm(on=today).fields["first"]
         asked.label, asked.required, asked.help_text = "照会する課", False, "選択すると、受付と同時に照会します。"
         self.order_fields(self.field_order)
+
+    def ask_for_new_department(self) -> None:
+        """One that the chart lacks."""
+        note = f"{municipality.current().head}の下の課として登録します。他の実施機関の課は、先に「組織」で登録します。"
+        self.fields["new_department"] = forms.CharField(
+            label="一覧にない課の名称", max_length=80, required=False, help_text=note
+        )
+        self.order_fields(self.field_order)
+
+    def clean_new_department(self) -> str:
+        """Never guess which of two is meant."""
+        if (name := str(self.cleaned_data["new_department"])) and self.cleaned_data.get("department"):
+            raise forms.ValidationError("「照会する課」の選択と、この欄の入力は、どちらか一方にしてください。")
+        return name
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

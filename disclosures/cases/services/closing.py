@@ -11,11 +11,13 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.cases import related_rows
 from disclosures.cases.open_points import refusals
+from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked, settled_status
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.outcomes import SHOWING
-from disclosures.models import DisclosureRequest, LetterStatus, Outcome, RequestStatus
+from disclosures.execution.handovers import disclosed_by, documents_left, parts_key, told_disclosures
+from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -44,50 +46,73 @@ class NotFinished(DomainError):
 class AlreadyErased(DomainError):
     """消去した請求: its content is gone for good."""
 
-    def __init__(self) -> None:
-        super().__init__("この請求の内容は、保存年限の経過により消去済みです。")
+    default_message = "この請求の内容は、保存年限の経過により消去済みです。"
 
 
 @transaction.atomic
-def close_request(case: DisclosureRequest, *, retention_years: int, on: date, actor: Actor) -> DisclosureRequest:
-    """請求の終了 on the day `on`. Raises NotFinished, ValidationError (no such number of years)."""
+def close_request(
+    case: DisclosureRequest, *, retention_years: int, on: date, actor: Actor, undelivered_reason: str = ""
+) -> DisclosureRequest:
+    """請求の終了 on the day `on`. The disclosed documents that are left are given up for `undelivered_reason`.
+
+    Without one, that holds only for a decision of which nothing was handed out and whose 申出 cannot come any more.
+    Raises NotFinished, ValidationError (no such number of years).
+    """
     case = locked(case, actor, "close_request")
+    if undelivered_reason.strip():
+        _give_up(case, undelivered_reason, actor)
     if points := [*refusals(case), *unfinished(case, on)]:
         raise NotFinished(points)
     if not 1 <= retention_years <= MOST_YEARS:
         raise ValidationError({"retention_years": f"保存年限は、1年から{MOST_YEARS}年までです。"})
+    _give_up(case, "実施の登録がないまま終了", actor)
     case.status, case.closed_on, case.retention_years = RequestStatus.CLOSED, on, retention_years
     case.lock += 1
-    case.full_clean()
-    return case.save_as(actor, action="close_request")
+    return case.store_as(actor, action="close_request")
+
+
+def _give_up(case: DisclosureRequest, reason: str, actor: Actor) -> None:
+    for one in documents_left(case):
+        values = {"document": one.document, "parts_key": parts_key(one.document)}
+        write(Handover(case=case), actor, "close_request", values, {"reason": reason})
 
 
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
+    begun = (some for some in told_disclosures(case) if not all(one.is_left for one in some))
+    rest = [one for some in begun for one in some if one.is_left]
     found = [
         f"{'裁決に基づく' if one.follows_ruling else ''}開示を実施していません（申出は{format_date(one.apply_by)}まで）"
         for one in awaited_executions(case)
-        if one.apply_by and one.is_due(on)
+        if one.apply_by and one.is_due(on) and all(other.document.outcome_id != one.outcome.pk for other in rest)
     ]
+    if left := "、".join(one.name for one in rest):
+        found.append(f"{left}を交付していません（実施を登録するか、交付しない理由を入力して終了してください）")
     if case.fee_owed:
         found.append("未受領の手数料があります")
     if case.letters.filter(status=LetterStatus.DRAFT).exists():
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     if case.letters.unsent().exists():
-        found.append("送付を登録していない通知書等があります（送付を登録するか、書類を取り消してください）")
+        found.append("未送付または返戻の通知書等があります（送付するか、送付が不要なときは書類を取り消してください）")
     return list(dict.fromkeys(found))
 
 
 def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
-    """The disclosures that were notified and not carried out, those after a ruling last."""
+    """The disclosures that were notified and not carried out for all their documents, those after a ruling last."""
     if case.lapsed_on is not None:
         return []
-    told, executed = [], list(case.executions.standing().values_list("outcome", "executed_on"))
+    told, executed = [], related_rows.standing(case, "executions")
     for outcome in related_rows.standing(case, "outcomes"):
         if (decision := in_force(outcome)).discloses:
             is_anew = decision.appeal is not None and decision.told_on is not None
             day = decision.told_on if is_anew else outcome.notified_on if outcome.kind in SHOWING else None
-            if day and not any(pk == outcome.pk and (on >= day or not is_anew) for pk, on in executed):
+            if not day:
+                continue
+            # Between a ruling and the notice after it, the appeal's own steps lead.
+            documents = disclosed_by(outcome) if is_anew or not decision.appeal else []
+            days = [one.executed_on for one in executed if one.outcome_id == outcome.pk]
+            is_begun = any(on >= day or not is_anew for on in days)
+            if any(one.is_left for one in documents) if documents else not is_begun:
                 told.append((outcome, day, is_anew))
     if not told:
         return []
@@ -98,13 +123,14 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
 
 @transaction.atomic
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """終了の取消し: back to what it was, 対応中, 決定済 or 取下げ. Raises ReasonRequired, AlreadyErased."""
+    """終了の取消し: back to what it was, and what was given up is owed again. Raises ReasonRequired, AlreadyErased."""
     case = locked(case, actor, "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased
+    for row in case.handovers.standing().filter(execution=None):
+        take_back(row, actor, "reopen_request", reason)
     before = case.history.exclude(status=RequestStatus.CLOSED).order_by("history_id").last()
     case.status = RequestStatus.OPEN if before and before.status == RequestStatus.OPEN else settled_status(case)
     case.closed_on = None
     case.lock += 1
-    case.full_clean()
-    return case.save_as(actor, action="reopen_request", reason=reason)
+    return case.store_as(actor, action="reopen_request", reason=reason)

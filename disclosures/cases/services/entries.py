@@ -6,6 +6,7 @@ from typing import Any
 from django.db import transaction
 
 from disclosures.cases.services.rows import locked_row
+from history.keyed_texts import keyed_columns
 from history.writing import Actor
 
 
@@ -21,8 +22,7 @@ def write(row: Any, actor: Actor, action: str, values: Mapping[str, Any], texts:
     row.seal(**texts)
     if before == [getattr(row, name) for name in names]:
         return row
-    row.full_clean()
-    return row.save_as(actor, action=action)
+    return row.store_as(actor, action=action)
 
 
 def enter(row: Any, actor: Actor, action: str, values: Mapping[str, Any], texts: Mapping[str, str]) -> tuple[Any, bool]:
@@ -30,18 +30,19 @@ def enter(row: Any, actor: Actor, action: str, values: Mapping[str, Any], texts:
 
     Raises ValidationError.
     """
-    for there in type(row).objects.standing().filter(case=row.case, **values):
+    keyed = values.keys() & keyed_columns(type(row))
+    plain = {name: value for name, value in values.items() if name not in keyed}
+    for there in type(row).objects.standing().filter(case=row.case, **plain):
         there.case = row.case
-        if all(there.opened(name) == text.strip() for name, text in texts.items()):
+        is_same = all(getattr(there, name) == values[name] for name in keyed)
+        if is_same and all(there.opened(name) == text.strip() for name, text in texts.items()):
             return there, False
     return write(row, actor, action, values, texts), True
 
 
 def take_back(row: Any, actor: Actor, action: str, reason: str) -> Any:
     """取消し of a row that the caller has locked; it stays in the trail. Raises ReasonRequired."""
-    row.is_removed = True
-    row.full_clean()
-    return row.save_as(actor, action=action, reason=reason)
+    return row.store_as(actor, action=action, reason=reason, is_removed=True)
 
 
 @transaction.atomic

@@ -24,6 +24,7 @@ from disposal.models import DisposalItem
 from files import issued
 from files.models import KeptPaper
 from history.errors import DomainError
+from history.keyed_texts import is_clear
 from history.sealed import SealedField
 from history.writing import Actor
 from organization import saved_lists
@@ -67,6 +68,7 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
         raise StillKept(first)
     if points := refusals(case):
         raise NotFinished(points, "消去")
+    _encrypt_earlier_texts(case, actor, action)
     rows = list(_sealed(case))
     tokens = [token for _, texts in rows for token in texts]
     items = [f"{name}　{count}件" for name, count in Counter(name for name, _ in rows).items()]
@@ -76,25 +78,36 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
     items += _forget_traces(case)
     digest = sha256("\n".join(tokens).encode()).hexdigest()
     erasure = Erasure(case=case, texts=len(tokens), items="\n".join(items), digest=digest, remains=_remains(case))
-    erasure.full_clean()
-    erasure.save_as(actor, action=action)
+    erasure.store_as(actor, action=action)
     case.key.erase(timezone.now())
     case.erased_on = on
     case.lock += 1
-    case.full_clean()
-    case.save_as(actor, action=action)
+    case.store_as(actor, action=action)
     _keep_certificate(erasure, actor, is_one_of_many=action != "erase_request")
     return case
 
 
+def _encrypt_earlier_texts(case: DisclosureRequest, actor: Actor, action: str) -> None:
+    """A row that an earlier release left in clear is encrypted by being written again; its history cannot be."""
+    for model in names.tables():
+        if columns := names.once_clear_columns(model):
+            rows = model.objects.filter(**names.rows_of(model, case))
+            for pk, *texts in list(rows.values_list("pk", *columns)):
+                if any(map(is_clear, texts)):
+                    (case if model is DisclosureRequest else rows.get(pk=pk)).save_as(actor, action=action)
+
+
 def _remains(case: DisclosureRequest) -> str:
     """What the erasure cannot reach. Other registers are not named: that would point at the person for good."""
-    found = []
-    if left := names.left_in_clear(case, names.pattern_of(case, Parts.ANYWHERE)):
+    found, texts, pattern = [], list(names.clear_texts(case)), names.pattern_of(case, Parts.ANYWHERE)
+    if left := sorted({label for label, text, _ in texts if names.names_somebody(pattern, text)}):
         found.append(
             f"「{'」「'.join(left)}」に入力された氏名等は、暗号化されていないため、データベースと履歴に残る"
             "（姓や名と同じ表記の語を含む）"
         )
+    # Whatever they say: they may name somebody whom the request does not record.
+    if left := sorted({label for label, _, is_encrypted_today in texts if is_encrypted_today} - {*left}):
+        found.append(f"「{'」「'.join(left)}」は、暗号化の対象となる前に入力されたため、履歴に暗号化されずに残る")
     if left := names.left_in_trail(case):
         found.append(f"請求者等の{'、'.join(left)}と一致する記載が、履歴（他の請求や台帳を含む）に暗号化されずに残る")
     return "。".join(found)

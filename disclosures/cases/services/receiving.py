@@ -48,8 +48,7 @@ EDITABLE = (
 class NumberTaken(DomainError):
     """番号の取り合い: several people register at the same moment."""
 
-    def __init__(self) -> None:
-        super().__init__("他の職員が同時に受付を行っています。もう一度「受付」を押してください。")
+    default_message = "他の職員が同時に受付を行っています。もう一度「受付」を押してください。"
 
 
 @dataclass(frozen=True)
@@ -158,8 +157,7 @@ def correct_request_day(
     _check_facts(case, on, is_late_checked=True)
     recount(case)
     case.lock += 1
-    case.full_clean()
-    return case.save_as(actor, action="correct_request_day", reason=reason)
+    return case.store_as(actor, action="correct_request_day", reason=reason)
 
 
 @transaction.atomic

@@ -15,8 +15,7 @@ from organization import rules
 class RowTakenBack(DomainError):
     """取り消された行: somebody took it back meanwhile."""
 
-    def __init__(self) -> None:
-        super().__init__("この登録は、他の職員が取り消しました。")
+    default_message = "この登録は、他の職員が取り消しました。"
 
 
 class OtherState(rules.NotPermitted):

@@ -13,9 +13,9 @@ from disclosures.redaction import steps as redaction
 from web.steps import Step
 
 
-def steps_of(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
+def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
     """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
-    progress = Progress(case, may, today)
+    progress = Progress(case, may, today, compares)
     recipients = list(afterwards.recipients(progress))
     is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
     steps = [

@@ -8,15 +8,19 @@ from disclosures.cases.services.closing import AwaitedExecution, unfinished
 from disclosures.cases.services.erasing import erasable_from
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.decisions.outcomes import SHOWING, words_of
+from disclosures.execution.handovers import disclosed_by
 from disclosures.execution.recipients import corrected_on, untold
 from disclosures.execution.remedies import Remedy, remedies_of
 from disclosures.execution.services.executing import why_not_executable
 from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
-from disclosures.models import ENDINGS, DisclosureRequest, LetterKind, LetterStatus, Outcome, OutcomeKind, Referral
-from dispatches.models import UNDELIVERED, Status
+from disclosures.models import ENDINGS, LetterKind, LetterStatus, Outcome, OutcomeKind, Referral
+from disclosures.models.requests import DisclosureRequest
+from dispatches.models import Status
 from web.steps import Link, Step
+
+_GONE = (Status.SENT, Status.REPLACED)
 
 
 def notices(progress: Progress) -> Iterator[Step]:
@@ -30,9 +34,10 @@ def notices(progress: Progress) -> Iterator[Step]:
             if step.done or is_owed:
                 yield step
     for letter in progress.letters:
-        if letter.status == LetterStatus.DRAFT and (why := why_barred(progress.case, letter.kind)):
-            button = progress.button("下書きを確認", "view_letter", letter.pk)
-            yield Step(f"下書きの取りやめ（{letter.get_kind_display()}）", note=why, button=button)
+        if letter.stage not in _GONE and (why := why_barred(progress.case, letter.kind)):
+            paper, undo = ("下書き", "取りやめ") if letter.status == LetterStatus.DRAFT else ("書類", "取消し")
+            button = progress.button(f"{paper}を確認", "view_letter", letter.pk)
+            yield Step(f"{paper}の{undo}（{letter.get_kind_display()}）", note=why, button=button)
 
 
 def _notices_of(progress: Progress, outcome: Outcome, *, is_one_of_several: bool) -> Iterator[Step]:
@@ -94,8 +99,10 @@ def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]
         for one in others
         for link in progress.links(f"{words_of(one.outcome)}の実施", "execute_disclosure", one.outcome.pk)
     ]
+    if documents := disclosed_by(first.outcome):
+        links += progress.links("交付せずに終了", "close_request")
     button = progress.button("実施を登録", "execute_disclosure", first.outcome.pk)
-    if first.apply_by is None:
+    if first.apply_by is None or not all(one.is_left for one in documents):
         return Step(title, links=links, button=button)
     if first.is_due(progress.today):
         return Step(title, note=f"申出の期限は{day_text(first.apply_by)}です。", links=links, button=button)
@@ -121,9 +128,11 @@ def recipients(progress: Progress) -> Iterator[Step]:
     yield from (_remedy(progress, one) for one in remedies if one.is_owed or one.holder.remedied_on)
     if any(one.is_owed for one in remedies):
         return
-    if not progress.has_outcome_or_appeal or corrected_on(case) is None:
-        if case.kind == RequestKind.CORRECTION and progress.is_open:
-            yield Step(title, note="訂正を決定したときに、提供先を確認して通知します。")
+    is_corrected = progress.has_outcome_or_appeal and corrected_on(case) is not None
+    is_early = is_corrected and not (case.lapsed_on or any(row.notified_on for row in progress.outcomes))
+    if is_early or not is_corrected:
+        if is_early or (case.kind == RequestKind.CORRECTION and progress.is_open):
+            yield Step(title, note="訂正を実施した後に、提供先を確認して通知します。")
         return
     listed = case.recipient_notices.standing()
     owed = list(listed.filter(untold()))
@@ -179,6 +188,5 @@ def _erasure(progress: Progress, note: str) -> Step:
 
 
 def _drafts(progress: Progress) -> list[Link]:
-    unsent = (Status.ISSUED, UNDELIVERED)
-    drafts = [one for one in progress.letters if one.status == LetterStatus.DRAFT or one.stage in unsent]
+    drafts = [one for one in progress.letters if one.stage not in _GONE]
     return [link for one in drafts for link in progress.links(one.get_kind_display(), "view_letter", one.pk)]

@@ -4,14 +4,30 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
+from django.urls import reverse
+
+from common import municipality
 from disclosures.appeals.decisions import in_force
 from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.deadlines.notices import TERMS
 from disclosures.decisions.outcomes import words_of
 from disclosures.decisions.services.deciding import waits
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
+from disclosures.decisions.services.referring import why_unanswerable
 from disclosures.kinds import RequestKind
-from disclosures.models import ENDINGS, LetterKind, OutcomeKind, Referral, RequestCorrection, RequestStatus, ThirdParty
+from disclosures.models import (
+    ENDINGS,
+    LetterKind,
+    LetterStatus,
+    OutcomeKind,
+    Referral,
+    RequestCorrection,
+    RequestStatus,
+    Revision,
+    ThirdParty,
+)
 from disclosures.requesters.services.people import unproven
+from dispatches.models import UNDELIVERED
 from web.steps import Button, Link, Step
 
 # Where an unsent act gets a new period, or the day on which a letter that was written elsewhere left.
@@ -65,10 +81,21 @@ def search(progress: Progress) -> Iterator[Step]:
     else:
         links = [Link(f"{row.department.name}（{_state(row)}）", row.get_absolute_url()) for row in referrals]
         due = min((row.due_on for row in awaited), default=None)
-        yield Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
-    if count or progress.is_open:
+        step = Step(title, done=not awaited, unneeded=bool(awaited) and not progress.is_open, links=links, due=due)
+        if awaited and "answer_referral" in progress.may and municipality.last_read().has_one_officer:
+            button = Button("回答を入力", reverse("answer_referral", args=[awaited[0].pk]))
+            step = replace(step, note=f"{awaited[0].department.name}に確認した内容を入力します。", button=button)
+        elif step.is_open and progress.compares and "refer_request" in progress.may:
+            for row, words in why_unanswerable(awaited, progress.today).items():
+                removal = Link(f"{row.department.name}への照会の取消し", reverse("remove_referral", args=[row.pk]))
+                step = replace(step, note=step.note + words, links=[*step.links, removal])
+        yield step
+    undecided = {row.pk for row in documents if row.outcome_id is None}
+    if not (undecided or awaited) and any(row.awaits == Revision.SUPPLEMENT for row in progress.outcomes):
+        links, button = progress.links("所管課に照会", "refer_request"), progress.button("文書を入力", "edit_documents")
+        yield Step("追加の対象文書の特定", note="後から見つかった文書を追加します。", links=links, button=button)
+    elif count or progress.is_open:
         note = f"{count}件　" if count else "所管課の回答から登録されます。"
-        undecided = {row.pk for row in documents if row.outcome_id is None}
         withholds = any(part.document_id in undecided for part in progress.rows("withholdings"))
         if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds:
             note += PARTIAL_NEEDS_PARTS
@@ -120,14 +147,18 @@ def longer_term(progress: Progress) -> Iterator[Step]:
     """The written notice of an extension or of 期限の特例. Once a decision is told, it no longer leads the work."""
     case = progress.case
     is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.lapsed_on is None
+    is_returned = any(one.kind in TERMS and one.stage == UNDELIVERED for one in progress.letters)
+    is_late = progress.today > (case.due_on or date.max) and not is_returned  # its first posting was in time
     is_overtaken = any(row.notified_on for row in progress.outcomes)
     for title, kind, day in (
         ("期限の延長の通知", LetterKind.EXTENSION, case.extended_on),
         ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
     ):
         for step in _letters(progress, title, kind, day, is_owed) if day else ():
-            if case.is_notice_unsent and (not progress.is_open or progress.today > (case.due_on or date.max)):
-                step = replace(step, optional=True, note=f"期限までに送付していない通知は、算入しません。{step.note}")
+            if case.is_notice_unsent and (not progress.is_open or is_late):
+                step = replace(step, optional=True, note="期限までに送付していない通知は、算入しません。")
+                if not any(one.kind == kind and one.status == LetterStatus.ISSUED for one in progress.letters):
+                    step = replace(step, button=progress.button("登録を取消し", "take_back_extension"))
             yield replace(step, optional=(step.optional or is_overtaken) and not step.done)
 
 

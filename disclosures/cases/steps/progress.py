@@ -31,8 +31,9 @@ def day_text(day: date) -> str:
 class Progress:
     """How far a request has come."""
 
-    def __init__(self, case: DisclosureRequest, may: Collection[str], today: date) -> None:
-        self.case, self.may, self.today = case, may, today
+    def __init__(self, case: DisclosureRequest, may: Collection[str], today: date, compares: bool = True) -> None:
+        """`compares`: approved drafts with the present facts, which takes queries that a list cannot afford."""
+        self.case, self.may, self.today, self.compares = case, may, today, compares
         self.is_open = case.status == RequestStatus.OPEN
         self.is_closed = case.status == RequestStatus.CLOSED
         self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
@@ -97,7 +98,7 @@ class Progress:
             return Step(title, done=True, note=f"{day_text(min(sent))}送付", links=shown)
         if issued and issued[-1].stage == UNDELIVERED:
             note, paper_day = "返戻されました。宛先を確認して、改めて送付します。", None
-            links = [*self.links(f"返戻された{paper}", "view_letter", issued[-1].pk), *links]
+            links = [*self._returned_links(issued[-1], paper), *links]
         elif issued and issued[-1].stage in UNDER_WAY:
             return self._under_way(Step(title), issued[-1], paper)
         elif told_on is not None:
@@ -115,10 +116,17 @@ class Progress:
         url = self._url("draft_letter", then=TO_EDITOR)
         return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
 
+    def _returned_links(self, letter: Letter, paper: str) -> list[Link]:
+        links = [*self.links(f"返戻された{paper}", "view_letter", letter.pk)]
+        if not letter.is_to_third_party and letter.kind != LetterKind.TRANSFER:
+            links += self.links("請求者の住所を編集", "look_at_requester")
+        if "issue_letter" in self.may:
+            links.append(Link("再送しない（書類の取消し）", reverse("cancel_dispatch", args=[letter.dispatch_key])))
+        return links
+
     def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
         url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
-        # The dashboard reads the steps of every open request, and cannot afford to compare each draft.
-        dispatch = None if self.is_open and letter.status == LetterStatus.DRAFT else letter.dispatch_key
+        dispatch = letter.dispatch_key if self.compares or letter.status != LetterStatus.DRAFT else None
         return paper_step(step, letter.stage, dispatch, paper=paper, url=letter.get_absolute_url(), issue_url=url)
 
     def _url(self, action: str, *rows: int, then: str = "") -> str:

@@ -14,12 +14,12 @@ from disclosures.requesters.views.people import requester_panel
 
 # What the page offers, for whoever may; the steps and each panel's template ask `may`.
 ACTIONS = [
-    "record_request_fee", "edit_redaction", "reschedule_correction", "reschedule_hearing",
+    "record_request_fee", "edit_redaction", "edit_requester", "reschedule_correction", "reschedule_hearing",
     "edit_request", "look_at_requester", "unlock_requester", "repeat_request", "read_request_subject",
     "ask_request_correction", "settle_request_correction", "take_back_request_correction", "extend_request",
     "notify_mass", "take_back_extension", "close_request", "reopen_request", "erase_request", "print_erasure",
     "report_authority_loss", "revoke_authority_loss", "view_letter", "draft_letter", "edit_letter", "issue_letter",
-    *COURSE_ACTIONS,
+    "answer_referral", *COURSE_ACTIONS,
 ]  # fmt: skip
 # What a panel of the page shows beside the request itself: its part of the template's context.
 Panel = Callable[[HttpRequest, DisclosureRequest], dict[str, Any]]

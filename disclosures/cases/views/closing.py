@@ -5,14 +5,16 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
+from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm, EraseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.sheets.erasure import CODE
 from disclosures.cases.views.answering import RequestFormView, find_request
+from disclosures.execution.handovers import documents_left
 from disclosures.models import DisclosureRequest, Erasure
-from web.forms import ReasonForm
+from web.forms import ReasonForm, text_box
 from web.sheets import sheet_pdf
 
 
@@ -22,7 +24,23 @@ class CloseRequestView(RequestFormView):
     heading = "開示等請求の終了"
     submit_label = "終了"
     template_name = "disclosures/close_request.html"
-    is_confidential = False
+
+    def get_form(self, form_class: object = None) -> CloseForm:
+        """With the reason for the documents that are left. A POST without that field is for the service to judge."""
+        form: CloseForm = super().get_form()
+        related_rows.prefetch([self.object])
+        if left := documents_left(self.object):
+            awaited = closing.awaited_executions(self.object)
+            lapsed = [one.apply_by for one in awaited if one.apply_by and not one.is_due(self.today)]
+            is_lapsed = lapsed and len(lapsed) == len(awaited) and not self.object.executions.standing().exists()
+            form.fields["undelivered_reason"] = text_box(
+                f"{'、'.join(one.name for one in left)}を交付しない理由",
+                2,
+                required=not form.is_bound or "undelivered_reason" in form.data,
+                initial=f"申出の期限（{format_date(max(lapsed))}）を経過したため" if is_lapsed else "",
+                help_text="例：請求者から不要との申出があったため。暗号化して保存します。",
+            )
+        return form
 
     def get_initial(self) -> dict[str, Any]:
         """The years as the ward kept the request closed last."""
@@ -30,7 +48,6 @@ class CloseRequestView(RequestFormView):
         return {"retention_years": self.object.retention_years or (last.retention_years if last else None)}
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        related_rows.prefetch([self.object], "outcomes", "appeals")
         return {"refusals": [*refusals(self.object), *closing.unfinished(self.object, self.today)]}
 
 

@@ -4,7 +4,7 @@ The office reads all of it, an auditor numbers, days and results; a department f
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -17,6 +17,7 @@ from disclosures.appeals.views import appeals_shown
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import words_of
+from disclosures.execution.handovers import document_names
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
@@ -87,15 +88,20 @@ def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, 
     rows = rules.permitted(case.referrals.standing(), request.user, "view_referral")
     found = Count("documents", filter=Q(documents__is_removed=False))
     rows = rows.select_related("department").annotate(found=found).order_by("asked_on", "pk")
+    reads = rules.may(request.user, "return_referral")
+    for row in rows:
+        row.said = opened(row, "opinion", reads=reads)
     return {"referrals": list(rows), "today": timezone.localdate()}
 
 
 def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
     reads = rules.may(request.user, "decide_request")
-    documents = documents_shown(case, case.documents.standing(), reads=reads)
+    approves = rules.may(request.user, "view_letter")  # who reads the letter reads what it is about
+    documents = documents_shown(case, case.documents.standing(), reads=approves)
+    documents = documents if reads else [replace(one, url="") for one in documents]
     appeals = appeals_shown(case, reads=reads)
-    outcomes = _outcomes(case, documents, reads=reads)
+    outcomes = _outcomes(case, documents, reads=approves)
     third_parties = _third_parties(case, outcomes, reads=reads)
     correction = corrected_on(case)
     return {
@@ -103,11 +109,19 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         "outcomes": outcomes,
         "third_parties": third_parties,
         "executions": list(case.executions.standing().select_related("outcome")),
+        "handovers": _handovers(case, reads=reads) if outcomes and documents else [],
         "earliest": _earliest(case, outcomes, third_parties),
         "appeals": appeals,
         "correction": correction,
         "recipients": list(case.recipient_notices.standing()) if correction else [],
     }
+
+
+def _handovers(case: DisclosureRequest, *, reads: bool) -> list[tuple[int | None, str, str]]:
+    """The key of the execution, the document's name, and the reason of one that was given up."""
+    names = {document.pk: name for document, name in document_names(case).items()}
+    rows = case.handovers.standing().filter(document__in=names)
+    return [(row.execution_id, names[row.document_id], opened(row, "reason", reads=reads)) for row in rows]
 
 
 def kept_outcomes_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from common import municipality
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm, RequestDayForm
 from disclosures.cases.services import receiving as services
@@ -18,6 +19,8 @@ from disclosures.decisions.services.referring import refer_request
 from disclosures.requesters.services.people import NotProven, look_at_requester
 from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
 from disclosures.strike_outs import REQUEST
+from organization import rules
+from organization.services import section_named
 from web.strike_outs import StrikeOutView
 
 # A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
@@ -37,10 +40,18 @@ class ReceiveRequestView(RequestFormView):
     def get_object(self) -> Any:
         return None
 
+    def get_form(self, form_class: Any = None) -> Any:
+        """A small municipality's chart grows by the departments that its requests concern."""
+        form = super().get_form(form_class)
+        if municipality.current().has_one_officer and rules.may(self.user, "edit_organization"):
+            form.ask_for_new_department()
+        return form
+
     @transaction.atomic
     def perform(self, form: Any) -> Any:
         case = receive_asking(on=self.today, actor=self.user, **form.arguments())
-        if department := form.cleaned_data["department"]:
+        name = form.cleaned_data.get("new_department")
+        if department := section_named(name, actor=self.user).pk if name else form.cleaned_data["department"]:
             dates = {"on": self.today, "decide_by": case.due_on}
             asking = ReferRequestForm(
                 {"first": department, "due_on": ReferRequestForm(**dates)["due_on"].value()}, **dates
@@ -88,6 +99,7 @@ class CorrectRequestDayView(RequestFormView):
     form_class = RequestDayForm
     service = services.correct_request_day
     heading = "請求のあった日の訂正"
+    explanation = "{object}　正しい日では延長や特例の通知が期限後となるときは、先にその登録を取り消します。"
     success_message = _SAVED
 
     def get_initial(self) -> dict[str, date]:
@@ -99,6 +111,7 @@ class StrikeOutRequestView(StrikeOutView):
     form_class = RemovalForm
     list_page = RequestFormView.list_page
     explanation = "受付番号は欠番となります。照会、対象文書および下書きも取り消し、氏名と請求の内容は消去します。"
+    explanation += "取消しの理由は、暗号化されずに残ります。"
 
     def perform(self, form: BaseForm) -> None:
         services.strike_out_request(self.object, reason=form.cleaned_data["reason"], on=self.today, actor=self.user)

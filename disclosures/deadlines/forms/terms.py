@@ -4,10 +4,8 @@ from typing import Any
 
 from django import forms
 
-from common.validators import reason_text
-from disclosures.cases.forms.receiving import day_box
 from disclosures.models import DisclosureRequest
-from web.forms import CaseForm, area
+from web.forms import CaseForm, LockedForm, day_box, text_box
 
 
 def sending_field(*, required: bool = False) -> forms.TypedChoiceField:
@@ -40,7 +38,7 @@ class AskCorrectionForm(CaseForm):
     sends_later = sending_field()
     asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
     due_on = day_box("補正の期限", required=False)
-    text = forms.CharField(label="補正を求める内容", widget=area(4), validators=[reason_text])
+    text = text_box("補正を求める内容", 4)
     optional_notes = {"due_on": "通知書を発出するときは必須"}
 
 
@@ -50,22 +48,21 @@ class SettleCorrectionForm(CaseForm):
     corrected_on = day_box("補正された日")
 
 
-class _LockedForm(CaseForm):
+class _TermForm(LockedForm):
     """A form about columns of the request itself."""
 
     needed = frozenset({"sends_later", "extension_days"})
 
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     sends_later = sending_field()
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {name: getattr(case, name, None) for name in cls.base_fields}  # type: ignore[attr-defined]
-        return shown | {"sends_later": case.is_notice_unsent or not (case.extended_on or case.mass_notified_on)}
+        is_unsent = case.is_notice_unsent or not (case.extended_on or case.mass_notified_on)
+        return super().of(case) | {"sends_later": is_unsent}
 
 
-class ExtendForm(_LockedForm):
+class ExtendForm(_TermForm):
     """決定の期限の延長."""
 
     extended_on = day_box("延長を通知した日", help_text="期限までに通知します。")
@@ -75,9 +72,7 @@ class ExtendForm(_LockedForm):
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
         help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
     )
-    extension_reason = forms.CharField(
-        label="延長の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
-    )
+    extension_reason = text_box("延長の理由", help_text="氏名は入力しないでください。")
 
     def clean_extension_days(self) -> int | None:
         """The page must say it; a program that does not know the field extends by the policy's days."""
@@ -87,11 +82,9 @@ class ExtendForm(_LockedForm):
         return days
 
 
-class MassForm(_LockedForm):
+class MassForm(_TermForm):
     """期限の特例の通知."""
 
     mass_notified_on = day_box("期限の特例を通知した日", help_text="期限までに通知します。")
     rest_by = day_box("残りの期限", help_text="相当の部分の決定後、残りの部分を決定する期限です。")
-    mass_reason = forms.CharField(
-        label="期限の特例の理由", widget=area(3), validators=[reason_text], help_text="氏名は入力しないでください。"
-    )
+    mass_reason = text_box("期限の特例の理由", help_text="氏名は入力しないでください。")

@@ -36,8 +36,7 @@ def ask_request_correction(
         raise CorrectionOutOfOrder(f"補正は、期限（{format_date(last, 'weekday')}）までに求めます。")
     row = RequestCorrection(case=case, asked_on=asked_on, due_on=due_on, is_notice_unsent=sends_later)
     row.seal(text=text)
-    row.full_clean()
-    row.save_as(actor, action="ask_request_correction")
+    row.store_as(actor, action="ask_request_correction")
     save_recounted(case, actor, "ask_request_correction")
     return row
 
@@ -49,9 +48,7 @@ def settle_request_correction(
     """補正の完了: the clock runs again; a second time mends the day. Raises ValidationError, WrongDay, WrongTerm."""
     row = locked_row(row, actor, "settle_request_correction")
     require_day(row.case, "補正された日", corrected_on, on)
-    row.corrected_on = corrected_on
-    row.full_clean()
-    row.save_as(actor, action="settle_request_correction")
+    row.store_as(actor, action="settle_request_correction", corrected_on=corrected_on)
     save_recounted(row.case, actor, "settle_request_correction")
     return row
 
@@ -60,7 +57,6 @@ def settle_request_correction(
 def take_back_request_correction(row: RequestCorrection, *, reason: str, actor: Actor) -> RequestCorrection:
     """補正の取消し: as if it had not been asked for. Raises ReasonRequired, WrongTerm (what followed was late then)."""
     row = locked_row(row, actor, "take_back_request_correction")
-    row.is_removed = True
-    row.save_as(actor, action="take_back_request_correction", reason=reason)
+    row.store_as(actor, action="take_back_request_correction", reason=reason, is_removed=True)
     save_recounted(row.case, actor, "take_back_request_correction", reason)
     return row

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from disclosures.deadlines.notices import left_on
+from disclosures.deadlines.notices import left_on, open_part_by
 from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
@@ -65,13 +65,12 @@ def recount_rolling(sender: Any, **kwargs: Any) -> None:
 def recount(case: DisclosureRequest) -> None:
     """Put the next end into the row, which the caller saves. Raises NoTermPolicy, WrongTerm.
 
-    Under 84条 that is the day for the part, until something is decided, and then the day for the rest.
+    Under 84条 that is the day for the part, until a decision has left, and then the day for the rest.
     """
     if case.is_notice_unsent:
         deadline_of(case, as_planned=True)  # its letter must stay possible
     deadline = deadline_of(case)
-    waits_for_part = deadline.part_by is not None and not (case.pk and case.outcomes.standing().exists())
-    case.due_on = deadline.part_by if waits_for_part else deadline.day
+    case.due_on = open_part_by(case, deadline) or deadline.day
     if case.pk and is_decided_in_full(case):
         case.due_on = None
 
@@ -84,5 +83,4 @@ def save_recounted(case: DisclosureRequest, actor: Actor, action: str, reason: s
     before = case.due_on
     recount(case)
     if case.due_on != before:
-        case.full_clean()
-        case.save_as(actor, action=action, reason=reason)
+        case.store_as(actor, action=action, reason=reason)

@@ -16,8 +16,7 @@ from history.writing import Actor
 class NothingExtended(DomainError):
     """延長なし: there is neither an extension nor a notice of 84条 to take back."""
 
-    def __init__(self) -> None:
-        super().__init__("延長も期限の特例も、通知していません。")
+    default_message = "延長も期限の特例も、通知していません。"
 
 
 @transaction.atomic
@@ -86,5 +85,4 @@ def _saved(case: DisclosureRequest, actor: Actor, action: str, reason: str = "")
     if is_decided_in_full(case):
         raise DomainError("決定を通知した請求です。決定の見直しに期限はなく、期限は変更できません。")
     recount(case)
-    case.full_clean()
-    return case.save_as(actor, action=action, reason=reason)
+    return case.store_as(actor, action=action, reason=reason)

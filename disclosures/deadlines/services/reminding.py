@@ -8,7 +8,7 @@ from django.db.models import Max, Q
 from common import failures
 from common.wareki import format_date
 from disclosures.cases.services.rows import locked
-from disclosures.deadlines.notices import deadline_runs, is_running
+from disclosures.deadlines.notices import deadline_runs, is_running, open_part_by
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.models import DisclosureRequest, EndReminder, EndStep, TermPolicy
@@ -40,18 +40,16 @@ def _remind(case: DisclosureRequest, day: date, actor: Actor) -> bool:
     note = f"（{STATUTORY_MAXIMUM}）" if due and policy_of(case).is_statutory_maximum else ""
     for ends_on, step in due:
         reminder = EndReminder(case=case, ends_on=ends_on, step=step, told_on=day)
-        reminder.full_clean()
-        reminder.save_as(actor, action="remind_request_ends")
+        reminder.store_as(actor, action="remind_request_ends")
         for user in people:
             tell(user, _words(case, ends_on, step, note), case.get_absolute_url())
     return bool(due)
 
 
 def _ends(case: DisclosureRequest) -> list[date]:
-    """The deadline, and before it that of the part, unless something is decided already."""
+    """The deadline, and before it that of the part, until a decision has left."""
     deadline = deadline_of(case)
-    part_by = None if case.outcomes.standing().exists() else deadline.part_by
-    return [day for day in (part_by, deadline.day) if day is not None]
+    return [day for day in (open_part_by(case, deadline), deadline.day) if day is not None]
 
 
 def _step(case: DisclosureRequest, ends_on: date, day: date) -> EndStep | None:

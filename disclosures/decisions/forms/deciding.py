@@ -9,7 +9,7 @@ from django import forms
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import AskingRadios, ConditionalForm
-from disclosures.cases.forms.parts import RemovalForm, day_box, phrases_of, text_box
+from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
 from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of, under_revision
 from disclosures.decisions.services.deciding import Particulars, Scope
@@ -27,7 +27,7 @@ from disclosures.models import (
     Unheard,
 )
 from organization.models import Department, DepartmentKind
-from web.forms import CaseForm
+from web.forms import CaseForm, day_box, text_box
 
 _PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
 
@@ -190,28 +190,16 @@ class ReviseOutcomeForm(CaseForm):
     optional_notes = {"decided_on": "職権取消しのとき"}
 
 
-class RemoveOutcomeForm(RemovalForm):
-    """Of a decision that is entered as notified it asks whether that is false. A released POST lacks `is_asked`."""
+class RemoveOutcomeForm(RemoveActForm):
+    """A decision that was notified by mistake is revised, so only a false entry is erased."""
 
     is_false_entry = forms.BooleanField(label="この決定は、実際には通知していない（誤って登録した）", required=False)
-    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
-    field_order = ("is_false_entry",)
-    optional_notes = {"is_false_entry": "取り消すときは必須"}
+    refusal = "通知した決定は、取り消せません。「決定の見直し」から改めてください。"
 
     def __init__(self, *args: Any, outcome: Outcome, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
         issued = outcome.letters.filter(kind=LetterKind.DECISION, issued_on__isnull=False)  # cancelled ones too
-        if outcome.notified_on is None and not issued.with_dispatch().filter(dispatch_is_unsent=False).exists():
-            del self.fields["is_false_entry"]
-
-    def clean_is_asked(self) -> None:
-        """The checkbox comes first, so it is cleaned by now."""
-        if self.cleaned_data["is_asked"] and self.cleaned_data.get("is_false_entry") is False:
-            self.add_error("is_false_entry", "通知した決定は、取り消せません。「決定の見直し」から改めてください。")
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return {"reason": self.cleaned_data["reason"]}
+        has_left = outcome.notified_on or issued.with_dispatch().filter(dispatch_is_unsent=False).exists()
+        super().__init__(*args, is_unsent=not has_left, **kwargs)
 
 
 class WithdrawRequestForm(ScopeForm):

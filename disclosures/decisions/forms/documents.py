@@ -9,14 +9,14 @@ from django.core.exceptions import ValidationError
 
 from common.regime import Body
 from common.rows import Column, RowsFormField
-from disclosures.cases.forms.parts import phrases_of, text_box
+from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import Holders
 from disclosures.decisions.services.documents import Found, Held, grounds_of, undecided
 from disclosures.kinds import RequestKind
 from disclosures.letters.reasons import worded
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
 from printing.prose.filling import TO_FILL
-from web.forms import CaseForm
+from web.forms import CaseForm, text_box
 
 _BLANK_ROWS = 4
 _MOST_PAGES = 99_999

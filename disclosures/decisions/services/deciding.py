@@ -65,18 +65,17 @@ class OutcomeInUse(DomainError):
 class AlreadySent(DomainError):
     """送付済みの決定: what has left is superseded, never erased."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この決定は、書類を送付済みのため、登録を取り消せません。改めるときは、通知の後に「決定の見直し」から"
-            "変更決定または職権取消しをしてください。実際には送付していないときは、先に書類の送付の登録を取り消してください。"
-        )
+    default_message = (
+        "この決定は、書類を送付済みのため、登録を取り消せません。改めるときは、通知の後に「決定の見直し」から"
+        "変更決定または職権取消しをしてください。実際には送付していないときは、先に書類の送付の登録を取り消してください。"
+        "返戻されたときは、先にその書類を取り消します。"
+    )
 
 
 class NothingToNotify(DomainError):
     """通知しない結果: who withdraws a request knows it."""
 
-    def __init__(self) -> None:
-        super().__init__("取下げには、決定の通知はありません。")
+    default_message = "取下げには、決定の通知はありません。"
 
 
 @dataclass(frozen=True)
@@ -163,9 +162,7 @@ def decide_request(
     check_full_grant(case, kind, decided_on, deciders or [given.organ])
     _check_transfer(case, kind, decided_on, given)
     values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
-    outcome = _record(case, values, scope, documents, reason, actor, "decide_request")
-    _spare_if_over(case, on)
-    return outcome
+    return _record(case, values, scope, documents, reason, on, actor, "decide_request")
 
 
 @transaction.atomic
@@ -191,9 +188,7 @@ def withdraw_request(
     scope = Scope(documents, part, leaves_rest=bool(part.strip()))
     concerned = _concerned(case, scope)
     values = {"kind": OutcomeKind.WITHDRAWN, "decided_on": withdrawn_on}
-    outcome = _record(case, values, scope, concerned, "", actor, "withdraw_request")
-    _spare_if_over(case, on)
-    return outcome
+    return _record(case, values, scope, concerned, "", on, actor, "withdraw_request")
 
 
 @transaction.atomic
@@ -209,9 +204,15 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
         raise ValidationError({"notified_on": "通知した日が、この決定を見直した決定の日より後です。"})
     require_day(outcome.case, "通知した日", notified_on, on)
     require_conferred(outcome)
-    outcome.notified_on = notified_on
-    outcome.full_clean()
-    return outcome.save_as(actor, action="notify_outcome")
+    outcome.store_as(actor, action="notify_outcome", notified_on=notified_on)
+    follow_notice(outcome.case, actor, "notify_outcome")
+    return outcome
+
+
+def follow_notice(case: DisclosureRequest, actor: Actor, action: str) -> None:
+    """Under 84条 the deadline of a locked request depends on whether a decision has left."""
+    if case.mass_notified_on is not None:
+        save_recounted(case, actor, action)
 
 
 @transaction.atomic
@@ -275,9 +276,7 @@ def require_after(earlier: Outcome, day: date) -> None:
 def open_again(case: DisclosureRequest, actor: Actor, action: str, reason: str = "") -> None:
     """Let a locked request wait for a decision. Raises ValidationError."""
     if case.status != RequestStatus.OPEN:
-        case.status = RequestStatus.OPEN
-        case.full_clean()
-        case.save_as(actor, action=action, reason=reason)
+        case.store_as(actor, action=action, reason=reason, status=RequestStatus.OPEN)
     save_recounted(case, actor, action, reason)
 
 
@@ -285,7 +284,7 @@ def follow(case: DisclosureRequest, actor: Actor, action: str, reason: str = "",
     """Let the deadline and the state of a locked request follow its results. Raises ValidationError."""
     save_recounted(case, actor, action, reason)
     if is_settled:
-        _settle(case, actor, action, reason)
+        case.store_as(actor, action=action, reason=reason, status=settled_status(case))
 
 
 def _record(
@@ -294,6 +293,7 @@ def _record(
     scope: Scope,
     documents: Sequence[Document],
     reason: str,
+    on: date,
     actor: Actor,
     action: str,
 ) -> Outcome:
@@ -312,25 +312,15 @@ def _record(
         document.outcome = outcome
         document.save_as(actor, action=action)
     follow(case, actor, action, is_settled=not scope.leaves_rest and not undecided(case).exists())
+    if case.status != RequestStatus.OPEN:
+        spare_departments(case, on)
     return outcome
-
-
-def _settle(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:
-    case.status = settled_status(case)
-    case.full_clean()
-    case.save_as(actor, action=action, reason=reason)
 
 
 def end_by_death(case: DisclosureRequest, day: date, on: date, actor: Actor) -> None:
     """End all that is undecided of an open request, which the caller has locked."""
     values = {"kind": OutcomeKind.DECEASED, "decided_on": day}
-    _record(case, values, Scope(), list(undecided(case)), "", actor, "record_death")
-    spare_departments(case, on)
-
-
-def _spare_if_over(case: DisclosureRequest, on: date) -> None:
-    if case.status != RequestStatus.OPEN:
-        spare_departments(case, on)
+    _record(case, values, Scope(), list(undecided(case)), "", on, actor, "record_death")
 
 
 def _check_kind(case: DisclosureRequest, kind: OutcomeKind, reason: str) -> None:

@@ -73,8 +73,7 @@ def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int
     write_documents(case, found, undecided(case), actor, "edit_documents")
     if had_some and not undecided(case).exists() and _is_decided_by_documents(case):
         case.status = RequestStatus.DECIDED  # what was left is not part of the request after all
-    case.full_clean()
-    return case.save_as(actor, action="edit_documents")
+    return case.store_as(actor, action="edit_documents")
 
 
 def write_documents(

@@ -20,7 +20,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from notices.services import tell
 from organization.charge_holders import holders
-from organization.models import Department, Role
+from organization.models import Assignment, Department, Role
 from records.surveys.services.campaigns import require_due, tell_department
 
 
@@ -34,22 +34,19 @@ class AlreadyAnswered(DomainError):
 class NotAnswered(DomainError):
     """回答のない照会: there is nothing to give back."""
 
-    def __init__(self) -> None:
-        super().__init__("この照会は未回答です。")
+    default_message = "この照会は未回答です。"
 
 
 class NoLongerAsked(DomainError):
     """A department that has answered has no need to know whose records they are."""
 
-    def __init__(self) -> None:
-        super().__init__("回答済みの照会では、対象者を表示できません。")
+    default_message = "回答済みの照会では、対象者を表示できません。"
 
 
 class DocumentsDecided(DomainError):
     """決定ずみの文書: what has been decided upon is not taken from under the decision."""
 
-    def __init__(self) -> None:
-        super().__init__("この課の文書は決定済みです。先に決定の取消しまたは見直しをしてください。")
+    default_message = "この課の文書は決定済みです。先に決定の取消しまたは見直しをしてください。"
 
 
 @transaction.atomic
@@ -77,6 +74,18 @@ def refer_request(
         if is_new:
             tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on)
     return case
+
+
+def why_unanswerable(awaited: Sequence[Referral], on: date) -> dict[Referral, str]:
+    """For those whose department has no user, what to do instead; one query."""
+    charges = Assignment.objects.as_of(on).filter(role__in=[Role.CLERK, Role.HEAD], user__is_active=True)
+    asked = [row.department_id for row in awaited]
+    staffed = set(charges.filter(department__in=asked).values_list("department", flat=True))
+    words = (
+        "には、回答できる利用者がいません。管理者がその課の担当者か課長を利用者に登録するか、"
+        "照会を取り消して、課に確認した内容を「対象文書を入力」で登録してください。"
+    )
+    return {row: row.department.name + words for row in awaited if row.department_id not in staffed}
 
 
 def may_identify(referral: Referral) -> bool:

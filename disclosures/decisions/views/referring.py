@@ -5,6 +5,7 @@ from typing import Any
 from django.db.models import F
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from disclosures.appeals.decisions import in_force
@@ -57,6 +58,8 @@ def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: 
         shown |= {"remedy": remedy, "decision": texts | {"words": in_force(remedy.outcome).words}}
     may = rules.allowed(request.user, actions, referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
+    if not referral.answered_on and may == {"remove_referral"}:
+        shown["unanswerable"] = services.why_unanswerable([referral], timezone.localdate()).get(referral)
     context = _context(request, referral) | {"may": may} | shown
     return render(request, "disclosures/referral.html", context, status=status)
 

@@ -9,18 +9,18 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.validators import long_text
-from disclosures.cases.forms.parts import day_box, suggest_due, text_box
+from disclosures.cases.forms.parts import suggest_due
 from disclosures.deadlines.forms.terms import sending_field
 from disclosures.decisions.services.documents import undecided
+from disclosures.execution.forms.documents import DocumentsMixin
 from disclosures.execution.recipients import Recipient, recipients_of
 from disclosures.execution.services.executing import EXECUTION_FIELDS
 from disclosures.models import DisclosureRequest, Method, Outcome, SpecialBasis
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
-from disclosures.redaction.forms import PreparedCopyMixin
 from files.errors import FileRefused
 from files.redaction.findings import Finding
-from web.forms import CaseForm
+from web.forms import CaseForm, day_box, text_box
 
 MOST_PAGES = 100  # what can be examined while somebody waits
 _DAYS_TO_OBJECT = 14
@@ -91,7 +91,7 @@ class AnswerThirdPartyForm(CaseForm):
     opinion = text_box("意見", required=False)
 
 
-class ExecuteDisclosureForm(PreparedCopyMixin, RedactionForm, CaseForm):
+class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     """開示の実施; a copy that leaves as a file is examined before anything is saved, one on paper if it is chosen.
 
     A browser sends no file twice by itself: of a copy found fit `examined` carries the signed digest, so that nobody
@@ -117,7 +117,8 @@ class ExecuteDisclosureForm(PreparedCopyMixin, RedactionForm, CaseForm):
 
     def __init__(self, *args: Any, outcome: Outcome, on: date, actor: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.offer_copies(outcome, actor, on)
+        self.offer_copies(outcome, actor)
+        self.offer_documents(outcome, on)
         self._salt = f"disclosures.examined-copy.{outcome.pk}"
         self.findings: list[Finding] = []
         self.fields["file"].required = False
@@ -156,7 +157,8 @@ class ExecuteDisclosureForm(PreparedCopyMixin, RedactionForm, CaseForm):
         """The service's arguments."""
         given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0} | self.prepared_values()
         values = {name: given[name] for name in EXECUTION_FIELDS}
-        return {"values": values, "copy": given["file"], "is_late_excused": given["is_late_excused"]}
+        arguments = {"values": values, "copy": given["file"], "is_late_excused": given["is_late_excused"]}
+        return arguments | self.chosen_documents()
 
 
 class ListRecipientsForm(CaseForm):

@@ -4,10 +4,9 @@ from typing import Any
 
 from django import forms
 
-from disclosures.cases.forms.parts import day_box, text_box
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest
-from web.forms import CaseForm
+from web.forms import CaseForm, day_box, text_box
 
 
 def _yen(label: str, **given: Any) -> forms.IntegerField:

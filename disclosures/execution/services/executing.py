@@ -1,6 +1,6 @@
 """開示の実施: when and how what was decided is shown or handed out, and what the copies cost."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -11,15 +11,16 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.appeals.notices import Wait, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
-from disclosures.cases.services.entries import enter, write
+from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import application_deadline, execution_earliest
+from disclosures.execution.handovers import disclosed_by, parts_key
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.days import announced_days
-from disclosures.models import AppealParty, Execution, Method, Outcome
+from disclosures.models import AppealParty, Document, Execution, Handover, Method, Outcome
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.handover import hand_over
+from disclosures.redaction.handover import leaving
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -51,21 +52,43 @@ def execute_disclosure(
     on: date,
     actor: Actor,
     is_late_excused: bool = False,
+    documents: Sequence[Document] | None = None,
+    is_repeated: bool = False,
 ) -> Execution:
     """開示の実施: `values` of EXECUTION_FIELDS; `copy`: what was sent or given as a file, examined before.
 
+    Without `documents`, it is of those whose approved copies `copy` stands for, or else of all. Named documents whose
+    copies the requester has already need `is_repeated`.
     Raises NotExecutable, LateApplication, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "execute_disclosure")
     _check_decision(outcome, values["executed_on"], on)
     _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
-    if values["method"] in EXAMINED and copy is None:
+    copies, digest = leaving(outcome, copy, documents)
+    of_document, disclosed = {one.document: one for one in copies}, disclosed_by(outcome)
+    wanted = set(documents or of_document or (one.document for one in disclosed))
+    chosen = [one for one in disclosed if one.document in wanted]
+    if len(chosen) != len(wanted):
+        raise NotExecutable("この決定で開示しない文書が選択されています。選択し直してください。")
+    if values["method"] in EXAMINED and not digest:
         raise ValidationError({"copy": "提供するPDFを選択してください。墨塗りを検査します。"})
+    if values["method"] in EXAMINED and copies and len(copies) < len(chosen):
+        raise NotExecutable("承認済みの写しがない文書は、そのPDFを選択して、別に実施を登録してください。")
     _check_payment(outcome, values["fee"], values["paid_on"], on)
-    given = {**values, "outcome": outcome, "copy_digest": copy.digest if copy else ""}
-    row, _is_new = enter(Execution(case=outcome.case), actor, "execute_disclosure", given, {})
-    if copy is not None:
-        hand_over(row, copy, actor)
+    given = {**values, "outcome": outcome, "copy_digest": digest}
+    keys = {one.document.pk: parts_key(one.document) for one in chosen}
+    for there in outcome.case.executions.standing().filter(**given):  # a second click
+        if dict(there.handovers.values_list("document", "parts_key")) in (keys, {}):
+            return there
+    again = "、".join(one.name for one in chosen if one.is_copied)
+    if documents and again and not is_repeated and values["method"] != Method.READING:
+        raise NotExecutable(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
+    row: Execution = write(Execution(case=outcome.case), actor, "execute_disclosure", given, {})
+    for document in (one.document for one in chosen):
+        handed = {"execution": row, "copy": of_document.get(document), "parts_key": keys[document.pk]}
+        write(Handover(case=outcome.case, document=document), actor, "execute_disclosure", handed, {})
+    for one in copies:
+        write(one, actor, "execute_disclosure", {"execution": row}, {})
     return row
 
 

@@ -24,8 +24,7 @@ NOBODY = "提供先なし"
 class NothingCorrected(DomainError):
     """訂正の決定なし: only of what was corrected others are told."""
 
-    def __init__(self) -> None:
-        super().__init__("訂正する決定がないため、提供先への通知はありません。")
+    default_message = "訂正する決定がないため、提供先への通知はありません。"
 
 
 @transaction.atomic

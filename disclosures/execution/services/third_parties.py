@@ -17,8 +17,7 @@ from history.writing import Actor
 class NothingShown(DomainError):
     """開示決定なし: a third party is told of a decision that shows something."""
 
-    def __init__(self) -> None:
-        super().__init__("開示の決定がないため、第三者に通知した日は登録できません。")
+    default_message = "開示の決定がないため、第三者に通知した日は登録できません。"
 
 
 @transaction.atomic

@@ -2,13 +2,17 @@
 
 from typing import Any
 
+from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
+from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.decisions.views.referring import ReferralFormView
 from disclosures.execution.forms import afterwards as forms
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services import executing, recipients, third_parties
+from disclosures.letters.services import words_of
+from disclosures.letters.sources import new_figures
 from disclosures.requesters.views.reading import opened
 
 
@@ -49,6 +53,7 @@ class PartyAddressView(AddressView):
 
 
 class RemoveThirdPartyView(RemovalView):
+    form_class, form_takes = RemoveActForm, {"is_unsent": "object.is_notice_unsent"}
     heading = "第三者への意見照会の取消し"
     rows = "third_parties"
 
@@ -65,7 +70,9 @@ class ExecuteDisclosureView(RowFormView):
     error_fields = {executing.LateApplication: "is_late_excused"}
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"earliest": executing.earliest(self.object)}
+        letters = self.subject.letters.issued().filter(outcome=self.object, appeal=in_force(self.object).appeal)
+        figures = [one for letter in letters for one in new_figures(letter, words_of(letter))] if form.drafts else []
+        return {"earliest": executing.earliest(self.object), "new_figures": figures}
 
 
 class PayFeeView(DayFormView):

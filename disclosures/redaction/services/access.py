@@ -35,5 +35,4 @@ def note_opening(document: Document, what: str, *, actor: User, action: str, is_
         if any(look.purpose == purpose for look in today):
             return
     look = Look(case=case, user=actor, looked_at=now, purpose=purpose)
-    look.full_clean()
-    look.save_as(actor, action=action)
+    look.store_as(actor, action=action)

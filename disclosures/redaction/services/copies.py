@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import progress
+from common import municipality, progress
 from common.batches import batched
 from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, Document
@@ -32,6 +32,7 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Role, User
+from organization.paper_approvals import SKIPPED
 
 WAIVED = "写しの確認の方針により、別の職員の確認を省略"
 
@@ -41,14 +42,14 @@ class Changed(DomainError):
 
     def __init__(self) -> None:
         super().__init__(
-            "確認の依頼の後に、墨塗りまたは決定が変更されました。最新の内容で、改めて確認を依頼してください。"
+            "写しの作成後に、墨塗りまたは決定が変更されました。最新の内容で、改めて写しを作成してください。"
         )
 
 
 def why_not_submittable(draft: Draft) -> str:
     """A sentence for what the editor's own obstacles do not say; else empty."""
     if (reading := draft.job(READ)) and reading.is_unfinished:
-        return "原本の文字を読み取っています。完了すると、確認を依頼できます。"
+        return "原本の文字を読み取っています。完了すると、写しを作成できます。"
     return draft.basis.obstacle
 
 
@@ -110,7 +111,8 @@ def approve_copy(document: Document, *, digest: str, actor: User, reasons: int |
         )
     copy.state, copy.checker, copy.checked_at = CopyState.APPROVED, actor, timezone.now()
     copy.is_self_approved = draft.is_own_work(actor)
-    copy.save_as(actor, action="approve_copy", reason=WAIVED if copy.is_self_approved else "")
+    waived = SKIPPED if municipality.current().has_one_officer else WAIVED
+    copy.save_as(actor, action="approve_copy", reason=waived if copy.is_self_approved else "")
     _tell_maker(draft, copy, "承認されました", actor)
     return copy
 

@@ -21,17 +21,15 @@ _TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPag
 class Overtaken(DomainError):
     """The page was changed since it was shown."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "このページは、表示した後に変更されたため、保存していません。最新の内容を確認して、もう一度操作してください。"
-        )
+    default_message = (
+        "このページは、表示した後に変更されたため、保存していません。最新の内容を確認して、もう一度操作してください。"
+    )
 
 
 class AlreadyDecided(DomainError):
     """The withheld parts belong to the decision."""
 
-    def __init__(self) -> None:
-        super().__init__("この文書は決定済みのため、不開示部分は変更できません。先に決定を取り消してください。")
+    default_message = "この文書は決定済みのため、不開示部分は変更できません。先に決定を取り消してください。"
 
 
 class Edit:
@@ -75,7 +73,7 @@ class Edit:
     def write(self) -> None:
         """The rows alone, the counts by which others notice the change, and what it means for finished copies."""
         copies = settled_copies(self.case)
-        known = set(hidden_words(self.case) if copies else ())
+        known = hidden_words(self.case) if copies else set()
         rows = [row for row, _, _ in self._changes]
         marks = [row for row in rows if isinstance(row, Mark)]
         bulk.save_all_as([one for one in marks if one.pk], self.actor, action=self.action)
@@ -90,15 +88,13 @@ class Edit:
         if copies:
             boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
             marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
-            words = [one for one in hidden_words(self.case) if one not in known]
-            follow_new_marks(copies, words, marked, self.actor, self.action)
+            follow_new_marks(copies, hidden_words(self.case) - known, marked, self.actor, self.action)
 
     def _write_parts(self, parts: list[Withholding]) -> None:
         if self.document.outcome_id is not None:
             raise AlreadyDecided
         for part in parts:
-            part.full_clean()
-            part.save_as(self.actor, action=self.action)
+            part.store_as(self.actor, action=self.action)
         self.case.lock += 1  # an open form of the documents would write the old parts back
         self.case.save_as(self.actor, action=self.action)
 

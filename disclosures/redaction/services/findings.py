@@ -5,10 +5,12 @@ from collections.abc import Collection, Sequence
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 from django.template.loader import render_to_string
 
 from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, DisclosureRequest, Document
+from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Confirmation, Finding, confirmations_of, findings_of
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.services.access import locked
@@ -50,12 +52,12 @@ def confirm_findings(
 
 def settled_copies(case: DisclosureRequest) -> list[Copy]:
     """Those that a new mark may concern: approved, or handed out."""
-    rows = case.copies.filter(state=CopyState.APPROVED) | case.copies.filter(execution__is_removed=False)
-    return list(rows.select_related("document__outcome", "execution"))
+    rows = case.copies.filter(Q(state=CopyState.APPROVED) | HANDED).distinct()
+    return list(rows.select_related("document__outcome"))
 
 
 def follow_new_marks(
-    copies: Sequence[Copy], words: Sequence[str], marked: Collection[int], actor: Actor, action: str
+    copies: Sequence[Copy], words: Collection[tuple[str, str]], marked: Collection[int], actor: Actor, action: str
 ) -> None:
     """Reopen the copies that show the newly withheld `words`; of one that has left, tell the office.
 
@@ -63,7 +65,7 @@ def follow_new_marks(
     """
     for copy in copies:
         copy.document.case = copy.case
-        draft, is_handed = Draft(copy.document), copy.execution is not None and not copy.execution.is_removed
+        draft, is_handed = Draft(copy.document), Copy.objects.filter(HANDED, pk=copy.pk).exists()
         if not is_handed and draft.copy != copy:
             continue
         is_marked = any(leaf.pk in marked for leaf in draft.leaves)

@@ -18,7 +18,7 @@ from disclosures.redaction.search import hits_in
 from disclosures.redaction.services.edits import Edit, Overtaken
 from files.blackout.characters import Character
 from files.blackout.geometry import Box, around, unturned
-from files.blackout.texts import text_in
+from files.blackout.words import word_at
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -57,9 +57,7 @@ def mark_characters(
     if not chosen:
         raise DomainError("文字が選択されていません。読み取れないページでは、枠で囲んでください。")
     lines = [[one.box for one in line] for _, line in groupby(chosen, lambda one: one.line)]
-    _cover(
-        edit, row, [Content([around(line).grown(_MARGIN) for line in lines], "".join(one.text for one in chosen))], part
-    )
+    _cover(edit, row, [_under(row, [around(line).grown(_MARGIN) for line in lines])], part)
     edit.save()
 
 
@@ -204,4 +202,11 @@ def _boxed(page: OriginalPage, box: Box, turn: int) -> Content:
     if box.left >= width or box.top >= height or box.right > width + MM or box.bottom > height + MM:
         raise DomainError(f"枠が、ページ（幅{width / MM:.0f}mm、高さ{height / MM:.0f}mm）からはみ出しています。")
     boxes = [unturned(Box(box.left, box.top, min(box.right, width), min(box.bottom, height)), size_of(page), turn)]
-    return Content(boxes, "".join(text_in(text, boxes) for _, text in storage.texts_of([page])))
+    return _under(page, boxes)
+
+
+def _under(page: OriginalPage, boxes: Sequence[Box]) -> Content:
+    for _, text in storage.texts_of([page]):
+        word, reading = word_at(text, boxes)
+        return Content(boxes, word, reading=reading)
+    return Content(boxes)

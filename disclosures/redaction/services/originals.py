@@ -8,6 +8,7 @@ from django.db.models import Q, Sum
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import RowTakenBack
 from disclosures.models import Document, MarkState, Original, OriginalPage, Reading
+from disclosures.models.redaction import HANDED
 from disclosures.redaction import storage
 from disclosures.redaction.drafts import READ, Draft
 from disclosures.redaction.marks import pages_of
@@ -53,9 +54,7 @@ def _attach(document: Document, name: str, content: bytes, sizes: list[Size], ac
         )
     original = Original(case=case, document=document, page_count=len(sizes))
     original.seal(name=name, digest=digest)
-    original.file = storage.keep(storage.ORIGINAL, document, content, actor)
-    original.full_clean()
-    original.save_as(actor, action=action)
+    original.store_as(actor, action=action, file=storage.keep(storage.ORIGINAL, document, content, actor))
     pages = [
         OriginalPage(case=case, original=original, number=number, width=ceil(width * 100), height=ceil(height * 100))
         for number, (width, height) in enumerate(sizes, 1)
@@ -74,7 +73,7 @@ def remove_original(document: Document, *, original: int, reason: str, actor: Ac
     row: Original | None = document.originals.standing().filter(pk=original).first()
     if row is None:
         raise RowTakenBack
-    if document.case.copies.filter(document=document, execution__in=document.case.executions.standing()).exists():
+    if document.copies.filter(HANDED).exists():
         raise DomainError(
             "この文書の写しは交付済みのため、原本を取り消せません。実施の記録が誤りであれば、先に取り消してください。"
         )

@@ -21,12 +21,13 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.redaction import storage
-from disclosures.redaction.marks import Content, content_of, covers, keyed, marks_in, pages_of
+from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, pages_of
 from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
 from files import issued
+from files.blackout.characters import PageText
 from files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
-from files.blackout.texts import PageText, read_pages
+from files.blackout.texts import read_pages
 from files.errors import FileRefused
 from history import bulk
 from history.writing import SYSTEM
@@ -95,7 +96,7 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
         pk = order[one.page]
         if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
             kind = one.note if one.note in DOUBTS else "・".join(filter(None, (str(one.kind.label), one.note)))
-            columns = Content(one.boxes, one.text, one.before, one.after, kind).columns(case.key)
+            columns = Content(one.boxes, one.text, one.before, one.after, kind, one.reading).columns(case.key)
             if one.note in DOUBTS and columns["words_key"]:  # to reject 山田 of 山田工業 is not to reject 山田さん
                 columns["words_key"] = keyed(case.key, "doubtful", columns["words_key"])
             marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
@@ -130,4 +131,5 @@ def _known(case: DisclosureRequest) -> Known:
         requester=tuple(filter(None, map(identity.opened, own))),
         staff=tuple(filter(None, [*User.objects.values_list("name", flat=True), ours.address, ours.telephone])),
         third_parties=tuple(filter(None, (one.opened(name) for one in others for name in ("name", "address")))),
+        withheld=hidden_words(case),
     )

@@ -78,7 +78,7 @@ class ConfirmFindingsView(OnCopyPageView):
     service = confirm_findings
 
     def get_success_message(self, result: None) -> str:
-        added = "別紙を追加しました。別紙のページを確認してから、改めて確認を依頼してください。"
+        added = "別紙を追加しました。別紙のページを確認してから、改めて写しを作成してください。"
         return added if self.request.POST.get("adds_page") else "指摘を確認済にしました。"
 
     def get_next_url(self, result: None) -> str:
@@ -87,7 +87,7 @@ class ConfirmFindingsView(OnCopyPageView):
 
 class ApproveCopyView(OnCopyPageView):
     form_class = ApproveCopyForm
-    success_message = "写しを承認しました。"
+    success_message = "写しの確認を完了しました。"
 
     def form_options(self) -> dict[str, Any]:
         return {"count": len(Draft(self.object).included)}

@@ -1,23 +1,31 @@
 """The person dies: the Act protects only the living (法第2条第1項), so nothing more is decided, told or disclosed."""
 
+from contextlib import suppress
 from datetime import date
 
 from django.db import transaction
 
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.decisions.services.deciding import end_by_death, remove_outcome
-from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, RequestStatus
 from history.errors import DomainError
 from history.writing import Actor
 
 
 @transaction.atomic
 def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, actor: Actor) -> DisclosureRequest:
-    """本人の死亡の登録: what is undecided ends, and decisions that were made stay. Raises DomainError, WrongDay."""
+    """本人の死亡の登録: what is undecided ends, also where a decision's letter is still a draft.
+
+    Raises DomainError, WrongDay.
+    """
     case = locked(case, actor, "record_death")
     if case.lapsed_on is not None:
         raise DomainError("本人の死亡または代理人の資格喪失を登録済みです。誤りのときは、先に取り消してください。")
     require_day(case, "死亡を確認した日", death_known_on, on)
+    drafts = case.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.DRAFT).values("outcome")
+    for outcome in case.outcomes.standing().filter(pk__in=drafts, notified_on=None).order_by("-pk"):
+        with suppress(DomainError):  # it stays where a letter has left or something rests on it
+            case = remove_outcome(outcome, reason="通知の前に本人の死亡を確認したため", actor=actor).case
     case.death_known_on = death_known_on
     case.lock += 1
     case.save_as(actor, action="record_death")

@@ -1,7 +1,7 @@
 """氏名のない記録: what stands in clear beside a request must not name anybody, for it outlasts the request's key.
 
-`guard` is asked before every row of a request is saved, about each of its texts that is not encrypted and about the
-reason that goes into the trail. A new column or step is covered without a line here.
+`guard` is asked before every row of a request is saved, about each of its texts that is not encrypted, and about its
+reasons, which are, but which an auditor reads without a logged look. A new column or step needs no line here.
 """
 
 import re
@@ -16,7 +16,7 @@ from django.db import models
 from django.db.models.signals import pre_save
 
 from disclosures.letters.naming import key_of
-from disclosures.models import AppealParty, DisclosureRequest, RequesterIdentity, ThirdParty
+from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterIdentity, ThirdParty
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.requesters.services import spellings
 from disclosures.requesters.services.spellings import Parts
@@ -24,12 +24,12 @@ from disposal.models import DisposalItem
 from history import actions
 from history.casekeys import CaseKeyErased
 from history.errors import DomainError
+from history.keyed_texts import is_clear, keyed_columns
 from history.links import Link
 from history.sealed import STAND_IN, SealedField
 from history.writing import current_write
 
 REASON = "reason"
-_NO_TEXT = ("", STAND_IN)
 # Texts that nobody types. A digest may well spell a name: Abe.
 GENERATED = frozenset(
     {
@@ -59,13 +59,18 @@ def tables() -> list[Any]:
 
 @cache
 def clear_columns(model: Any) -> dict[str, str]:
-    """The labels, by name, of the columns in which a typed text stands in clear."""
+    """The labels, by name, of the columns in which a typed text stands in clear, or did in an earlier release."""
     return {
         field.name: str(field.verbose_name)
         for field in model._meta.concrete_fields
         if isinstance(field, models.CharField | models.TextField)
         and not (isinstance(field, SealedField) or field.choices or f"{model.__name__}.{field.name}" in GENERATED)
     }
+
+
+def once_clear_columns(model: Any) -> dict[str, str]:
+    """Those of `clear_columns` that only earlier releases left in clear."""
+    return clear_columns(model) if model is Look else keyed_columns(model)
 
 
 def register_guard() -> None:
@@ -77,11 +82,12 @@ def register_guard() -> None:
 def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     """Raise ValidationError, at its field, for each new text of the row that names somebody.
 
-    A text that stands there already is in the trail, and hinders no later step: `left_in_clear` tells of it.
+    A text that stands there already is in the trail, and hinders no later step: the certificate tells of it.
     After the erasure a person's new text raises TextAfterErasure.
     """
     write = current_write()
-    texts = {name: text for name in clear_columns(sender) if (text := getattr(instance, name).strip()) not in _NO_TEXT}
+    given = {name: sender._meta.get_field(name).value_from_object(instance).strip() for name in clear_columns(sender)}
+    texts = {name: text for name, text in given.items() if is_clear(text)}
     reason = write.reason if write and write.reason not in (actions.label(write.action), STAND_IN) else ""
     if write is None or not (texts or reason) or (case := _case_of(instance)) is None:
         return
@@ -119,13 +125,20 @@ def refuse_in_purpose(case: DisclosureRequest, field: str, purpose: str) -> None
 
 def left_in_clear(case: DisclosureRequest, pattern: re.Pattern[str] | None) -> list[str]:
     """The columns of the request whose trail has a text that `pattern` finds."""
-    found = []
+    return sorted({label for label, text, _ in clear_texts(case) if names_somebody(pattern, text)})
+
+
+def clear_texts(case: DisclosureRequest) -> Iterator[tuple[str, str, bool]]:
+    """What stands in the request's trail in clear: label, text, and whether it would be encrypted today."""
     for model in tables():
-        labels = clear_columns(model) | {"history_change_reason": "操作の理由"}
-        for row in model.history.filter(**_rows_of(model, case)).order_by().values(*labels, "action_label").distinct():
-            typed = {name: row[name] for name in labels if row[name] not in (None, *_NO_TEXT, row["action_label"])}
-            found += [labels[name] for name, text in typed.items() if names_somebody(pattern, text)]
-    return sorted(set(found))
+        rows = model.history.filter(**rows_of(model, case)).order_by()
+        for row in rows.values(*clear_columns(model), "history_change_reason", "action_label").distinct():
+            action, reason = row.pop("action_label"), row.pop("history_change_reason")
+            if is_clear(reason) and reason != action:
+                yield f"{action}の理由", reason, True
+            for name, text in row.items():
+                if is_clear(text):
+                    yield clear_columns(model)[name], text, name in once_clear_columns(model)
 
 
 def left_in_trail(case: DisclosureRequest) -> list[str]:
@@ -184,7 +197,8 @@ def _case_of(row: Any) -> DisclosureRequest | None:
     return case if case.pk else None
 
 
-def _rows_of(model: Any, case: DisclosureRequest) -> dict[str, Any]:
+def rows_of(model: Any, case: DisclosureRequest) -> dict[str, Any]:
+    """The filter for the request's rows in one of `tables`, or in its history."""
     if model is DisposalItem:
         return {"kind": DISPOSAL_KIND, "document": case.pk}
     return {"id" if model is DisclosureRequest else "case": case.pk}

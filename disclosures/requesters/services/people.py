@@ -174,8 +174,7 @@ def write_person(case: DisclosureRequest, person: Mapping[str, str], actor: Acto
         raise ValidationError({"principal_name": "代理人の請求には、本人の氏名が必要です。"})
     if identity.pk and before == {name: getattr(identity, name) for name in PERSON}:
         return
-    identity.full_clean()
-    identity.save_as(actor, action=action)
+    identity.store_as(actor, action=action)
 
 
 def write_proofs(case: DisclosureRequest, proofs: Sequence[Proof], on: date, actor: Actor, action: str) -> None:
@@ -190,8 +189,7 @@ def write_proofs(case: DisclosureRequest, proofs: Sequence[Proof], on: date, act
         if key not in before:
             _check_proof(case, one, on)
             row = SeenProof(case=case, kind=one.kind, seen_on=one.seen_on, made_on=one.made_on)
-            row.full_clean()
-            row.save_as(actor, action=action)
+            row.store_as(actor, action=action)
 
 
 def _check_proof(case: DisclosureRequest, proof: Proof, on: date) -> None:

@@ -9,6 +9,7 @@ from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.deciding import remove_outcome, withdraw_request
+from disclosures.execution.handovers import documents_left
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from history.errors import DomainError
@@ -42,12 +43,11 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
         withdrawal = withdraw_request(case, withdrawn_on=reported_on, on=on, actor=actor, is_deemed=True)
         write(withdrawal, actor, "report_authority_loss", {}, {"reason": _REASON})
         case = withdrawal.case
-    elif not shown.exclude(executions__in=case.executions.standing()).exists():
+    elif not shown.exclude(executions__in=case.executions.standing()).exists() and not documents_left(case):
         raise NoAuthorityToLose("これから実施する開示がないため、取り下げたものとはみなされません。")
     case.authority_lost_on = reported_on
     case.lock += 1
-    case.full_clean()
-    return case.save_as(actor, action="report_authority_loss")
+    return case.store_as(actor, action="report_authority_loss")
 
 
 @transaction.atomic

@@ -230,7 +230,7 @@ def _answer(
     found: Understood, options: Options, resource: RegisterResource, checked: Checked, *, is_strict: bool
 ) -> dict[str, Any]:
     columns = report.column_questions(found, options)
-    loose = [_asked(one.place, one.question) for one in found.loose]
+    loose = [_asked(one.place, one.question) for one in found.loose if not one.question.is_risky]  # else in its rows
     questions = [_asked(draft.line, one) for draft in checked.drafts for one in open_cells.of_draft(draft)]
     questions += [*loose, *(_asked(0, question) for question in columns)]
     if is_strict:

@@ -10,9 +10,10 @@ from django.core.management.base import CommandError
 
 from common.commands import ProjectCommand
 from files import checks
+from files.blackout.characters import PageText
 from files.blackout.originals import page_sizes
 from files.blackout.suggestions import Kind, Known, suggest
-from files.blackout.texts import PageText, missing_extras, read_pages
+from files.blackout.texts import missing_extras, read_pages
 from files.errors import FileRefused
 
 USAGE = 2

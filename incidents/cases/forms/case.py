@@ -1,6 +1,5 @@
 """事故の入力らん: the report of a department, and what is completed later."""
 
-import uuid
 from collections.abc import Collection
 from typing import Any
 
@@ -8,7 +7,6 @@ from django import forms
 from django.utils import timezone
 
 from common.municipality import localize_lazy
-from common.validators import reason_text
 from common.wareki import PartialDate, Precision, format_date
 from incidents.cases import figures, sharing
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
@@ -18,7 +16,7 @@ from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
 from organization.models import Department, User
-from web.forms import area
+from web.forms import text_box, token_field
 
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
 
@@ -38,7 +36,7 @@ class ReportIncidentForm(IncidentForm):
     )  # fmt: skip
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
-    token = forms.UUIDField(widget=forms.HiddenInput)
+    token = token_field()
     # Tells this page from a program written for a release in which 発覚日 could be left out.
     asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     field_order = (
@@ -56,7 +54,6 @@ class ReportIncidentForm(IncidentForm):
         if mine.count() > 1:  # nobody reports for the first department of the list by mistake
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
-        self.fields["token"].initial = uuid.uuid4
         self.fields["noticed_on"].initial = format_date(timezone.localdate())
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
@@ -80,19 +77,17 @@ class EditIncidentForm(IncidentForm):
 
     office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
     reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
-    departments = forms.CharField(
-        label="所管",
-        widget=area(2),
-        validators=[reason_text],
+    departments = text_box(
+        "所管",
+        2,
         help_text="1行に1課。連名の順に、役割は課名の後に入力します。"
         "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
     )
     names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
-    reason = forms.CharField(
-        label="訂正の理由",
+    reason = text_box(
+        "訂正の理由",
+        2,
         required=False,
-        widget=area(2),
-        validators=[reason_text],
         help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)

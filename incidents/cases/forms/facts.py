@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from common.fields import PartialDateFormField
 from common.municipality import localize_lazy
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.values.dates import Around
 from common.wareki import PartialDate, Precision, era_of
 from incidents import occurrence
@@ -28,7 +28,7 @@ from incidents.models import (
     SecondaryDamage,
 )
 from incidents.publication import told
-from web.forms import ECHO, CaseForm, area
+from web.forms import ECHO, CaseForm, text_box
 
 NOT_KNOWN = ("", "（未確認）")
 _KNOWN = {"": None, "yes": True, "no": False}
@@ -83,16 +83,6 @@ def choice(label: str, choices: type, **options: Any) -> forms.ChoiceField:
     return forms.ChoiceField(label=label, choices=[NOT_KNOWN, *choices.choices], required=False, **options)  # type: ignore[attr-defined]
 
 
-def _figures(label: str, help_text: str) -> forms.CharField:
-    return forms.CharField(label=label, required=False, widget=area(2), validators=[reason_text], help_text=help_text)
-
-
-def _lines(label: str, rows: int, help_text: str = "") -> forms.CharField:
-    return forms.CharField(
-        label=label, required=False, widget=area(rows), validators=[reason_text], help_text=help_text
-    )
-
-
 class IncidentForm(CaseForm):
     """事故: what a department knows in the first minutes, and behind it what is found out later."""
 
@@ -126,25 +116,30 @@ class IncidentForm(CaseForm):
     department_knew_on = day_box(
         "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から起算します。"
     )
-    summary = forms.CharField(
-        label="内容",
-        widget=area(5),
+    summary = text_box(
+        "内容",
+        5,
         validators=[long_text],
         help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
     )
-    quantities = _figures("件数・人数", "対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明")
-    handled = _figures("取扱数", "件数・人数と異なる場合。例：提出されたリーフレット276件")
+    quantities = text_box(
+        "件数・人数",
+        2,
+        required=False,
+        help_text="対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明",
+    )
+    handled = text_box("取扱数", 2, required=False, help_text="件数・人数と異なる場合。例：提出されたリーフレット276件")
     channel = choice("発生経路", Channel)
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     secondary_damage = choice("二次被害", SecondaryDamage)
-    secondary_damage_note = _lines("二次被害の内容", 2)
-    data_items = _lines("個人情報の項目", 2, "例：氏名、住所")
+    secondary_damage_note = text_box("二次被害の内容", 2, required=False)
+    data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
     identifiability = choice("本人の識別", Identifiability)
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = _lines("原因", 3, "氏名は入力しないでください。")
+    cause = text_box("原因", 3, required=False, help_text="氏名は入力しないでください。")
     cause_certainty = choice("原因の確度", CauseCertainty)
     actor = forms.ChoiceField(label="発生元", choices=ActorKind, initial=ActorKind.WARD)
     actor_note = forms.CharField(

@@ -42,8 +42,7 @@ def edit_measure(row: Measure, *, values: Mapping[str, Any], on: date, lock: int
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
-    row.full_clean()
-    return row.save_as(actor, action="edit_measure")
+    return row.store_as(actor, action="edit_measure")
 
 
 @transaction.atomic

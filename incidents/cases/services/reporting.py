@@ -46,8 +46,7 @@ class StillOpen(DomainError):
 class StillAsked(DomainError):
     """回答待ちの横展開: others are still asked about the case."""
 
-    def __init__(self) -> None:
-        super().__init__("横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。")
+    default_message = "横展開の照会が回答待ちです。先に照会を締め切ってから、事故を取り消してください。"
 
 
 class PublishedWords(DomainError):
@@ -169,9 +168,7 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
     if missing:
         raise StillOpen(missing)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
-    incident.ended_on = on
-    incident.full_clean()
-    return incident.save_as(actor, action="close_incident")
+    return incident.store_as(actor, action="close_incident", ended_on=on)
 
 
 def missing_facts(incident: Incident, *, has_figures: bool, has_departments: bool) -> list[str]:
@@ -185,8 +182,7 @@ def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
     """終了の取消し: something more became known. Raises ReasonRequired."""
     incident = locked(incident, actor, "reopen_incident")
     incident.status, incident.closed_under, incident.ended_on = IncidentStatus.OPEN, "", None
-    incident.full_clean()
-    return incident.save_as(actor, action="reopen_incident", reason=reason)
+    return incident.store_as(actor, action="reopen_incident", reason=reason)
 
 
 @transaction.atomic
@@ -198,8 +194,7 @@ def cancel_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
     if incident.spreads.filter(status=SpreadStatus.OPEN).exists():
         raise StillAsked
     incident.status, incident.cancel_reason, incident.ended_on = IncidentStatus.CANCELLED, reason, timezone.localdate()
-    incident.full_clean()
-    return incident.save_as(actor, action="cancel_incident", reason=reason)
+    return incident.store_as(actor, action="cancel_incident", reason=reason)
 
 
 def _public_facts(incident: Incident) -> dict[str, object]:

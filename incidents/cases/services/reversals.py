@@ -30,9 +30,7 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
         raise NotUndoable(
             f"受付後の対応（{steps}）があるため、受付は取り消せません。誤りは、事故の編集で訂正してください。"
         )
-    incident.status = IncidentStatus.REPORTED
-    incident.full_clean()
-    return incident.save_as(actor, action="undo_incident_acceptance", reason=reason)
+    return incident.store_as(actor, action="undo_incident_acceptance", reason=reason, status=IncidentStatus.REPORTED)
 
 
 @transaction.atomic
@@ -43,6 +41,4 @@ def undo_incident_cancellation(incident: Incident, *, reason: str, actor: Actor)
         raise NotUndoable("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")
     before = incident.history.exclude(status=IncidentStatus.CANCELLED).order_by("history_id").last()
     incident.status, incident.cancel_reason = before.status if before else IncidentStatus.OPEN, ""
-    incident.ended_on = None
-    incident.full_clean()
-    return incident.save_as(actor, action="undo_incident_cancellation", reason=reason)
+    return incident.store_as(actor, action="undo_incident_cancellation", reason=reason, ended_on=None)

@@ -19,8 +19,7 @@ from organization.models import Department
 class RowGone(DomainError):
     """取り消された行: somebody took it out meanwhile."""
 
-    def __init__(self) -> None:
-        super().__init__("この行は、他の利用者が取り消しました。")
+    default_message = "この行は、他の利用者が取り消しました。"
 
 
 def locked(incident: Incident, actor: Actor, action: str) -> Incident:
@@ -66,9 +65,7 @@ def name_departments(
         )
         rows.append(row)
         if row.pk is None or (row.position, row.part) != (place, one.part):
-            row.position, row.part = place, one.part
-            row.full_clean()
-            row.save_as(actor, action=action, reason=reason)
+            row.store_as(actor, action=action, reason=reason, position=place, part=one.part)
     return rows
 
 
@@ -84,5 +81,4 @@ def count(
         row.save_as(actor, action=action, reason=reason)
     for place, figure in enumerate(figures):
         row = Quantity(incident=incident, counted=counted, position=place, **figure._asdict())
-        row.full_clean()
-        row.save_as(actor, action=action, reason=reason)
+        row.store_as(actor, action=action, reason=reason)

@@ -31,7 +31,6 @@ def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 class EditMeasuresView(IncidentFormView):
     form_class = MeasureForm
-    form_takes = {"on": "today"}
     service = services.edit_measures
     heading = "再発防止策"
     submit_label = "追加"
@@ -46,7 +45,6 @@ class EditMeasuresView(IncidentFormView):
 
 class EditMeasureView(PartFormView):
     form_class = EditMeasureForm
-    form_takes = {"on": "today"}
     service = services.edit_measure
     heading = "再発防止策の編集"
     parts = "measures"

@@ -8,12 +8,11 @@ from django.forms.boundfield import BoundField
 from django.utils.html import format_html
 
 from common.municipality import localize_lazy
-from common.validators import reason_text
 from incidents.duties.asking import Question
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
-from web.forms import CaseForm, area
+from web.forms import CaseForm, text_box
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 
@@ -47,12 +46,7 @@ class AnswerDutiesForm(CaseForm):
                 # What was counted is typed by people: it is escaped here, since help texts are not.
                 help_text=format_html("判定（参考）：{}　{}", question.suggestion.reply.label, question.suggestion.why),
             )
-            self.fields[f"reason_{code}"] = forms.CharField(
-                label=f"{article}の理由",
-                required=False,
-                widget=area(2),
-                validators=[reason_text],
-            )
+            self.fields[f"reason_{code}"] = text_box(f"{article}の理由", 2, required=False)
             self.optional_notes |= {f"reply_{code}": "", f"reason_{code}": _need(question)}
 
     @staticmethod
@@ -123,11 +117,9 @@ class ExemptNoticeForm(CaseForm):
         max_value=MOST_PERSONS,
         help_text="住所が不明な本人など、一部の本人に通知しない場合に、その合計を入力します。空欄の場合は、通知していない全員が対象です。",
     )
-    measure = forms.CharField(
-        label="本人への通知に代わる措置",
+    measure = text_box(
+        "本人への通知に代わる措置",
         required=False,
-        widget=area(3),
-        validators=[reason_text],
         help_text=localize_lazy("例：区のホームページに事故の概要と問合せ先を掲載する"),
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -159,12 +151,7 @@ class SettleSeverityForm(CaseForm):
         coerce=lambda reply: reply == "yes",
         widget=forms.RadioSelect,
     )
-    reason = forms.CharField(
-        label="理由",
-        widget=area(3),
-        validators=[reason_text],
-        help_text="特定個人情報保護評価指針の「重大事故」の定義に照らして入力します。",
-    )
+    reason = text_box("理由", help_text="特定個人情報保護評価指針の「重大事故」の定義に照らして入力します。")
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @staticmethod

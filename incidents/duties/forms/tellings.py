@@ -1,18 +1,16 @@
 """報告・通知先の入力欄."""
 
-from datetime import date
 from typing import Any
 
 from django import forms
 
-from common.validators import reason_text
 from files.forms import CheckedFileField
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import Audience, Means, Reach, Telling
-from web.forms import CaseForm, area
+from web.forms import CaseForm, text_box
 
 MOST_PERSONS = 999_999_999
 
@@ -48,19 +46,9 @@ class EditTellingForm(CaseForm):
         help_text="相手が本人で、概要、項目、原因、二次被害などを伝えた場合に、人数を数えます。謝罪のみの連絡とホームページへの掲載は数えません。"
         "発出した通知文は、改めて登録しません。",
     )
-    asked = forms.CharField(
-        label="依頼事項",
-        required=False,
-        widget=area(2),
-        validators=[reason_text],
-        help_text="例：パスワードの変更",
-    )
-    note = forms.CharField(label="内容", required=False, widget=area(3), validators=[reason_text])
+    asked = text_box("依頼事項", 2, required=False, help_text="例：パスワードの変更")
+    note = text_box("内容", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, on: date, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.on = on
 
     @classmethod
     def of(cls, row: Telling) -> dict[str, Any]:
@@ -73,7 +61,7 @@ class EditTellingForm(CaseForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"values": self._values(), "on": self.on, "lock": self.cleaned_data["lock"]}
+        return {"values": self._values(), "lock": self.cleaned_data["lock"]}
 
 
 class TellingForm(EditTellingForm):
@@ -90,4 +78,4 @@ class TellingForm(EditTellingForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        return {"values": self._values(), "on": self.on, "letter": given["letter"], "seen": given["seen"] or 0}
+        return {"values": self._values(), "letter": given["letter"], "seen": given["seen"] or 0}

@@ -26,17 +26,16 @@ class NotAsked(DomainError):
 class NoticeNotOwed(DomainError):
     """通知の義務なし: what is not owed needs no exception."""
 
-    def __init__(self) -> None:
-        super().__init__("報告義務に該当する号がないため、本人への通知の例外は記録できません。")
+    default_message = "報告義務に該当する号がないため、本人への通知の例外は記録できません。"
 
 
 class NoMyNumber(DomainError):
     """A 重大事故 is one of 特定個人情報."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "特定個人情報を含まない事故は、重大事故に該当しません。含む場合は、先に事故の「特定個人情報」を修正してください。"
-        )
+    default_message = (
+        "特定個人情報を含まない事故は、重大事故に該当しません。"
+        "含む場合は、先に事故の「特定個人情報」を修正してください。"
+    )
 
 
 @transaction.atomic
@@ -57,8 +56,7 @@ def answer_duties(
         if row.pk and (row.reply, row.reason) == (reply, reason):
             continue
         row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
-        row.full_clean()
-        row.save_as(actor, action="answer_duties")
+        row.store_as(actor, action="answer_duties")
     return incident.save_as(actor, action="answer_duties")
 
 
@@ -89,9 +87,7 @@ def exempt_notice(
     if why := notice.groups.why_not(EXCUSED, persons):
         raise ValidationError({"persons": why})
     incident.notice_exemption, incident.substitute_measure = exemption, measure if exemption else ""
-    incident.exemption_decided_on, incident.exempt_persons = on, persons
-    incident.full_clean()
-    return incident.save_as(actor, action="exempt_notice")
+    return incident.store_as(actor, action="exempt_notice", exemption_decided_on=on, exempt_persons=persons)
 
 
 @transaction.atomic
@@ -107,5 +103,4 @@ def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: 
     found = by_the_facts(incident, incident.quantities.filter(is_removed=False), replies)
     incident.is_serious, incident.serious_reason = is_serious, reason
     incident.serious_ground = found.ground if found else ""
-    incident.full_clean()
-    return incident.save_as(actor, action="settle_severity", reason=reason)
+    return incident.store_as(actor, action="settle_severity", reason=reason)

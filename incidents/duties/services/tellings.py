@@ -45,10 +45,8 @@ def edit_tellings(
     for there in incident.tellings.in_use().filter(pk__gt=seen).select_related("letter"):
         if _is_same(there, row, letter):
             return there
-    if "reach" in values and row.reach and duties_of(incident, on).notice.articles:
-        groups = duties_of(incident, min(row.told_on.end or on, on)).notice.groups
-        if why := groups.why_not(row.reach, row.persons):
-            raise ValidationError({"persons": why})
+    if "reach" in values:
+        _require_room(row, on)
     if letter is not None:
         row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
     return row.save_as(actor, action="edit_tellings")
@@ -61,11 +59,14 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     check_stamp(row, lock)
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
+    reach, persons = row.reach, row.persons or 0
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
-    row.full_clean()
-    return row.save_as(actor, action="edit_telling")
+    if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
+        is_counted = reach in (Reach.OWED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
+        _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
+    return row.store_as(actor, action="edit_telling")
 
 
 @transaction.atomic
@@ -76,6 +77,16 @@ def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
         raise ReasonRequired(rules.RULES["remove_telling"].label)
     row.is_removed = True
     return row.save_as(actor, action="remove_telling", reason=reason)
+
+
+def _require_room(row: Telling, on: date, own: int = 0) -> None:
+    """Its group had that many on its day; nor may it take the place of those whom later entries left owed."""
+    if not row.reach or not (now := duties_of(row.incident, on).notice).articles:
+        return
+    then = duties_of(row.incident, min(row.told_on.end or on, on)).notice.groups
+    for groups in (then, now.groups) if row.reach == Reach.OWED and now.is_open else (then,):
+        if why := groups.why_not(row.reach, row.persons, own):
+            raise ValidationError({"persons": why})
 
 
 def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:

@@ -22,7 +22,6 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 class EditTellingsView(IncidentFormView):
     form_class = TellingForm
-    form_takes = {"on": "today"}
     service = services.edit_tellings
     heading = "報告・通知先"
     submit_label = "追加"
@@ -45,7 +44,6 @@ class EditTellingsView(IncidentFormView):
 
 class EditTellingView(PartFormView):
     form_class = EditTellingForm
-    form_takes = {"on": "today"}
     service = services.edit_telling
     heading = "報告・通知先の編集"
     parts = "tellings"

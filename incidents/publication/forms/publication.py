@@ -5,46 +5,37 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.text import row_number
-from common.validators import long_text, reason_text
+from common.validators import long_text
 from common.wareki import Precision, format_date
 from incidents.models import Incident, Publication
 from incidents.publication.services.publishing import is_published
-from web.forms import ECHO, CaseForm, area
+from web.forms import CaseForm, LockedForm, day_box, text_box
 
 
-class DecidePublicationForm(CaseForm):
+class DecidePublicationForm(LockedForm):
     """公表方法の決定."""
 
     publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
-    publication_ground = forms.CharField(
-        label="公表方法の理由",
+    publication_ground = text_box(
+        "公表方法の理由",
+        2,
         required=False,
-        widget=area(2),
-        validators=[reason_text],
         help_text=localize_lazy(
             "基準と異なる方法とする場合（区長の判断で直ちに公表する場合など）や、公表しない場合に入力します。"
         ),
     )
-    public_summary = forms.CharField(
-        label="公表する内容",
+    public_summary = text_box(
+        "公表する内容",
+        5,
         required=False,
-        widget=area(5),
         validators=[long_text],
         help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。空欄のときは、事故の「内容」を公表します。",
     )
     names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
-    reason = forms.CharField(
-        label="訂正の理由",
-        required=False,
-        widget=area(2),
-        validators=[reason_text],
-        help_text="公表済みの内容を訂正する場合に入力します。",
-    )
-    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
-    lock = forms.IntegerField(widget=forms.HiddenInput)
+    reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの内容を訂正する場合に入力します。")
+    published_on = day_box("公表日")
     field_order = ("publication", "publication_ground", "public_summary", "names_checked", "published_on", "reason")
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -57,11 +48,8 @@ class DecidePublicationForm(CaseForm):
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
-        shown = {
-            name: getattr(incident, name) for name in ("publication", "publication_ground", "public_summary", "lock")
-        }
         day = incident.published_on
-        return shown | {"published_on": day.text if day.precision == Precision.DAY else ""}
+        return super().of(incident) | {"published_on": day.text if day.precision == Precision.DAY else ""}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -71,7 +59,7 @@ class DecidePublicationForm(CaseForm):
 class PublishForm(CaseForm):
     """事故の公表."""
 
-    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
+    published_on = day_box("公表日")
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
@@ -83,7 +71,7 @@ class PublishForm(CaseForm):
 class PublishBatchForm(CaseForm):
     """一括公表."""
 
-    published_on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO))
+    published_on = day_box("公表日")
     # The cases that the page showed: nobody publishes one that they have not seen.
     incidents = forms.TypedMultipleChoiceField(coerce=int, widget=forms.MultipleHiddenInput)
 

@@ -4,13 +4,10 @@ from typing import Any
 
 from django import forms
 
-from common.formfields import WholeDateField
-from common.validators import reason_text
-from incidents.models import YearlyTable
-from web.forms import ECHO, CaseForm, area
+from web.forms import LockedForm, day_box, text_box
 
 
-class YearlyTableForm(CaseForm):
+class YearlyTableForm(LockedForm):
     """年度別一覧の編集."""
 
     breaks = forms.CharField(
@@ -19,27 +16,17 @@ class YearlyTableForm(CaseForm):
         max_length=200,
         help_text="原因を「同上」と省略しない行の番号。例：4,13,21,27,28。通常は空欄です。ページは自動で分かれます。",
     )
-    issued_on = WholeDateField(
-        label="公表日",
-        required=False,
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="過去の日付で公表を記録する場合や、公表日を訂正する場合に入力します。",
+    issued_on = day_box(
+        "公表日", required=False, help_text="過去の日付で公表を記録する場合や、公表日を訂正する場合に入力します。"
     )
     note = forms.CharField(label="注記", required=False, max_length=300)
-    reason = forms.CharField(
-        label="訂正の理由",
-        required=False,
-        widget=area(2),
-        validators=[reason_text],
-        help_text="公表済みの表を訂正する場合に入力します。",
-    )
+    reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの表を訂正する場合に入力します。")
     public_reason = forms.CharField(
         label="公表する訂正の理由",
         required=False,
         max_length=200,
         help_text="表の内容が変わる場合に、「○月○日訂正」とともに公開されます。",
     )
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, is_published: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -49,8 +36,3 @@ class YearlyTableForm(CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {"reason": ""} | self.cleaned_data
-
-    @classmethod
-    def of(cls, table: YearlyTable) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(table, name) for name in ("breaks", "issued_on", "note", "lock")}

@@ -30,15 +30,13 @@ from organization.locks import locked
 class GroundRequired(DomainError):
     """理由の未記入: the way differs from what the criteria say, or the case is not published."""
 
-    def __init__(self) -> None:
-        super().__init__("公表基準と異なる方法とする場合や公表しない場合は、理由を入力してください。")
+    default_message = "公表基準と異なる方法とする場合や公表しない場合は、理由を入力してください。"
 
 
 class NoDecisionByHead(DomainError):
     """区長の判断によらない: the criteria in force publish nothing at once but for their heads."""
 
-    def __init__(self) -> None:
-        super().__init__("現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。")
+    default_message = "現在の公表基準では、直ちに公表する号に該当しない事故は、直ちに公表できません。"
 
 
 class LooksLikeName(DomainError):
@@ -54,10 +52,7 @@ class LooksLikeName(DomainError):
 class AlreadyPublished(DomainError):
     """公表済み: what everybody has read is not taken back by another decision, nor published twice."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "既に公表した事故です。公表方法は変更できません。公表内容と公表日は、理由を入力して訂正できます。"
-        )
+    default_message = "既に公表した事故です。公表方法は変更できません。公表内容と公表日は、理由を入力して訂正できます。"
 
 
 class PressReleaseIsOut(DomainError):
@@ -106,10 +101,7 @@ class NotJudged(DomainError):
 class OtherCases(DomainError):
     """まとめて公表する事故の変更: the list is not the one that was shown."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
-        )
+    default_message = "まとめて公表する事故が、この画面を開いた後に変わりました。一覧を確認して、再度公表してください。"
 
 
 @transaction.atomic
@@ -150,8 +142,7 @@ def decide_publication(
         _set_day(incident, published_on, on)
     if was_public and was_public != (public_words(incident), incident.published_on):
         incident.corrected_on = on
-    incident.full_clean()
-    return incident.save_as(actor, action="decide_publication", reason=reason)
+    return incident.store_as(actor, action="decide_publication", reason=reason)
 
 
 @transaction.atomic
@@ -224,8 +215,7 @@ def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
 def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str) -> Incident:
     require_no_staff_names(public_texts(incident))
     _set_day(incident, day, on)
-    incident.full_clean()
-    return incident.save_as(actor, action=action)
+    return incident.store_as(actor, action=action)
 
 
 def _set_day(incident: Incident, day: date, on: date) -> None:

@@ -16,24 +16,21 @@ from organization import rules
 class CaseStands(DomainError):
     """報告済の事故: an answer that led to a case stays 「あり」 while the case stands."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
-        )
+    default_message = (
+        "この回答から報告された事故があるため、「あり」以外には変更できません。先に事故を取り消してください。"
+    )
 
 
 class NothingFound(DomainError):
     """「あり」でない回答: only what was found is reported."""
 
-    def __init__(self) -> None:
-        super().__init__("事故を報告できるのは、「あり」と回答した場合に限ります。")
+    default_message = "事故を報告できるのは、「あり」と回答した場合に限ります。"
 
 
 class AlreadyReported(DomainError):
     """報告済: the answer has its case."""
 
-    def __init__(self) -> None:
-        super().__init__("この回答の事故は、既に報告されています。")
+    default_message = "この回答の事故は、既に報告されています。"
 
 
 @transaction.atomic
@@ -75,9 +72,7 @@ def report_found(answer: SpreadAnswer, *, actor: Actor, **report: Any) -> Incide
     incident = report_incident(actor=actor, **report)
     if answer.found_id == incident.pk:
         return incident
-    answer.found = incident
-    answer.full_clean()
-    answer.save_as(actor, action="report_found")
+    answer.store_as(actor, action="report_found", found=incident)
     return incident
 
 
@@ -89,9 +84,7 @@ def _write(
         raise CaseStands
     if reply != SpreadReply.FOUND:
         answer.found = None  # a cancelled case; the trail knows it
-    answer.reply, answer.note, answer.answered_on = reply, note, day
-    answer.full_clean()
-    return answer.save_as(actor, action=action)
+    return answer.store_as(actor, action=action, reply=reply, note=note, answered_on=day)
 
 
 def _locked(answer: SpreadAnswer, actor: Actor, action: str) -> SpreadAnswer:

@@ -21,8 +21,7 @@ from web.tasks import open_rows
 class NobodyAsked(DomainError):
     """照会先なし: nothing was chosen or typed, or no department and no partner is there."""
 
-    def __init__(self) -> None:
-        super().__init__("照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。")
+    default_message = "照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。"
 
 
 @transaction.atomic
@@ -46,12 +45,10 @@ def open_spread(
         raise NobodyAsked
     require_no_staff_names([("「件名」", title), ("「本文」", text)])
     spread = Spread(incident=incident, title=title, text=text, opened_on=on, due_on=due_on, token=token)
-    spread.full_clean()
-    spread.save_as(actor, action="open_spread")
+    spread.store_as(actor, action="open_spread")
     for place, one in enumerate(asked):
         row = SpreadAnswer(spread=spread, name=one.name, department=one.department, partner=one.partner, position=place)
-        row.full_clean()
-        row.save_as(actor, action="open_spread")
+        row.store_as(actor, action="open_spread")
         if row.department is not None:
             tell_department(row, f"横展開の照会があります。回答期限は{format_date(due_on)}です。", on)
     return spread
@@ -71,9 +68,7 @@ def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
 def close_spread(spread: Spread, *, actor: Actor, on: date) -> Spread:
     """横展開の締切り: no further answer; who has not answered stays so and is listed."""
     spread = locked_spread(spread, actor, "close_spread")
-    spread.status, spread.closed_on = SpreadStatus.CLOSED, on
-    spread.full_clean()
-    return spread.save_as(actor, action="close_spread")
+    return spread.store_as(actor, action="close_spread", status=SpreadStatus.CLOSED, closed_on=on)
 
 
 @transaction.atomic

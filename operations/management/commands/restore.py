@@ -25,7 +25,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """The file, and the key that opens it."""
         parser.add_argument("backup", type=Path, help="backup で作成したファイル")
-        parser.add_argument("--identity", type=Path, required=True, help="age の秘密鍵のファイル")
+        parser.add_argument("--identity", type=Path, required=True, help="age の秘密鍵のファイル（- は標準入力）")
 
     @tidy_on_term()
     def handle(self, *args: Any, backup: Path, identity: Path, **options: Any) -> None:
@@ -34,7 +34,8 @@ class Command(BaseCommand):
             anchor = archives.read(backup, identity)
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"バックアップを復元できませんでした。{refusal}") from refusal
-        call_command("migrate", interactive=False, verbosity=0, skip_checks=False)  # refuses one of a later version
+        # Its checks refuse the tables of a later version.
+        call_command("migrate", interactive=False, verbosity=0, skip_checks=False, progress=self.stdout.write)
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
             file.write(anchor)
             file.flush()

@@ -1,18 +1,20 @@
 """版の更新 (docs/guide.md): run by the new program, while the service is stopped."""
 
 from argparse import ArgumentParser
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError
+from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
-from common import newer
+from common import newer, upgrade_marker
 from history.anchors import Anchor
 from history.errors import DomainError
-from operations import upgrade
+from operations import progress, upgrade
 from operations.backups import archives
 from operations.diagnosis import report
 from operations.diagnosis.machine import check_recipient, is_production
@@ -49,18 +51,29 @@ class Command(BaseCommand):
         if options["check"]:
             self._say(f"版 {settings.RELEASE} に更新できます。{UNCHANGED}")
             return
-        now = timezone.localtime()
+        marker, applied = upgrade_marker.read(), MigrationRecorder.Migration.objects.count()
+        # While no table has changed, the earlier program may have been in use again: the first backup would be stale.
+        if marker and marker.migrations != applied:
+            self._say(f"「{marker.stage}」で中断した更新を再開します。バックアップは、最初の実行のものを使います。")
+        else:
+            marker = upgrade_marker.Marker("", self._back_up(folder, recipients, options["rehearse"]), applied)
         try:
-            keys = recipients or [upgrade.own_recipient()]
-            backup = archives.write(folder or upgrade.usual_folder(), keys, now, rehearse=options["rehearse"])
+            self._upgrade(marker)
+        except KeyboardInterrupt:
+            raise CommandError("中断しました。もう一度実行すると、続きから更新します。") from None
+        finally:
+            self._say(marker.way_back)
+
+    def _back_up(self, folder: Path | None, recipients: list[str], rehearse: bool) -> str:
+        """Gives the way back to it."""
+        try:
+            with progress.stage("更新前のバックアップ", self._say):
+                keys = recipients or [upgrade.own_recipient()]
+                backup = archives.write(folder or upgrade.usual_folder(), keys, timezone.localtime(), rehearse=rehearse)
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"更新前のバックアップに失敗しました。{UNCHANGED}{refusal}") from refusal
         self._say(f"更新前のバックアップ：{backup}")
-        way_back = ALREADY if newer.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
-        try:
-            self._upgrade(Anchor.now(now))
-        finally:
-            self._say(way_back)
+        return ALREADY if newer.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
 
     def _check(self, *, may_run: bool) -> None:
         results = list(report.results(one for one in report.BEFORE_UPGRADE if not (may_run and one.code == "stopped")))
@@ -68,15 +81,18 @@ class Command(BaseCommand):
         if any(result.state == "error" for result in results):
             raise CommandError(f"「異常」を解消してから、もう一度実行してください。{UNCHANGED}")
 
-    def _upgrade(self, before: Anchor) -> None:
-        for name, work in upgrade.steps(before):
-            self._say(f"{name}…")
+    def _upgrade(self, marker: upgrade_marker.Marker) -> None:
+        steps = list(upgrade.steps(Anchor.now(timezone.localtime())))
+        for number, (name, work) in enumerate(steps, 1):
             try:
-                work()
+                replace(marker, stage=name).save()
+                with progress.stage(f"［{number}/{len(steps)}］{name}", self._say) as note:
+                    work(note)
             except (CommandError, DatabaseError, DomainError, OSError) as error:
                 raise CommandError(
-                    f"{name}に失敗しました（{error}）。原因を解消して再実行するか、最初の実行のバックアップで戻してください。"
+                    f"{name}に失敗しました（{error}）。原因を解消して再実行するか、以前の版に戻してください。"
                 ) from error
+        upgrade_marker.remove()
         self._say(f"版 {settings.RELEASE} に更新しました。履歴に異常はありません。サービスを起動してください。")
 
     def _say(self, text: str) -> None:

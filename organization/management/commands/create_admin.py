@@ -1,6 +1,7 @@
 """管理者の作成: the first account of a new database (createsuperuser knows neither charges nor the trail)."""
 
 import getpass
+import warnings
 from argparse import ArgumentParser
 from typing import Any
 
@@ -46,8 +47,15 @@ class Command(ProjectCommand):
         self.stdout.write(f"管理者「{user.name}」を作成しました。利用者名は {user.username} です。")
 
     def _ask_password(self, user: User) -> str:
-        password = getpass.getpass("パスワード: ")
-        if password != getpass.getpass("パスワード（もう一度）: "):
+        try:
+            with warnings.catch_warnings(action="ignore", category=getpass.GetPassWarning):
+                password, again = getpass.getpass("パスワード: "), getpass.getpass("パスワード（もう一度）: ")
+        except (EOFError, KeyboardInterrupt) as error:
+            raise CommandError(
+                "\nパスワードが入力されなかったため、管理者は作成していません。端末から実行してください。"
+                "端末がない場合は、標準入力にパスワードを2行渡します。"
+            ) from error
+        if password != again:
             raise CommandError("パスワードが一致しません。")
         validate_password(password, user)
         return password

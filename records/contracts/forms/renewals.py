@@ -10,7 +10,6 @@ from django.forms.boundfield import BoundField
 
 from common.formfields import WholeDateField
 from common.forms import WardForm
-from common.validators import reason_text
 from common.values.dates import Around, Side
 from common.wareki import PartialDate, format_date
 from history.facts import ChangedFact
@@ -19,7 +18,7 @@ from records.contracts.yearly_contracts import Contract, coming_changes, digest
 from records.importing.services.completing import missing_fields
 from records.models import OutsourcingVersion, RenewalBatch, RenewalLine
 from records.models.renewals import RenewalChoice
-from web.forms import area
+from web.forms import text_box
 
 NAMES = [field.name for field in fields(Mark)]
 
@@ -55,12 +54,11 @@ class RenewalForm(WardForm):
         self.changes = coming_changes(self.starts, today)
         self.fields["facts"].initial = digest([self.changes, [one.record.lock for one in contracts]])
         if any(one.next_period[0] < today for one in contracts):
-            self.fields["late_reason"] = forms.CharField(
-                label="事後届出の理由",
+            self.fields["late_reason"] = text_box(
+                "事後届出の理由",
+                rows=2,
                 required=False,
                 initial=batch.late_reason if batch else "",
-                widget=area(2),
-                validators=[reason_text],
                 help_text="新しい契約期間が既に始まっている契約は、事後届出になります。その事情を入力します。",
             )
         if self.is_bound:

@@ -46,7 +46,7 @@ class SupervisionForm(WardForm):
         label="実施者", required=False, max_length=100, help_text=f"入力が必要な種類：{_asking('by_whom')}"
     )
     text = forms.CharField(label="内容・結果", widget=area(5), validators=[long_text])
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
 
     def __init__(
         self,
@@ -67,7 +67,6 @@ class SupervisionForm(WardForm):
         if items is not None:
             self._add_checks({row["item"]: row for row in entry.checks} if entry else {})
         self.fields["count"].widget.attrs["class"] = "num-in"
-        self.fields["token"].initial = uuid.uuid4
 
     def _add_checks(self, stored: Mapping[str, Mapping[str, str]]) -> None:
         self.fields["replaces_visit"] = forms.BooleanField(

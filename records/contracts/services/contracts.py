@@ -12,7 +12,7 @@ from history.writing import Actor
 from organization import rules
 from records.importing.services.completing import NothingFilledIn
 from records.models import OutsourcingVersion, RecordVersion
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.register.services.errata import carry_into_change, columns_of
 from records.sheets.kinds.base import is_empty
 from records.sheets.kinds.outsourcing import CONTRACT_BACKWARDS, has_backward_contract
@@ -33,8 +33,7 @@ _PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
 class NoContract(DomainError):
     """The record is no outsourcing that has taken effect."""
 
-    def __init__(self) -> None:
-        super().__init__("契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。")
+    default_message = "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。"
 
 
 def has_contract(record: RecordVersion) -> bool:
@@ -52,8 +51,7 @@ def record_contract(
     record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
 ) -> OutsourcingVersion:
     """Fill in empty fields of the contract. Raises NoContract, StaleEdit, NothingFilledIn, ValidationError."""
-    record = lock_record(record)
-    rules.require(actor, ACTION, record)
+    record = locked_record(record, actor, ACTION)
     if not has_contract(record):
         raise NoContract
     record.check_lock(lock)
@@ -67,7 +65,6 @@ def record_contract(
             raise ValidationError({name: "本日以前の日付を入力してください。"})
     if has_backward_contract(record):
         raise ValidationError(CONTRACT_BACKWARDS)
-    record.full_clean()
-    record.save_as(actor, action=ACTION)
+    record.store_as(actor, action=ACTION)
     carry_into_change(record, filled, before, actor=actor, reason=rules.RULES[ACTION].label)
     return record

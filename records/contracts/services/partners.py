@@ -13,6 +13,7 @@ from history.bulk import create_all_as, save_all_as
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.strike_outs import StrikeOut
 from records.models import Partner
 from records.proposals.services.notifications import notify_of_partner_name
@@ -49,8 +50,7 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
 
     Raises StaleEdit when somebody saved in between, ValidationError for what the table refuses.
     """
-    partner = Partner.objects.select_for_update().get(pk=partner.pk)
-    rules.require(actor, "edit_partner", partner)
+    partner = locked(partner, actor, "edit_partner")
     partner.check_lock(lock)
     before = partner.name
     assign(partner, values, on=on)

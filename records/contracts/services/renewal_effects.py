@@ -106,16 +106,13 @@ class Effects:
     def _draft_change(self, line: RenewalLine) -> None:
         line.proposal = self._proposal(f"{str(line)[:190]}（変更）", Status.DRAFT, reason=line.note)
         draft = next_version(line, line.proposal)
-        draft.full_clean()
-        draft.save_as(self.actor, action=self.action, reason=line.note)
+        draft.store_as(self.actor, action=self.action, reason=line.note)
 
     def _let_run_out(self, line: RenewalLine) -> None:
         """The record ends with the contract by itself: nothing is filed, and nobody is asked again."""
         about = {"outsourcingversion": line.record, "until": line.record.valid_to}
         end = PeriodEnd.objects.filter(**about).first() or PeriodEnd(**about)
-        end.answer, end.note = EndingAnswer.ENDS, line.note
-        end.full_clean()
-        end.save_as(self.actor, action=self.action)
+        end.store_as(self.actor, action=self.action, answer=EndingAnswer.ENDS, note=line.note)
 
     def _proposal(self, title: str, status: Status, note: str = "", reason: str = "") -> Proposal:
         proposal = Proposal(title=title[:200], department=self.department, status=status, token=uuid4())
@@ -123,8 +120,7 @@ class Effects:
         proposal.source_note = note or f"{self.batch}から作成"
         if status == Status.NOTIFIED:
             proposal.form_date, proposal.late_reason = self.batch.approved_on, self.batch.late_reason
-        proposal.full_clean()
-        return proposal.save_as(self.actor, action=self.action)
+        return proposal.store_as(self.actor, action=self.action)
 
 
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:

@@ -15,7 +15,7 @@ from common.wareki import format_date
 from history import bulk
 from history.errors import DomainError
 from notices.services import tell
-from organization import rules
+from organization import paper_approvals, rules
 from organization.charge_holders import holders
 from organization.locks import locked
 from organization.models import Department, Role, User
@@ -62,8 +62,7 @@ def renew_contracts(
     years = Counter(fiscal_year.of(contracts[pk].next_period[0]) for pk in marks if marks[pk].choice)
     batch.fiscal_year = years.most_common(1)[0][0] if years else fiscal_year.of(today + yearly_contracts.AHEAD)
     batch.written_by, batch.late_reason = actor, late_reason
-    batch.full_clean()
-    batch.save_as(actor, action="renew_contracts")
+    batch.store_as(actor, action="renew_contracts")
     _write_lines(batch, marks, contracts, actor)
     return batch
 
@@ -141,12 +140,13 @@ def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User)
     standing = [line for line in lines if not line.exclusion]
     if not standing:
         raise RenewalRefused("承認できる契約がありません。差戻しまたは取下げを行ってください。")
+    note = paper_approvals.note_of(actor, action)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
     renewal_effects.Effects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)
     words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
     notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
-    return _save(batch, action, actor)
+    return _save(batch, action, actor, note)
 
 
 @transaction.atomic
@@ -251,5 +251,4 @@ def _department(batch: RenewalBatch, actor: User) -> Department:
 
 def _save(batch: RenewalBatch, action: str, actor: User, reason: str = "") -> RenewalBatch:
     batch.lock += 1
-    batch.full_clean()
-    return batch.save_as(actor, action=action, reason=reason)
+    return batch.store_as(actor, action=action, reason=reason)

@@ -29,15 +29,13 @@ class AlreadySucceeded(DomainError):
 class NotSucceeded(DomainError):
     """There is no succession to undo."""
 
-    def __init__(self) -> None:
-        super().__init__("この相手方には、合併・承継が登録されていません。")
+    default_message = "この相手方には、合併・承継が登録されていません。"
 
 
 class NotRenamed(DomainError):
     """There is no renaming to undo."""
 
-    def __init__(self) -> None:
-        super().__init__("取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。")
+    default_message = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
 
 
 @transaction.atomic
@@ -85,8 +83,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     partner.name = before
     partner.former_names = [row for row in partner.former_names if row["name"] != before]
     require_new_name(partner)
-    partner.full_clean()
-    partner.save_as(actor, action="undo_partner_rename", reason=reason)
+    partner.store_as(actor, action="undo_partner_rename", reason=reason)
     notify_of_partner(partner, f"相手方「{before}」の「{wrong}」への名称の変更が取り消されました。", actor=actor)
     return partner
 
@@ -100,5 +97,4 @@ def name_before(partner: Any) -> str:
 
 def _save(partner: Partner, action: str, reason: str, actor: Actor) -> None:
     partner.lock += 1
-    partner.full_clean()
-    partner.save_as(actor, action=action, reason=reason)
+    partner.store_as(actor, action=action, reason=reason)

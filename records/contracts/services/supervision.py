@@ -14,11 +14,11 @@ from files.forms import Upload
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from records.contracts.services.supervision_files import attach_supervision_file
 from records.models import RecordVersion, SupervisionEntry
 from records.models.supervision import SELECTION
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 
 SUPERVISED = (LINKAGE, OUTSOURCING)
@@ -29,8 +29,7 @@ _WRITTEN = (*FIELDS, "checks", "replaces_visit")  # the last two of an outsourci
 class NotSupervised(DomainError):
     """監督の記録のない種類: only what others do for the ward, or do with its computers, is supervised."""
 
-    def __init__(self) -> None:
-        super().__init__("監督の記録は、外部委託と電算結合に付けます。")
+    default_message = "監督の記録は、外部委託と電算結合に付けます。"
 
 
 class NotRunning(DomainError):
@@ -43,8 +42,7 @@ class NotRunning(DomainError):
 class NotYet(DomainError):
     """先の日の記録: what has not happened is no entry."""
 
-    def __init__(self) -> None:
-        super().__init__("本日より後の日付は入力できません。")
+    default_message = "本日より後の日付は入力できません。"
 
 
 def is_supervised(record: RecordVersion) -> bool:
@@ -60,8 +58,7 @@ def add_supervision(
 
     Raises NotSupervised, NotRunning, NotYet, AlreadySent, ValidationError for what the kind of entry asks.
     """
-    record = lock_record(record)
-    rules.require(actor, "add_supervision", record)
+    record = locked_record(record, actor, "add_supervision")
     given = {name: values[name] for name in _WRITTEN if name in values}
     existing: SupervisionEntry | None = sent_before(SupervisionEntry, token, _identity(record) | given)
     if existing is not None:
@@ -69,8 +66,7 @@ def add_supervision(
     entry = SupervisionEntry(token=token, **_identity(record))
     _fill(entry, values)
     _require_running(record, entry)
-    entry.full_clean()
-    entry.save_as(actor, action="add_supervision")
+    entry.store_as(actor, action="add_supervision")
     if upload is not None:
         attach_supervision_file(entry, upload=upload, actor=actor)
     return entry
@@ -90,8 +86,7 @@ def correct_supervision(
 
     Raises StaleEdit, NotRunning, NotYet, ValidationError.
     """
-    entry = SupervisionEntry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
-    rules.require(actor, "correct_supervision", entry)
+    entry = locked(entry, actor, "correct_supervision")
     entry.check_lock(lock)
     before = (entry.on, entry.kind == SELECTION)
     _fill(entry, values)
@@ -99,8 +94,7 @@ def correct_supervision(
         _require_running(newest_version(entry), entry)
     if is_struck is not None:
         entry.is_struck = is_struck
-    entry.full_clean()
-    return entry.save_as(actor, action="correct_supervision", reason=reason)
+    return entry.store_as(actor, action="correct_supervision", reason=reason)
 
 
 def entries_of(record: RecordVersion) -> QuerySet:

@@ -12,6 +12,7 @@ from files.services import store
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import User
 from records.models import SupervisionEntry, SupervisionFile
 
@@ -35,16 +36,14 @@ def attach_supervision_file(
     entry: SupervisionEntry, *, upload: Upload, actor: Actor, title: str = ""
 ) -> SupervisionFile:
     """添付の追加; the same content again gives the first one back. Raises FileRefused, ValidationError."""
-    entry = SupervisionEntry.objects.select_for_update().get(pk=entry.pk)
-    rules.require(actor, "attach_supervision_file", entry)
+    entry = locked(entry, actor, "attach_supervision_file")
     digest = sha256(upload.content).hexdigest()
     there: SupervisionFile | None = entry.files.filter(file__digest=digest, is_removed=False).first()
     if there is not None:
         return there
     stored = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
     row = SupervisionFile(entry=entry, file=stored, title=title or stored.name[:100])
-    row.full_clean()
-    return row.save_as(actor, action="attach_supervision_file")
+    return row.store_as(actor, action="attach_supervision_file")
 
 
 @transaction.atomic

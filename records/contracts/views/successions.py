@@ -1,10 +1,12 @@
 """Pages for a partner's succession, and for undoing it or a renaming."""
 
+from django.db.models import QuerySet
+
 from organization import rules
 from records.contracts.services import successions
 from records.models import Partner
 from records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
-from records.register.present_names import naming_successors
+from records.register.present_names import bearing_present_name, naming_successors
 from registry.procedure.remainders import Remainder
 from web.editing import ServiceFormView
 
@@ -13,6 +15,16 @@ class PartnerStepView(ServiceFormView):
     template_name = "web/step.html"
     queryset = Partner.objects.all()
     list_page = ("相手方の台帳", "partner_list")
+
+    def remaining(self, sheets: list[QuerySet], name: str) -> dict[str, object]:
+        """The context of an undo that leaves `name` on `sheets`."""
+        stays = f"{name}が記載されたままになります。記録票のページで修正してください。"
+        found = [
+            Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)
+            for rows in sheets
+            for row in rules.permitted(rows, self.user, f"view_{rows.model._meta.model_name}")
+        ]
+        return {"remainders": found}
 
 
 class SucceedPartnerView(PartnerStepView):
@@ -36,13 +48,7 @@ class UndoPartnerSuccessionView(PartnerStepView):
     is_destructive = True
 
     def page_context(self, form: UndoForm) -> dict[str, object]:
-        stays = "承継先の名称が記載されたままになります。記録票のページで修正してください。"
-        found = [
-            Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)
-            for rows in naming_successors(self.object)
-            for row in rules.permitted(rows, self.user, f"view_{rows.model._meta.model_name}")
-        ]
-        return {"remainders": found}
+        return self.remaining(naming_successors(self.object), "承継先の名称")
 
 
 class UndoPartnerRenameView(PartnerStepView):
@@ -51,6 +57,10 @@ class UndoPartnerRenameView(PartnerStepView):
     submit_label = "名称の変更の取消し"
     success_message = "名称を「{result}」に戻しました。"
     is_destructive = True
+
+    def page_context(self, form: UndoRenameForm) -> dict[str, object]:
+        sheets = bearing_present_name(self.object) if successions.name_before(self.object) else []
+        return self.remaining(sheets, f"名称「{self.object}」")
 
     def get_explanation(self) -> str:
         before = successions.name_before(self.object)

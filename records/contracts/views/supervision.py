@@ -86,7 +86,6 @@ class SupervisionView(ListView):
 class AddSupervisionView(RecordFormView):
     form_class = SupervisionForm
     service = services.add_supervision
-    submit_label = "保存"
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を追加しました。"
     error_fields = {AlreadySent: "", DomainError: "on"}
@@ -112,7 +111,6 @@ class AddSupervisionView(RecordFormView):
 class CorrectSupervisionView(ServiceFormView):
     form_class = CorrectSupervisionForm
     service = services.correct_supervision
-    submit_label = "保存"
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を訂正しました。"
     queryset = SupervisionEntry.objects.select_related("linkage", "outsourcing")

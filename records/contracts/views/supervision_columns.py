@@ -13,7 +13,8 @@ from records.models import OutsourcingVersion
 from records.sheets.regimes import is_under_act
 from web.columns import Column, Kind, extra_column
 
-_SUBCONTRACTED = Case(When(~Q(subcontracts=[]), then=True), default=False)
+# A sheet has no box for なし, so no row is no answer.
+_SUBCONTRACTED = Case(When(~Q(subcontracts=[]), then=True))
 
 
 def supervision_columns(user: User, day: date) -> list[Column]:
@@ -31,7 +32,7 @@ def supervision_columns(user: User, day: date) -> list[Column]:
     def due_on() -> Any:
         return in_sight(inspection_due_on(day))
 
-    columns = [extra_column("再委託", _SUBCONTRACTED, group="契約")]
+    columns = [extra_column("再委託", _SUBCONTRACTED, choices={None: "記載なし"}, group="契約")]
     if rules.may(user, "supervision"):
         columns.append(extra_column("実地検査", is_inspected, choices=INSPECTED, group="監督"))
         columns.append(

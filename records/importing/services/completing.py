@@ -16,7 +16,7 @@ from history.writing import Actor
 from organization import rules
 from records.importing.services.migrating import faults_of
 from records.models import Proposal, RecordVersion
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.register.services.errata import carry_into_change, columns_of
 from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
@@ -37,8 +37,7 @@ COUNCIL_FIELDS = ("council_date", "consultation_number")
 class NothingFilledIn(DomainError):
     """A completion that would leave the record as it is."""
 
-    def __init__(self) -> None:
-        super().__init__("入力された項目がありません。")
+    default_message = "入力された項目がありません。"
 
 
 def missing_fields(record: RecordVersion) -> list[str]:
@@ -94,8 +93,7 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
 
     Raises StaleEdit, NothingFilledIn, ValidationError.
     """
-    record = lock_record(record)
-    rules.require(actor, ACTION, record)
+    record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
     kind, before = kind_of(record), columns_of(record)
     filled = [name for name in open_fields(record) if not is_empty(values.get(name))]

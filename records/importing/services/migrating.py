@@ -26,7 +26,6 @@ from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
-from organization.models import Department
 from organization.services import one_at_a_time
 from records.contracts.partner_names import PartnerBook
 from records.importing.businesses import Business
@@ -34,7 +33,6 @@ from records.importing.identifying import RecordIndex, content_fields, paper_per
 from records.models import Partner, Proposal
 from records.models.parts import BACKWARDS_WORDS
 from records.planning.services.activity_transfers import follow_past_transfers
-from records.proposals.services.drafting import SHEET_SPACE
 from records.register.present_names import business_fields
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
@@ -48,8 +46,7 @@ Faults = dict[str, list[str]]
 class AlreadyRegistered(DomainError):
     """The register holds the record that was typed."""
 
-    def __init__(self) -> None:
-        super().__init__("業務、所管課、相手方、内容、開始年月日が同じ記録票が、既に登録されています。")
+    default_message = "業務、所管課、相手方、内容、開始年月日が同じ記録票が、既に登録されています。"
 
 
 def bare_consultation_number(text: str) -> str:
@@ -100,9 +97,9 @@ def assign(record: Any, values: Mapping[str, Any]) -> None:
         record.providing_activity_id = business.activity_id
         record.providing_activity_name, record.providing_number = business.name, business.number
     if department := rest.pop("department", None):
-        proposal.department, record.department_name = department, _on_sheets(department)
+        proposal.department, record.department_name = department, department.sheet_name
     if department := rest.pop("providing_department", None):
-        record.providing_department, record.providing_department_name = department, _on_sheets(department)
+        record.providing_department, record.providing_department_name = department, department.sheet_name
     start, end = paper_period(record)
     start, end = rest.pop("start", start), rest.pop("end", end)
     if kind is LINKAGE:
@@ -117,10 +114,6 @@ def assign(record: Any, values: Mapping[str, Any]) -> None:
     proposal.title = _title(record)
     if start and not end.is_open:
         record.valid_from, record.valid_to = kind.period(record)
-
-
-def _on_sheets(department: Department) -> str:
-    return department.full_name.replace(" ", SHEET_SPACE)
 
 
 def _title(record: Any) -> str:

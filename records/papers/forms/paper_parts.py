@@ -14,17 +14,18 @@ from records.papers.attaching import PURPOSE
 from records.papers.checklists import former_items
 from records.papers.services.paper_parts import Answer
 from records.papers.services.policies import Policy
+from web.forms import text_box
 
 
 class AttachmentForm(WardForm):
     """添付資料の編集."""
 
-    text = forms.CharField(
-        label="内容",
+    text = text_box(
+        "内容",
+        rows=20,
         required=False,
         strip=False,
         validators=[text_up_to(MAX_ATTACHMENT)],
-        widget=forms.Textarea(attrs={"rows": 20, "class": "in-t"}),
         help_text="図は、説明文のみ入力します。",
     )
     is_third_party = forms.BooleanField(label="相手方など第三者の文書", required=False)

@@ -5,11 +5,10 @@ from django.db import transaction
 from files.forms import Upload
 from files.services import store
 from history.writing import Actor
-from organization import rules
 from records.models import Attachment, RecordVersion
 from records.papers.attaching import PURPOSE
 from records.papers.clauses import NAME
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 
 
 @transaction.atomic
@@ -30,13 +29,11 @@ def remove_clauses(record: RecordVersion, *, actor: Actor) -> None:
 
 
 def _attachment(record: RecordVersion, action: str, actor: Actor) -> Attachment:
-    record = lock_record(record)
-    rules.require(actor, action, record)
+    record = locked_record(record, actor, action)
     stored = Attachment.objects.filter(proposal=record.proposal, name=NAME).order_by("-pk").first()
     return stored or Attachment(proposal=record.proposal, name=NAME)
 
 
 def _save(attachment: Attachment, action: str, actor: Actor) -> Attachment:
     attachment.lock += 1
-    attachment.full_clean()
-    return attachment.save_as(actor, action=action)
+    return attachment.store_as(actor, action=action)

@@ -66,15 +66,12 @@ def correct_paper(
         # A paper that shows its own changes: what was no change then is none now.
         if section.baseline_text == section.text:
             section.baseline_text = right
-        section.text = right
-        section.full_clean()
-        section.save_as(actor, action="correct_paper", reason=reason)
+        section.store_as(actor, action="correct_paper", reason=reason, text=right)
     if title is not None:
         paper.title = clean(title)
     keep_rows(paper, layout=layout, write=Write(actor, "correct_paper", reason))
     paper.lock += 1
-    paper.full_clean()
-    paper.save_as(actor, action="correct_paper", reason=reason)
+    paper.store_as(actor, action="correct_paper", reason=reason)
     return CorrectedPaper(paper, carry_into_copies(paper, changed, actor=actor, reason=reason))
 
 

@@ -10,6 +10,7 @@ from files.forms import Upload
 from files.services import store
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from printing.models import SheetLayout
 from records.models import Attachment, Checklist, ChecklistAnswer, PaperAttachment
 from records.papers.attaching import PURPOSE
@@ -34,14 +35,12 @@ def edit_attachment(
     Raises StaleEdit, ValidationError, and the FileRefused that says what is wrong with the upload.
     """
     lock_proposal(attachment.proposal)
-    attachment = Attachment.objects.select_for_update(of=("self",)).get(pk=attachment.pk)
-    rules.require(actor, "edit_attachment", attachment)
+    attachment = locked(attachment, actor, "edit_attachment")
     attachment.check_lock(lock)
     attachment.text, attachment.is_third_party = text, is_third_party
     if upload is not None:
         attachment.file = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
-    attachment.full_clean()
-    return attachment.save_as(actor, action="edit_attachment")
+    return attachment.store_as(actor, action="edit_attachment")
 
 
 @transaction.atomic
@@ -77,8 +76,7 @@ def edit_checklist(
 ) -> Checklist:
     """別紙チェックリストの記入: the answers that differ from what stands there. Raises StaleEdit, ValidationError."""
     lock_proposal(checklist.paper.proposal)
-    checklist = Checklist.objects.select_for_update(of=("self",)).get(pk=checklist.pk)
-    rules.require(actor, "edit_checklist", checklist)
+    checklist = locked(checklist, actor, "edit_checklist")
     checklist.check_lock(lock)
     standing = {answer.item: answer for answer in checklist.answers.all()}
     items = {item["key"] for item in layout.wording["items"]} | standing.keys()
@@ -89,7 +87,5 @@ def edit_checklist(
         after = (given.answer, given.note.strip())
         if (row.answer, row.note) != after:
             row.answer, row.note = after
-            row.full_clean()
-            row.save_as(actor, action="edit_checklist")
-    checklist.full_clean()
-    return checklist.save_as(actor, action="edit_checklist")
+            row.store_as(actor, action="edit_checklist")
+    return checklist.store_as(actor, action="edit_checklist")

@@ -133,8 +133,7 @@ def _attachment(paper: Paper, found: FoundAttachment, write: Write) -> Attachmen
     if known is not None:
         return known
     attachment = Attachment(proposal=paper.proposal, name=found.name)
-    attachment.full_clean()
-    return attachment.save_as(write.actor, action=write.action, reason=write.reason)
+    return attachment.store_as(write.actor, action=write.action, reason=write.reason)
 
 
 def _matched(standing: list[ProtectiveMeasure], found: list[FoundMeasure]) -> dict[int, ProtectiveMeasure]:
@@ -150,6 +149,5 @@ def _matched(standing: list[ProtectiveMeasure], found: list[FoundMeasure]) -> di
 
 
 def _write(row: Any, write: Write) -> bool:
-    row.full_clean()
-    row.save_as(write.actor, action=write.action, reason=write.reason)
+    row.store_as(write.actor, action=write.action, reason=write.reason)
     return True

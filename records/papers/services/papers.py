@@ -12,14 +12,17 @@ from django.utils import timezone
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.cleaning import clean
+from records.interview.script import measures_of
 from records.models import Checklist, Paper, PaperSection, Proposal
 from records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
 from records.papers.services.paper_rows import keep_attachments, keep_measures
 from records.papers.sheets import PAPER
 from records.proposals.services.locks import lock_proposal
+from records.sheets.kinds import kind_of
 
 MAX_POSITION = 32_000
 
@@ -54,8 +57,7 @@ def create_paper(
     Measures and attachments are read from the texts when somebody saves them. The same `token` again gives the first
     paper back.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "create_paper", proposal)
+    proposal = locked(proposal, actor, "create_paper")
     paper = Paper(proposal=proposal, made_on=made_on, token=token, source_note=source_note)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="create_paper")
 
@@ -72,19 +74,21 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
     old: Mapping[str, str] = {}
     if copy_of is None:
         paper.title = "" if layout.wording.get("fixed_title") else proposal.title
+        measures = measures_of(one for one in proposal.records() if kind_of(one).code in layout.code)
+        for section in sections_of(layout.wording, "measures")[-1:]:
+            lines = [texts[section["key"]], *(f"・{line}" for line in measures)]
+            texts[section["key"]] = "\n".join(filter(None, lines))
     else:
         paper.title, paper.heading_choices, paper.copied_from = copy_of.title, copy_of.heading_choices, copy_of
         paper.marks_changes = True
         old = dict(copy_of.sections.values_list("key", "text"))
         earlier = sheets.layout_for(sheets.get(PAPER), copy_of, today=timezone.localdate())
         texts |= with_current_defaults(old, earlier.wording, layout.wording)
-    paper.full_clean()
-    paper.save_as(actor, action=action)
+    paper.store_as(actor, action=action)
     _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, action)
     for code in checklists_of(layout.wording):
         checklist = Checklist(paper=paper, layout_code=code)
-        checklist.full_clean()
-        checklist.save_as(actor, action=action)
+        checklist.store_as(actor, action=action)
     return paper
 
 
@@ -106,8 +110,7 @@ def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: in
     written |= keep_rows(paper, layout=layout, categories=entry.categories, write=Write(actor, "edit_paper", ""))
     if written or _fields(paper) != before:
         paper.lock += 1
-        paper.full_clean()
-        paper.save_as(actor, action="edit_paper")
+        paper.store_as(actor, action="edit_paper")
     return paper
 
 
@@ -116,9 +119,7 @@ def remove_paper(paper: Paper, *, actor: Actor) -> Paper:
     """資料の取りやめ: the paper leaves the draft; it is not deleted."""
     paper = lock_paper(paper)
     rules.require(actor, "remove_paper", paper)
-    paper.is_removed = True
-    paper.full_clean()
-    return paper.save_as(actor, action="remove_paper")
+    return paper.store_as(actor, action="remove_paper", is_removed=True)
 
 
 def lock_paper(paper: Paper) -> Paper:
@@ -147,8 +148,7 @@ def _write_sections(
         section.baseline_text = clean(old_texts.get(key, section.baseline_text))
         if section.pk is not None and (section.text, section.baseline_text) == before:
             continue
-        section.full_clean()
-        section.save_as(actor, action=action)
+        section.store_as(actor, action=action)
         written = True
     return written
 

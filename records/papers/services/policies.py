@@ -88,5 +88,4 @@ def _keep(proposal: Proposal, policy: Policy, actor: Actor) -> None:
     attachment = Attachment(proposal=proposal, name=policy.name, partner=policy.partner, is_third_party=True)
     if policy.known is not None:
         attachment.text, attachment.file = policy.known.text, policy.known.file
-    attachment.full_clean()
-    attachment.save_as(actor, action="attach_policies")
+    attachment.store_as(actor, action="attach_policies")

@@ -13,6 +13,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
+from organization.locks import locked
 from organization.models import Role
 from printing import sheets
 from printing.models import SheetLayout
@@ -27,15 +28,13 @@ from records.proposals.services.telling import tell_department
 class DueInThePast(DomainError):
     """A request whose deadline has passed already."""
 
-    def __init__(self) -> None:
-        super().__init__("提出期限は、本日以降の日にしてください。")
+    default_message = "提出期限は、本日以降の日にしてください。"
 
 
 class NoPaperToSubmit(DomainError):
     """No paper was added since the acceptance."""
 
-    def __init__(self) -> None:
-        super().__init__("提出する資料がありません。「資料を追加」で作成してから提出してください。")
+    default_message = "提出する資料がありません。「資料を追加」で作成してから提出してください。"
 
 
 class PaperUnfinished(DomainError):
@@ -49,8 +48,7 @@ class PaperUnfinished(DomainError):
 @transaction.atomic
 def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
     """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "request_paper", proposal)
+    proposal = locked(proposal, actor, "request_paper")
     if due_on < timezone.localdate():
         raise DueInThePast
     if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
@@ -62,8 +60,7 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
 @transaction.atomic
 def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
     """End the request without a submission; what the department has written stays."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "cancel_paper_request", proposal)
+    proposal = locked(proposal, actor, "cancel_paper_request")
     if proposal.paper_due_on is not None:
         _save_request(proposal, None, "", actor, "cancel_paper_request")
         tell_department(proposal, "の資料の提出依頼が取り消されました。", actor=actor)
@@ -75,8 +72,7 @@ def supplement_paper(
     proposal: Proposal, *, layout: SheetLayout, token: UUID, actor: Actor, copy_of: Paper | None = None
 ) -> Paper:
     """Add a paper to an accepted proposal. It is dated today, whenever the proposal was submitted."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "supplement_paper", proposal)
+    proposal = locked(proposal, actor, "supplement_paper")
     paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=token, is_supplement=True)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="supplement_paper")
 
@@ -106,6 +102,4 @@ def _require_finished(paper: Paper, today: date) -> None:
 
 
 def _save_request(proposal: Proposal, due_on: date | None, text: str, actor: Actor, action: str) -> None:
-    proposal.paper_due_on, proposal.paper_request = due_on, text
-    proposal.full_clean()
-    proposal.save_as(actor, action=action)
+    proposal.store_as(actor, action=action, paper_due_on=due_on, paper_request=text)

@@ -45,11 +45,12 @@ from web.word import sheet_word
 
 CLOSED = "この資料は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 MAX_NUMBER = 20  # characters of a 資料番号
+_PAPERS = Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
 
 
 def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料: the paper, its attachments and its checklists."""
-    paper = rules.find(_papers(), request.user, "view_paper", pk=pk)
+    paper = rules.find(_PAPERS, request.user, "view_paper", pk=pk)
     layout = _layout(paper)
     context = {
         "paper": paper,
@@ -79,9 +80,7 @@ class CorrectPaperView(ServiceFormView):
     template_name = "records/correct_paper.html"
     success_message = "正誤を登録しました。"
     context_object_name = "paper"
-
-    def get_object(self) -> Any:
-        return self.find(_papers())
+    queryset = _PAPERS
 
     def form_options(self) -> dict[str, Any]:
         return {"paper": self.object, "layout": _layout(self.object)}
@@ -117,7 +116,7 @@ class CreatePaperView(ProposalFormView):
 def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の編集: 保存 writes it and forgets what was buffered; a stale edit shows both versions."""
     try:
-        paper = rules.find(_papers(), request.user, "edit_paper", pk=pk)
+        paper = rules.find(_PAPERS, request.user, "edit_paper", pk=pk)
     except rules.NotPermitted as refusal:
         if request.method != "POST":
             if asked(request) == ALONE:  # handed on since the editor was opened; the next autosave says so
@@ -176,13 +175,13 @@ def _lines(paper: Paper) -> list[PaperAttachment]:
 
 def _refuse(form: PaperForm, stale: StaleEdit) -> list[Difference]:
     """Somebody saved in between: every box side by side; the next attempt counts from what stands now."""
-    current = _papers().get(pk=stale.current.pk)
+    current = _PAPERS.get(pk=stale.current.pk)
     return conflicts.refuse_form(form, stale, paper_form(current, _layout(current), None))
 
 
 def _closed(request: HttpRequest, pk: int, refusal: rules.NotPermitted) -> HttpResponse:
     """編集できない状態: what was typed is given back to be copied (409)."""
-    paper = _papers().get(pk=pk)
+    paper = _PAPERS.get(pk=pk)
     form = paper_form(paper, _layout(paper), request.POST)
     return answer_closed(request, paper, "資料", paper.proposal, refusal, typed_texts(form))
 
@@ -191,7 +190,7 @@ def _closed(request: HttpRequest, pk: int, refusal: rules.NotPermitted) -> HttpR
 def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の自動保存: keep what is being typed, and answer with the paper as it would print."""
     try:
-        paper = rules.find(_papers(), request.user, "autosave_paper", pk=pk)
+        paper = rules.find(_PAPERS, request.user, "autosave_paper", pk=pk)
     except rules.NotPermitted as refusal:
         return HttpResponse(f"{CLOSED}{refusal}", status=409, content_type="text/plain; charset=utf-8")
     layout = _layout(paper)
@@ -204,7 +203,7 @@ def autosave_paper(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def discard_paper_buffer(request: HttpRequest, pk: int) -> HttpResponse:
     """一時保存を破棄: back to what was last saved."""
-    paper = rules.find(_papers(), request.user, "discard_paper_buffer", pk=pk)
+    paper = rules.find(_PAPERS, request.user, "discard_paper_buffer", pk=pk)
     buffering.forget(request.user, paper)
     messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
     return go_to(request, "edit_paper", pk=pk)
@@ -222,7 +221,7 @@ class RemovePaperView(ActionView):
 
 def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の印刷; `?number=` prints a 資料番号 in its box, `?whole=1` adds what is attached and the 記録票."""
-    paper = rules.find(_papers(), request.user, "print_paper", pk=pk)
+    paper = rules.find(_PAPERS, request.user, "print_paper", pk=pk)
     paper.printed_number = request.GET.get("number", "").strip()[:MAX_NUMBER]
     today, whole = timezone.localdate(), request.GET.get("whole") == "1"
     return answer_pdf(
@@ -236,12 +235,8 @@ def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の書出し: the same paper as .docx."""
-    paper = rules.find(_papers(), request.user, "export_paper", pk=pk)
+    paper = rules.find(_PAPERS, request.user, "export_paper", pk=pk)
     return sheet_word(PAPER, paper, str(paper)[:60])
-
-
-def _papers() -> Any:
-    return Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
 
 
 def _layout(paper: Paper) -> SheetLayout:

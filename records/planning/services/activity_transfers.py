@@ -16,10 +16,8 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from history.writing import Actor, Write
-from organization.models import Department
 from organization.reassignment import Transferring
 from records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVersion
-from records.proposals.services.drafting import SHEET_SPACE
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.models import ActivityTransfer
@@ -116,7 +114,7 @@ def move_proposal(proposal: Proposal, transferring: Transferring) -> None:
     for record in proposal.records():
         if proposal.status in _IN_THE_DEPARTMENT and not record.is_end:
             responsible = target.head_title or record.responsible
-            transferring.change(record, department_name=_printed(target), responsible=responsible)
+            transferring.change(record, department_name=target.sheet_name, responsible=responsible)
 
 
 def records_of(model: Any, activity: int, departments: Collection[int], on: date) -> QuerySet:
@@ -142,7 +140,7 @@ def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> N
     """The new department answers as the provider; a sheet that has left its department keeps the printed name."""
     target = transferring.target
     is_open = use.status in _IN_THE_DEPARTMENT and not use.is_end
-    name = {"providing_department_name": _printed(target)} if is_open else {}
+    name = {"providing_department_name": target.sheet_name} if is_open else {}
     transferring.change(use, providing_department_id=target.pk, **name)
 
 
@@ -166,7 +164,3 @@ def move_inquiry(inquiry: Inquiry, transferring: Transferring) -> None:
 def _lasting(on: date) -> Q:
     has_days = Q(valid_from__isnull=False) & (Q(valid_to=None) | Q(valid_to__gt=on))
     return has_days | Q(valid_from=None, status__in=UNDECIDED)
-
-
-def _printed(department: Department) -> str:
-    return department.full_name.replace(" ", SHEET_SPACE)

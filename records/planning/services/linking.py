@@ -12,6 +12,7 @@ from common.text import name_key
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
 from records.models import Proposal, RecordVersion
 from records.planning.registrations import Unlinked, unlinked
@@ -27,10 +28,9 @@ ACTION = "link_activity"
 class NothingToLink(DomainError):
     """The business is not one that the proposal's page offers now."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
-        )
+    default_message = (
+        "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
+    )
 
 
 class NeedsCorrection(DomainError):
@@ -45,8 +45,7 @@ def start_registration(
     proposal: Proposal, *, department: Department, values: dict[str, Any], token: UUID, actor: Actor
 ) -> ActivityVersion:
     """Draft a 業務登録, and remember that it is this proposal's."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "start_registration", proposal)
+    proposal = locked(proposal, actor, "start_registration")
     version = create_activity(department=department, values=values, token=token, actor=actor)
     if proposal.new_activity_id != version.activity_id:
         proposal.new_activity = version.activity
@@ -60,8 +59,7 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
 
     Raises NothingToLink, NeedsCorrection, and what `correct_record` raises.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, ACTION, proposal)
+    proposal = locked(proposal, actor, ACTION)
     for group in unlinked(proposal, proposal.records(), actor):
         for version in group.linkable:
             if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
@@ -102,8 +100,5 @@ def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
 
 
 def _fill_in(sheet: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
-    for name, value in values.items():
-        setattr(sheet, name, value)
     sheet.lock += 1
-    sheet.full_clean()
-    sheet.save_as(actor, action=ACTION)
+    sheet.store_as(actor, action=ACTION, **values)

@@ -21,8 +21,7 @@ from records.states import Status
 class NoRecordNeeded(DomainError):
     """The answers call for no 記録票."""
 
-    def __init__(self) -> None:
-        super().__init__("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
+    default_message = "記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。"
 
 
 def has_new_partner(plan: Plan) -> bool:
@@ -87,6 +86,6 @@ def _known(plan: Plan) -> dict[str, Any]:
             "providing_number": provider.activity.number or "",
             "providing_activity_name": provider.name,
             "providing_department": provider.department,
-            "providing_department_name": provider.department.full_name.replace(" ", drafting.SHEET_SPACE),
+            "providing_department_name": provider.department.sheet_name,
         }
     return values

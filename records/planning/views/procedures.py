@@ -16,7 +16,6 @@ from records.planning.deadlines import submission_deadline
 from records.planning.forms import QuestionsForm, StartProposalForm
 from records.planning.procedures import further_procedures, open_sheets
 from records.planning.services import planning
-from records.sheets.kinds import kind_of
 from web.refusals import refusals_in
 
 # In the query of the result; without it the query only presets the answers. Its value is the token of the proposal,
@@ -51,9 +50,8 @@ def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
                 messages.warning(request, "この回答の案件は作成済みです。作成済みの案件を表示しています。")
                 return go_to(request, "view_proposal", pk=made.pk)
             proposal = planning.start_proposal(plan, actor=cast(User, request.user), **form.cleaned_data)
-            first = proposal.records()[0]
-            messages.success(request, "案件を作成しました。記録票を入力してください。")
-            return go_to(request, "edit_record", kind=kind_of(first), pk=first.pk)
+            messages.success(request, "案件を作成しました。続けて質問に答えてください。")
+            return go_to(request, "resume_proposal", pk=proposal.pk)
     answers = request.GET.copy()
     answers.pop(ANSWERED, None)
     procedures = further_procedures(plan, timezone.localdate())

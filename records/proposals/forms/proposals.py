@@ -9,22 +9,19 @@ from django.utils import timezone
 
 from common.formfields import RowsChosenField
 from common.forms import WardForm
-from common.validators import long_text, reason_text
-from organization import rules
+from common.validators import long_text
+from organization import modules, rules
 from organization.models import Department, User
 from records.models import Proposal, RetentionPeriod
 from records.sheets.kinds import KINDS, RecordKind
 from registry.models import ActivityVersion
+from web.forms import RowForm, text_box
 
 
 class TokenForm(WardForm):
     """送信票: a form that creates something carries a token, so that a double click creates one thing."""
 
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
 
 
 class CreateProposalForm(TokenForm):
@@ -54,12 +51,7 @@ class CopyProposalForm(CreateProposalForm):
         initial="new",
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
     )
-    reason = forms.CharField(
-        label="変更の理由",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
-        validators=[reason_text],
-    )
+    reason = text_box("変更の理由", required=False)
 
     field_order = ["title", "department", "as_change", "reason"]
     optional_notes = {"reason": "変更として複写する場合のみ"}
@@ -72,16 +64,12 @@ class CopyProposalForm(CreateProposalForm):
         return given
 
 
-class EditProposalForm(WardForm):
+class EditProposalForm(RowForm):
     """案件の件名と起案の理由の編集."""
 
     title = forms.CharField(label="件名", max_length=200)
-    filing_reason = forms.CharField(
-        label="起案の理由",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 5, "class": "in-t"}),
-        validators=[long_text],
-        help_text="起案文の「理由」になります。",
+    filing_reason = text_box(
+        "起案の理由", rows=5, required=False, validators=[long_text], help_text="起案文の「理由」になります。"
     )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
@@ -108,7 +96,9 @@ class AddRecordsForm(TokenForm):
     """記録票の追加: a kind, and the businesses that each get a sheet."""
 
     kind = forms.ChoiceField(
-        label="記録票の種類", choices=[(kind.code, kind.label) for kind in KINDS.values()], widget=forms.RadioSelect
+        label="記録票の種類",
+        choices=lambda: [(kind.code, kind.label) for kind in KINDS.values() if modules.is_on(kind.code)],
+        widget=forms.RadioSelect,
     )
     activities = RowsChosenField(
         label="業務",

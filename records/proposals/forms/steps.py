@@ -13,7 +13,7 @@ from records.models import Proposal, RecordVersion
 from records.proposals.late_filings import LateFiling
 from records.proposals.services.routes import offered_routes
 from records.states import Route
-from web.forms import ECHO, StepForm, area
+from web.forms import ECHO, StepForm, area, text_box
 
 
 def _late_reason(**options: Any) -> forms.CharField:
@@ -59,20 +59,13 @@ class LateReasonForm(StepForm):
 class ReasonForm(WithoutFieldsForm):
     """A step that needs a reason."""
 
-    reason = forms.CharField(
-        label="理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}), validators=[reason_text]
-    )
+    reason = text_box("理由", rows=4)
 
 
 class ConfirmForm(WithoutFieldsForm):
     """提供課の確認."""
 
-    note = forms.CharField(
-        label="意見",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
-        validators=[reason_text],
-    )
+    note = text_box("意見", required=False)
 
 
 class ObjectForm(ReasonForm):
@@ -84,13 +77,9 @@ class ReviseForm(ReasonForm):
 
     version = None  # a new file begins; nobody else has changed it
     title = forms.CharField(label="件名", max_length=200)
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput)
+    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
 
     field_order = ["title", "reason"]
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["token"].initial = uuid.uuid4
 
 
 _ROUTE_WORDS = {
@@ -105,9 +94,10 @@ class AcceptForm(WithoutFieldsForm):
 
     def __init__(self, *args: Any, records: Iterable[RecordVersion] = (), **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.records = list(records)
+        self.records, self.suggested = list(records), {}
         for record in self.records:
             offered = offered_routes(record, record.proposal.form_date)
+            self.suggested[record] = next(iter(offered))
             if len(offered) == 1:
                 continue  # nothing to choose
             self.fields[self._name(record)] = forms.ChoiceField(
@@ -122,7 +112,7 @@ class AcceptForm(WithoutFieldsForm):
         return {"routes": self._routes()}
 
     def _routes(self) -> dict[RecordVersion, Route]:
-        asked = {record: self.cleaned_data.get(self._name(record)) for record in self.records}
+        asked = {record: self.cleaned_data.get(self._name(record), route) for record, route in self.suggested.items()}
         return {record: Route(route) for record, route in asked.items() if route}
 
     @staticmethod
@@ -137,21 +127,14 @@ class DecideForm(WithoutFieldsForm):
     consultation_number = forms.CharField(
         label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
     )
-    conditions = forms.CharField(
-        label="付された条件",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
-        validators=[reason_text],
-    )
+    conditions = text_box("付された条件", required=False)
 
 
 class RejectForm(DecideForm):
     """審議会の不承認の記入."""
 
     conditions = None
-    reason = forms.CharField(
-        label="不承認の理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}), validators=[reason_text]
-    )
+    reason = text_box("不承認の理由", rows=4)
 
 
 class ReportForm(WithoutFieldsForm):

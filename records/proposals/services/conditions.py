@@ -8,10 +8,9 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from organization.models import Role
 from records.models import Proposal, RecordVersion
-from records.proposals.services.locks import lock_proposal
 from records.proposals.services.telling import tell_department, tell_roles
 from records.sheets.kinds import kind_of
 from records.states import Route
@@ -22,15 +21,13 @@ _FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "repo
 class NothingToFulfil(DomainError):
     """No condition is open."""
 
-    def __init__(self) -> None:
-        super().__init__("この案件には、未対応の条件がありません。")
+    default_message = "この案件には、未対応の条件がありません。"
 
 
 class NotFulfilled(DomainError):
     """There is no report to undo."""
 
-    def __init__(self) -> None:
-        super().__init__("この案件には、条件への対応の報告がありません。")
+    default_message = "この案件には、条件への対応の報告がありません。"
 
 
 def conditions_of(proposal: Proposal, route: str) -> str:
@@ -66,8 +63,7 @@ def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
 @transaction.atomic
 def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: Actor) -> Proposal:
     """条件への対応の報告. Raises NothingToFulfil, ValidationError."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "fulfil_conditions", proposal)
+    proposal = locked(proposal, actor, "fulfil_conditions")
     if not proposal.has_unmet_conditions:
         raise NothingToFulfil
     if not report.strip():
@@ -81,8 +77,7 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
 @transaction.atomic
 def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """条件への対応の報告の取消し: the conditions are open again. Raises NotFulfilled."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "undo_fulfilment", proposal)
+    proposal = locked(proposal, actor, "undo_fulfilment")
     if proposal.conditions_met_on is None:
         raise NotFulfilled
     proposal.conditions_met_on, proposal.conditions_report = None, ""
@@ -91,8 +86,7 @@ def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 
 
 def _save(proposal: Proposal, words: str, actor: Actor, action: str, reason: str = "") -> Proposal:
-    proposal.full_clean()
-    proposal.save_as(actor, action=action, reason=reason)
+    proposal.store_as(actor, action=action, reason=reason)
     tell_department(proposal, words, actor=actor)
     tell_roles(proposal, [Role.OFFICE, Role.SECRETARIAT], words, actor=actor)
     return proposal

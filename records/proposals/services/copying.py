@@ -27,7 +27,7 @@ from records.models import Paper, PaperAttachment, Proposal, RecordVersion
 from records.papers.layouts import offered, sections_of
 from records.papers.services.paper_rows import keep_measures
 from records.papers.services.papers import create_paper
-from records.proposals.services.drafting import SHEET_SPACE, create_proposal
+from records.proposals.services.drafting import create_proposal
 from records.proposals.services.locks import lock_proposal
 from records.register.services.amending import add_change, require_latest
 from records.sheets.kinds import kind_of
@@ -40,8 +40,7 @@ _OF_THE_CONTRACT = frozenset({"contract_number", "contract_renewal", "subcontrac
 class NothingToChange(DomainError):
     """変更できる記録なし: no record of the old file is in force and free to be changed."""
 
-    def __init__(self) -> None:
-        super().__init__("前回の案件に、現在変更できる有効な記録票がありません。新規の記録として複写してください。")
+    default_message = "前回の案件に、現在変更できる有効な記録票がありません。新規の記録として複写してください。"
 
 
 def files_to_copy(user: User) -> QuerySet:
@@ -104,12 +103,11 @@ def _add_new(record: RecordVersion, copy: Proposal, position: int, token: UUID, 
     identity.save_as(actor, action="add_record")
     values: dict[str, Any] = {name: getattr(record, name) for name in kind.editable if _is_copied(record, name)}
     if copy.department != record.proposal.department:
-        values["department_name"] = copy.department.full_name.replace(" ", SHEET_SPACE)
+        values["department_name"] = copy.department.sheet_name
         values["responsible"] = copy.department.head_title
     draft = kind.model(proposal=copy, position=position, **{kind.identity: identity}, **values)
     kind.derive(draft)
-    draft.full_clean()
-    draft.save_as(actor, action="add_record")
+    draft.store_as(actor, action="add_record")
 
 
 def _is_copied(record: RecordVersion, name: str) -> bool:
@@ -124,9 +122,7 @@ def _copy_paper(paper: Paper, copy: Proposal, token: UUID, marks_changes: bool, 
         return
     made = create_paper(copy, layout=layout, token=token, actor=actor, copy_of=paper)
     if made.marks_changes != marks_changes:
-        made.marks_changes = marks_changes
-        made.full_clean()
-        made.save_as(actor, action="create_paper")
+        made.store_as(actor, action="create_paper", marks_changes=marks_changes)
     texts = dict(made.sections.values_list("key", "text"))
     measures = [(one, texts.get(one["key"], "")) for one in sections_of(layout.wording, "measures")]
     keep_measures(made, measures, {}, Write(actor, "create_paper", ""))
@@ -138,8 +134,7 @@ def _copy_paper(paper: Paper, copy: Proposal, token: UUID, marks_changes: bool, 
             is_omitted=row.is_omitted,
             in_text=row.in_text,
         )
-        reference.full_clean()
-        reference.save_as(actor, action="create_paper")
+        reference.store_as(actor, action="create_paper")
 
 
 def _layouts(day: date) -> Mapping[str, SheetLayout]:

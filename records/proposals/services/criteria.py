@@ -36,8 +36,7 @@ def add_criterion(*, values: Mapping[str, Any], actor: Actor) -> Criterion:
     """類型の登録: a wording as the ward decided it. ValidationError for what the table refuses."""
     rules.require_action(actor, "edit_reference")
     criterion = Criterion(**values)
-    criterion.full_clean()
-    return criterion.save_as(actor, action="edit_reference")
+    return criterion.store_as(actor, action="edit_reference")
 
 
 def add_precedents(records: Iterable[RecordVersion], *, on: date, actor: Actor, action: str) -> list[Precedent]:
@@ -80,8 +79,5 @@ def case_words(record: RecordVersion) -> dict[str, str]:
 def _add_precedent(record: RecordVersion, on: date, actor: Actor, action: str) -> Precedent:
     identity = getattr(record, kind_of(record).identity)
     precedent = Precedent.objects.filter(**{_link(record): identity}).first() or Precedent(**{_link(record): identity})
-    for name, value in {**case_words(record), "criterion": record.criterion, "added_on": on}.items():
-        setattr(precedent, name, value)
-    precedent.is_removed = False
-    precedent.full_clean()
-    return precedent.save_as(actor, action=action)
+    values = {**case_words(record), "criterion": record.criterion, "added_on": on}
+    return precedent.store_as(actor, action=action, is_removed=False, **values)

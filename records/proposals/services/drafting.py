@@ -10,26 +10,23 @@ from history.errors import DomainError, StaleEdit, in_words
 from history.once import sent_before
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Department, User
 from organization.services import one_at_a_time
 from records.models import Proposal, RecordVersion
 from records.proposals.services.errors import EndHasNoSheet
-from records.proposals.services.locks import lock_proposal, lock_record
+from records.proposals.services.locks import locked_record
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
 from registry.models import ActivityVersion
-
-# What a department's name is made of on the ward's sheets: 「区民部　収納課」, with a full-width space.
-SHEET_SPACE = "\u3000"
 
 
 class AlreadyRemoved(DomainError):
     """取りやめ済みの送信: a form sent before whose sheet has been taken out since; it would add nothing, silently."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この画面から追加した記録票は、削除されています。改めて追加する場合は、もう一度「追加」を押してください。"
-        )
+    default_message = (
+        "この画面から追加した記録票は、削除されています。改めて追加する場合は、もう一度「追加」を押してください。"
+    )
 
 
 @transaction.atomic
@@ -63,8 +60,7 @@ def begin_file(
         return existing
     written_by = actor if isinstance(actor, User) else None
     proposal = Proposal(title=title, department=department, token=token, written_by=written_by, source_note=source_note)
-    proposal.full_clean()
-    return proposal.save_as(actor, action=action, reason=reason)
+    return proposal.store_as(actor, action=action, reason=reason)
 
 
 @transaction.atomic
@@ -72,14 +68,12 @@ def edit_proposal(
     proposal: Proposal, *, title: str, lock: int, actor: Actor, filing_reason: str | None = None
 ) -> Proposal:
     """案件の編集: its title, and why (None: as it is). Raises StaleEdit when somebody saved in between."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "edit_proposal", proposal)
+    proposal = locked(proposal, actor, "edit_proposal")
     proposal.check_lock(lock)
     proposal.title = title
     if filing_reason is not None:
         proposal.filing_reason = filing_reason
-    proposal.full_clean()
-    return proposal.save_as(actor, action="edit_proposal")
+    return proposal.store_as(actor, action="edit_proposal")
 
 
 @transaction.atomic
@@ -91,8 +85,7 @@ def add_records(
     Without a business one sheet is added whose business is chosen later. The same `token` again gives back the sheets
     that it has added; another business with it is added. Raises AlreadyRemoved when one of them was taken out since.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "add_record", proposal)
+    proposal = locked(proposal, actor, "add_record")
     added = []
     for activity in list(activities) or [None]:
         own_token = uuid5(token, f"{kind.code}:{activity.activity_id if activity else ''}")
@@ -121,7 +114,7 @@ def begin_record(
         values |= {name: getattr(same_kind[-1], name) for name in kind.shared_fields}
     else:
         values |= {
-            "department_name": proposal.department.full_name.replace(" ", SHEET_SPACE),
+            "department_name": proposal.department.sheet_name,
             "responsible": proposal.department.head_title,
         }
     if activity is not None:
@@ -134,8 +127,7 @@ def begin_record(
     record = kind.model(proposal=proposal, position=position, **values | dict(known or {}))
     if known:
         kind.derive(record)
-    record.full_clean()
-    return record.save_as(actor, action="add_record")
+    return record.store_as(actor, action="add_record")
 
 
 @transaction.atomic
@@ -154,8 +146,7 @@ def edit_record(
     A sheet that would stay as it is is not written. Raises StaleEdit when somebody saved one of the sheets in between,
     or added one; ValidationError for what the tables refuse.
     """
-    record = lock_record(record)
-    rules.require(actor, "edit_record", record)
+    record = locked_record(record, actor, "edit_record")
     if record.is_end:
         raise EndHasNoSheet
     if lock != record.lock:
@@ -204,8 +195,5 @@ def _columns(record: RecordVersion) -> dict[str, Any]:
 @transaction.atomic
 def remove_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
     """記録票の取りやめ: the sheet leaves the draft; it is withdrawn, not deleted."""
-    record = lock_record(record)
-    rules.require(actor, "remove_record", record)
-    record.status = Status.WITHDRAWN
-    record.full_clean()
-    return record.save_as(actor, action="remove_record")
+    record = locked_record(record, actor, "remove_record")
+    return record.store_as(actor, action="remove_record", status=Status.WITHDRAWN)

@@ -24,15 +24,13 @@ class RecordContradictory(DomainError):
 class NothingToSubmit(DomainError):
     """記録票なし: a proposal without any record cannot be submitted."""
 
-    def __init__(self) -> None:
-        super().__init__("記録票が1枚もありません。記録票を追加してください。")
+    default_message = "記録票が1枚もありません。記録票を追加してください。"
 
 
 class WrittenByAnother(DomainError):
     """課長が起案していない案件: only what the head wrote may be submitted without a separate approval."""
 
-    def __init__(self) -> None:
-        super().__init__("課長が直接提出できるのは、自ら起案した案件だけです。担当が承認依頼を行ってください。")
+    default_message = "課長が直接提出できるのは、自ら起案した案件だけです。担当が承認依頼を行ってください。"
 
 
 class ProviderNotAsked(DomainError):
@@ -49,21 +47,19 @@ class RouteDoesNotFit(DomainError):
 class NothingToUndo(DomainError):
     """取り消す結果なし: nothing of the file has been decided, refused or reported."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。"
-            "受理の誤りは、「受理の取消し」で訂正します。"
-        )
+    default_message = (
+        "取り消す結果がありません。審議会の決定、不承認または報告は登録されていません。"
+        "受理の誤りは、「受理の取消し」で訂正します。"
+    )
 
 
 class NotRevisable(DomainError):
     """A proposal goes back to its department whole, so none of its records may have taken effect."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "効力が生じた記録票、または結果が登録された記録票を含むため、下書きに戻せません。"
-            "先に「結果の取消し」または「受理の取消し」が必要です。"
-        )
+    default_message = (
+        "効力が生じた記録票、または結果が登録された記録票を含むため、下書きに戻せません。"
+        "先に「結果の取消し」または「受理の取消し」が必要です。"
+    )
 
 
 class NothingToDecide(DomainError):
@@ -76,8 +72,7 @@ class NothingToDecide(DomainError):
 class ChangeUnderWay(DomainError):
     """手続中の変更: at most one undecided version of a record."""
 
-    def __init__(self) -> None:
-        super().__init__("この記録には手続中の変更があります。")
+    default_message = "この記録には手続中の変更があります。"
 
 
 class NotATemplate(DomainError):
@@ -90,25 +85,22 @@ class NotATemplate(DomainError):
 class ConsultationNumberMissing(DomainError):
     """諮問番号の未記入: a decision without its number could never be found again."""
 
-    def __init__(self) -> None:
-        super().__init__("諮問番号を入力してください。")
+    default_message = "諮問番号を入力してください。"
 
 
 class AlreadySettled(DomainError):
     """決定・報告済み: what the council has dealt with cannot be taken back with the rest of its file."""
 
-    def __init__(self) -> None:
-        super().__init__("一部の記録票が既に決定または報告済みのため、取り下げられません。")
+    default_message = "一部の記録票が既に決定または報告済みのため、取り下げられません。"
 
 
 class AlreadyChanged(DomainError):
     """変更済み: a later version took effect; only the latest can be changed."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
-            "年度更新の効力発生より前に変更・終了する場合は、年度更新のページで「この契約のみ取消し」を行います。"
-        )
+    default_message = (
+        "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
+        "年度更新の効力発生より前に変更・終了する場合は、年度更新のページで「この契約のみ取消し」を行います。"
+    )
 
 
 class ChangeTooEarly(DomainError):
@@ -148,15 +140,13 @@ class NotInForce(DomainError):
 class EndHasNoSheet(DomainError):
     """終了の編集: a 終了 has a day and a reason; the sheet itself stays that of the record."""
 
-    def __init__(self) -> None:
-        super().__init__("終了の記録票は、終了する日と理由のみ編集できます。")
+    default_message = "終了の記録票は、終了する日と理由のみ編集できます。"
 
 
 class NotInForceYet(DomainError):
     """決定前の訂正: before the decision a record is mended by its department, not corrected by the office."""
 
-    def __init__(self) -> None:
-        super().__init__("効力発生前の記録票は訂正できません。所管課が修正してください。")
+    default_message = "効力発生前の記録票は訂正できません。所管課が修正してください。"
 
 
 class ImplausibleDate(DomainError):

@@ -5,9 +5,9 @@ from django.db import transaction
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from records.models import Proposal
 from records.proposals.late_filings import late_filing
-from records.proposals.services.locks import lock_proposal
 
 ACTION = "explain_late_filing"
 
@@ -15,19 +15,15 @@ ACTION = "explain_late_filing"
 class NotLate(DomainError):
     """No sheet of the proposal began before it was filed."""
 
-    def __init__(self) -> None:
-        super().__init__("この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。")
+    default_message = "この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。"
 
 
 @transaction.atomic
 def explain_late_filing(proposal: Proposal, *, late_reason: str, actor: Actor) -> Proposal:
     """Say why the proposal was filed late. Raises NotLate, ReasonRequired."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, ACTION, proposal)
+    proposal = locked(proposal, actor, ACTION)
     if late_filing(proposal, proposal.records()) is None:
         raise NotLate
     if not late_reason.strip():
         raise ReasonRequired(rules.RULES[ACTION].label)
-    proposal.late_reason = late_reason.strip()
-    proposal.full_clean()
-    return proposal.save_as(actor, action=ACTION)
+    return proposal.store_as(actor, action=ACTION, late_reason=late_reason.strip())

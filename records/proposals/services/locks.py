@@ -3,6 +3,8 @@
 from typing import TypeVar
 
 from history.errors import StalePage
+from history.writing import Actor
+from organization import rules
 from records.models import Proposal, RecordVersion
 from records.proposals.services.trails import last_lines
 
@@ -39,3 +41,10 @@ def lock_record(record: Version) -> Version:
     """The record version as it stands now, its proposal locked with it."""
     Proposal.objects.select_for_update().values_list("pk").get(pk=record.proposal_id)
     return type(record).objects.select_for_update(of=("self",)).select_related("proposal").get(pk=record.pk)
+
+
+def locked_record(record: Version, actor: Actor, action: str) -> Version:
+    """`lock_record`, for an `action` that `actor` may take on the record. Raises NotPermitted."""
+    record = lock_record(record)
+    rules.require(actor, action, record)
+    return record

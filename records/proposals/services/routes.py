@@ -9,6 +9,7 @@ from datetime import date
 from django.utils import timezone
 
 from common import regime
+from organization import modules
 from records.models import Ground, RecordVersion
 from records.proposals.wording import reworded
 from records.sheets.kinds import kind_of
@@ -38,6 +39,8 @@ def register_meetings(are_asked: Callable[[date], bool]) -> None:
 
 def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
     """The routes open to a record filed on `form_date`, the suggested one first, each with its reason."""
+    if not modules.is_on("council"):
+        return {Route.NOTIFICATION: "届出として、受理により手続が完了します。"}
     by_kind = regime.on(form_date).consults_by_kind
     if record.is_end:
         return {Route.REPORT: _TELL_END, Route.CONSULTATION: _ASK_END} if by_kind else _under_the_act(_END)
@@ -58,7 +61,8 @@ def _under_the_act(told: dict[Route, str]) -> dict[Route, str]:
 
 
 def _is_anybody_asked() -> bool:
-    return any(are_asked(timezone.localdate()) for are_asked in _MEETINGS)
+    # A municipality that records 諮問 alone registers no body to ask.
+    return not modules.is_on("councils") or any(are_asked(timezone.localdate()) for are_asked in _MEETINGS)
 
 
 def suggested_route(record: RecordVersion, form_date: date) -> Route:

@@ -5,9 +5,8 @@ from datetime import date
 from django.db import transaction
 
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from records.models import Proposal
-from records.proposals.services.locks import lock_proposal
 from records.states import WAITING, Status
 
 
@@ -35,18 +34,13 @@ def follow_agenda(
 
 
 def _move(proposal: Proposal, after: Status, action: str, actor: Actor, reason: str) -> Proposal:
-    proposal = lock_proposal(proposal)
-    rules.require(actor, action, proposal)
+    proposal = locked(proposal, actor, action)
     return _write(proposal, after, action, actor, reason)
 
 
 def _write(proposal: Proposal, after: Status, action: str, actor: Actor, reason: str) -> Proposal:
     records = [record for record in proposal.records() if record.status in WAITING and record.status != after]
-    proposal.status = after
-    proposal.full_clean()
-    proposal.save_as(actor, action=action, reason=reason)
+    proposal.store_as(actor, action=action, reason=reason, status=after)
     for record in records:
-        record.status = after
-        record.full_clean()
-        record.save_as(actor, action=action, reason=reason)
+        record.store_as(actor, action=action, reason=reason, status=after)
     return proposal

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.wareki import PartialDate, format_date
 from history.writing import Actor, SystemActor
-from organization import rules
+from organization.locks import locked
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.proposals.services.conditions import set_conditions
 from records.proposals.services.criteria import add_precedents
@@ -22,7 +22,6 @@ from records.proposals.services.errors import (
     ProviderNotAsked,
     RouteDoesNotFit,
 )
-from records.proposals.services.locks import lock_proposal
 from records.proposals.services.routes import offered_routes
 from records.proposals.services.steps import move
 from records.proposals.services.telling import tell_department
@@ -43,8 +42,7 @@ def accept_proposal(
     A record of the route 報告 is in force from its 適用日; so is one of the route 届出, which is done with that.
     Raises ProviderNotAsked, RouteDoesNotFit, SamePairInForce.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "accept_proposal", proposal)
+    proposal = locked(proposal, actor, "accept_proposal")
     records = proposal.records()
     require_complete(records)
     require_confirmed(records)
@@ -71,8 +69,7 @@ def report_instead(proposal: Proposal, *, actor: Actor) -> Proposal:
 
     Its records are in force from their 適用日, as if they had been accepted so. Raises what `put_into_force` raises.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "report_instead", proposal)
+    proposal = locked(proposal, actor, "report_instead")
     for record in _open_records(proposal.records(), Route.CONSULTATION):
         record.route = Route.REPORT
         put_into_force(record, actor=actor, action="report_instead")
@@ -89,8 +86,7 @@ def decide_proposal(
     `consultation_number`: 「26」, also 「第２６号」; `conditions`: what the council attached to its approval. Raises
     NothingToDecide, ConsultationNumberMissing, ConsultationNumberWrong, ImplausibleDate, ChangeTooEarly.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "decide_proposal", proposal)
+    proposal = locked(proposal, actor, "decide_proposal")
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
@@ -111,16 +107,13 @@ def reject_proposal(
 
     Raises what `decide_proposal` raises of the date and the number.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "reject_proposal", proposal)
+    proposal = locked(proposal, actor, "reject_proposal")
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
     for record in _open_records(records, Route.CONSULTATION):
         _fill_bracket(record, PartialDate.of(council_date), number)
-        record.status = Status.REJECTED
-        record.full_clean()
-        record.save_as(actor, action="reject_proposal", reason=reason)
+        record.store_as(actor, action="reject_proposal", reason=reason, status=Status.REJECTED)
     proposal.rejection_reason = reason
     tell_department(proposal, "は不承認となりました。", actor=actor)
     return _settle(proposal, records, actor, "reject_proposal", reason)
@@ -132,15 +125,12 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor, conditions: s
 
     A case under the criteria becomes one of their 事例.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "report_proposal", proposal)
+    proposal = locked(proposal, actor, "report_proposal")
     _require_plausible(on, proposal, actor)
     records = proposal.records()
     reported = _open_records(records, Route.REPORT)
     for record in reported:
-        record.status, record.reported_on = Status.REPORTED, on
-        record.full_clean()
-        record.save_as(actor, action="report_proposal")
+        record.store_as(actor, action="report_proposal", status=Status.REPORTED, reported_on=on)
     add_precedents(reported, on=on, actor=actor, action="report_proposal")
     set_conditions(proposal, Route.REPORT, conditions)
     tell_department(proposal, f"を審議会に報告しました。{_in_notice(conditions)}", actor=actor)
@@ -200,8 +190,7 @@ def _settle(proposal: Proposal, records: list[RecordVersion], actor: Actor, acti
     states = {record.status for record in records}
     if not states & {*WAITING}:
         proposal.status = next(status for status in [*SETTLED, Status.REJECTED] if status in states)
-    proposal.full_clean()
-    return proposal.save_as(actor, action=action, reason=reason)
+    return proposal.store_as(actor, action=action, reason=reason)
 
 
 def awaiting_provider(records: Iterable[RecordVersion]) -> list[OutOfPurposeUseVersion]:

@@ -8,12 +8,13 @@ from django.utils import timezone
 
 from common.municipality import localize
 from history.writing import Actor
-from organization import rules
+from organization import paper_approvals
+from organization.locks import locked
 from organization.models import Role
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
-from records.proposals.services.locks import lock_proposal, lock_record
+from records.proposals.services.locks import locked_record
 from records.proposals.services.notifications import notify
 from records.proposals.services.routes import suggested_route
 from records.proposals.services.telling import ask_head, ask_provider, tell_department, tell_roles
@@ -43,20 +44,16 @@ def move(
     proposal.status = status
     if form_date is not None:
         proposal.form_date = form_date
-    proposal.full_clean()
-    proposal.save_as(actor, action=action, reason=reason)
+    proposal.store_as(actor, action=action, reason=reason)
     for record in records:
-        record.status = status
-        record.full_clean()
-        record.save_as(actor, action=action, reason=reason)
+        record.store_as(actor, action=action, reason=reason, status=status)
     return proposal
 
 
 @transaction.atomic
 def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "") -> Proposal:
     """課長の確認に出す: the clerk hands a complete file to the head. Raises RecordIncomplete, NothingToSubmit."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "request_approval", proposal)
+    proposal = locked(proposal, actor, "request_approval")
     records = proposal.records()
     require_complete(records)
     proposal.return_reason = ""
@@ -68,16 +65,14 @@ def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "")
 @transaction.atomic
 def approve_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
     """課長承認: the head lets the file go to the office; `on` is the day that the sheets count as submitted."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "approve_proposal", proposal)
+    proposal = locked(proposal, actor, "approve_proposal")
     return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason)
 
 
 @transaction.atomic
 def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None, late_reason: str = "") -> Proposal:
     """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises WrittenByAnother."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "submit_proposal", proposal)
+    proposal = locked(proposal, actor, "submit_proposal")
     if not is_own_work(proposal, actor):
         raise WrittenByAnother
     proposal.return_reason = ""
@@ -90,7 +85,7 @@ def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, l
     proposal.form_date = day  # the rules that hold are those of the day of submission
     records = proposal.records()
     require_complete(records)
-    providers = set()
+    providers, note = set(), paper_approvals.note_of(actor, action)
     for record in records:
         record.route = suggested_route(record, day)
         is_asked = isinstance(record, OutOfPurposeUseVersion) and not record.is_end
@@ -101,14 +96,13 @@ def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, l
             providers.add(record.providing_department)
     for department in providers:
         ask_provider(proposal, department, actor=actor)
-    return move(proposal, Status.SUBMITTED, actor=actor, action=action, form_date=day, records=records)
+    return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=day, records=records)
 
 
 @transaction.atomic
 def send_back_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """課内での差戻し: the head gives the file back to the clerk."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "send_back_proposal", proposal)
+    proposal = locked(proposal, actor, "send_back_proposal")
     proposal.return_reason = reason
     tell_department(proposal, "を課長が差し戻しました。", actor=actor)
     return move(proposal, Status.DRAFT, actor=actor, action="send_back_proposal", reason=reason)
@@ -117,8 +111,7 @@ def send_back_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Prop
 @transaction.atomic
 def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """差戻し: the office gives the file back; it is a draft again, and the head approves again."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "return_proposal", proposal)
+    proposal = locked(proposal, actor, "return_proposal")
     if proposal.is_waiting:  # after 継続審議
         _leave_council(proposal)
     proposal.return_reason = reason
@@ -134,8 +127,7 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 @transaction.atomic
 def reopen_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """A department takes its 諮問 back to revise it, as after 継続審議; the 諮問番号 stays. Raises NotRevisable."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "reopen_proposal", proposal)
+    proposal = locked(proposal, actor, "reopen_proposal")
     _leave_council(proposal)
     words = f"は、修正のため下書きに戻りました。理由：{reason}"
     tell_department(proposal, words, actor=actor)
@@ -157,8 +149,7 @@ def _leave_council(proposal: Proposal) -> None:
 @transaction.atomic
 def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """取下げ: before the decision; what was in force before stays in force. Raises AlreadySettled."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "withdraw_proposal", proposal)
+    proposal = locked(proposal, actor, "withdraw_proposal")
     records = proposal.records()
     if any(record.status in [*SETTLED, Status.REJECTED] for record in records):
         raise AlreadySettled
@@ -186,10 +177,8 @@ def object_to_provision(use: OutOfPurposeUseVersion, *, reason: str, actor: Acto
 def _answer(
     use: OutOfPurposeUseVersion, answer: Confirmation, action: str, actor: Actor, note: str, reason: str
 ) -> RecordVersion:
-    use = lock_record(use)
-    rules.require(actor, action, use)
+    use = locked_record(use, actor, action)
     use.confirmation, use.confirmation_note = answer, note
     if answer == Confirmation.CONFIRMED:  # a new consent, in place of one that was withdrawn
         use.consent_ends_on, use.consent_end_reason = None, ""
-    use.full_clean()
-    return use.save_as(actor, action=action, reason=reason)
+    return use.store_as(actor, action=action, reason=reason)

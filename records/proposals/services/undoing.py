@@ -7,9 +7,9 @@ from django.db import transaction
 
 from common.municipality import localize
 from history.errors import DomainError
-from history.models import TrackedModel
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import User
 from records.models import CommentState, Precedent, Proposal, RecordVersion
 from records.proposals import undo_signals
@@ -51,8 +51,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     Raises NothingToUndo, HasSuccessor, CannotUndo.
     """
     action = "undo_decision"
-    proposal = lock_proposal(proposal)
-    rules.require(actor, action, proposal)
+    proposal = locked(proposal, actor, action)
     records = [one for one in proposal.records() if one.status in RESULTS and route in (None, one.route)]
     if proposal.status == Status.NOTIFIED and not records:
         return _undo_acceptance(proposal, reason, actor, action)
@@ -68,7 +67,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     restore_fulfilment(proposal)
     if Route.CONSULTATION in routes:
         proposal.rejection_reason = ""
-    _save(proposal, actor, action, reason)
+    proposal.store_as(actor, action=action, reason=reason)
     tell_department(proposal, f"の審議会の結果が取り消されました。理由：{reason}", actor=actor)
     undo_signals.result_undone.send(
         Proposal, proposal=proposal, routes=routes, actor=actor, action=action, reason=reason
@@ -82,8 +81,7 @@ def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 
     Raises HasSuccessor, CannotUndo.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "undo_acceptance", proposal)
+    proposal = locked(proposal, actor, "undo_acceptance")
     return _undo_acceptance(proposal, reason, actor, "undo_acceptance")
 
 
@@ -94,8 +92,7 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     Raises CannotUndo, and what `require_latest` and `put_into_force` raise.
     """
     action = "undo_withdrawal"
-    proposal = lock_proposal(proposal)
-    rules.require(actor, action, proposal)
+    proposal = locked(proposal, actor, action)
     if proposal.migrated_on is not None:
         raise CannotUndo(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
     status = _last_status(proposal, UNDECIDED) or Status.DRAFT
@@ -106,9 +103,8 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
         if status in WAITING and record.route == Route.REPORT:
             put_into_force(record, actor=actor, action=action, reason=reason)
         else:
-            _save(record, actor, action, reason)
-    proposal.status = status
-    _save(proposal, actor, action, reason)
+            record.store_as(actor, action=action, reason=reason)
+    proposal.store_as(actor, action=action, reason=reason, status=status)
     _resume_review(proposal, "withdraw_proposal", actor, action, reason)
     tell_department(proposal, f"の取下げが取り消されました。理由：{reason}", actor=actor)
     undo_signals.withdrawal_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
@@ -122,8 +118,7 @@ def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str)
     for record in records:
         record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
         end_force(record, actor, action, reason)
-    proposal.status, proposal.paper_due_on, proposal.paper_request = Status.SUBMITTED, None, ""
-    _save(proposal, actor, action, reason)
+    proposal.store_as(actor, action=action, reason=reason, status=Status.SUBMITTED, paper_due_on=None, paper_request="")
     _resume_review(proposal, "accept_proposal", actor, action, reason)
     tell_department(proposal, f"の受理が取り消されました。記録票に効力はありません。理由：{reason}", actor=actor)
     undo_signals.acceptance_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
@@ -133,7 +128,7 @@ def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str)
 def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) -> None:
     was, record.status, record.reported_on = record.status, status, None
     if was == Status.REPORTED:
-        _save(record, actor, "undo_decision", reason)
+        record.store_as(actor, action="undo_decision", reason=reason)
         _take_out_precedent(record, actor, reason)
         return
     # A record that came from paper with its decision never waited here.
@@ -144,7 +139,7 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
         end_force(record, actor, "undo_decision", reason)
     else:
         _require_revivable(record)
-        _save(record, actor, "undo_decision", reason)
+        record.store_as(actor, action="undo_decision", reason=reason)
 
 
 def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
@@ -194,8 +189,7 @@ def _resume_review(proposal: Proposal, step: str, actor: Actor, action: str, rea
     """The comments of the review that `step` ended."""
     for comment in proposal.comments.filter(state=CommentState.KEPT):
         if comment.history.latest("history_id").action == step:
-            comment.state = CommentState.UNDER_REVIEW
-            _save(comment, actor, action, reason)
+            comment.store_as(actor, action=action, reason=reason, state=CommentState.UNDER_REVIEW)
 
 
 def _take_out_precedent(record: RecordVersion, actor: Actor, reason: str) -> None:
@@ -205,10 +199,4 @@ def _take_out_precedent(record: RecordVersion, actor: Actor, reason: str) -> Non
     if not kind.has_grounds or kind.model.objects.filter(**same, status=Status.REPORTED).exists():
         return
     for precedent in Precedent.objects.filter(**same, is_removed=False):
-        precedent.is_removed = True
-        _save(precedent, actor, "undo_decision", reason)
-
-
-def _save(row: TrackedModel, actor: Actor, action: str, reason: str) -> None:
-    row.full_clean()
-    row.save_as(actor, action=action, reason=reason)
+        precedent.store_as(actor, action="undo_decision", reason=reason, is_removed=True)

@@ -136,9 +136,6 @@ class EditProposalView(CommentedFormView, DraftFormView):
     def get_proposal(self) -> Proposal:
         return self.object
 
-    def get_initial(self) -> dict[str, Any]:
-        return {name: getattr(self.object, name) for name in ("title", "filing_reason", "lock")}
-
 
 class AddRecordView(ProposalFormView):
     form_class = AddRecordsForm

@@ -7,8 +7,13 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from history.errors import DomainError
+from history.facts import FactsChanged
 from organization import rules
+from organization.paper_approvals import works_alone
+from records.interview.answers import answers_of
+from records.interview.steps import steps_of
 from records.models import CommentState, RecordVersion, ReviewComment
+from records.planning.deadlines import submission_deadline
 from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
 from records.proposals.late_filings import LateFiling, late_filing
 from records.proposals.progress import editor_url
@@ -18,6 +23,7 @@ from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import WrittenByAnother
 from records.proposals.views.step_base import StepView
 from records.register.facts import require_current
+from records.review.checks.fields import start_field
 from records.review.checks.places import by_place
 from records.review.checks.running import Checks, check_file
 from records.review.commenting import as_reason, take_typed_reason
@@ -25,6 +31,7 @@ from records.review.comparing import Compared, mended
 from records.review.services.completeness import missing_fields, require_complete
 from records.review.services.contradictions import contradictions
 from records.sheets import buffering
+from records.sheets.kinds import kind_of
 from web.obstacles import Obstacle
 from web.steps import Link
 
@@ -65,6 +72,8 @@ class CheckedStepView(CommentedStepView):
         """What the service would refuse, shown in place of its button."""
         try:
             self.require_ready()
+        except FactsChanged as refusal:
+            return Obstacle(str(refusal), f"{refusal.refresh_url}?then=proposal", changes=tuple(refusal.found))
         except DomainError as refusal:
             return Obstacle(str(refusal), remedy=self.get_remedy())
         return None
@@ -80,7 +89,10 @@ class CheckedStepView(CommentedStepView):
         return None
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        may_edit = isinstance(self, HandOnView)
         return super().page_context(form) | {
+            "answers": [(one, kind_of(one), answers_of(one, may_edit=may_edit)) for one in self.records],
+            "may_edit": may_edit,
             "checks": self.checks,
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),
@@ -91,18 +103,29 @@ class CheckedStepView(CommentedStepView):
 class HandOnView(CheckedStepView):
     """The department hands its draft on. It is told of unsaved input, which would stay behind."""
 
+    template_name = "records/check_answers.html"
     form_class = HandOnForm
     form_takes = {"late": "late"}
 
     def get_remedy(self) -> Link:
         if not self.records:
             return Link("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
+        if step := next((one for one in steps_of(self.records) if one.lacks_fields), None):
+            return Link("記録票を修正", step.url)
         faulty = (one for one in self.records if missing_fields(one) or contradictions(one))
         return Link("記録票を修正", editor_url(next(faulty, self.records[0])))
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
         unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
-        return super().page_context(form) | {"unsaved": unsaved, "places": by_place(self.checks)}
+        pages = steps_of(self.records)
+        starts = [getattr(one, start_field(one)) for one in self.records if not one.is_end]
+        first = min((one for one in starts if one.start), key=lambda one: one.start, default=None)
+        return super().page_context(form) | {
+            "unsaved": unsaved,
+            "places": by_place(self.checks),
+            "deadline": first and submission_deadline([*map(kind_of, self.records)], first, self.today),
+            "last_step": pages[-1] if pages else None,
+        }
 
 
 class RequestApprovalView(HandOnView):
@@ -115,23 +138,26 @@ class RequestApprovalView(HandOnView):
 class SubmitProposalView(HandOnView):
     service = steps.submit_proposal
     submit_label = "提出"
-    explanation = "自ら起案した案件を、課長として直接提出します。その旨が変更履歴に残ります。"
+    explanation = "自ら起案した案件を、承認依頼をせずに提出します。その旨が変更履歴に残ります。"
     success_message = "情報公開課へ提出しました。"
 
     def get_obstacle(self) -> Obstacle | None:
         return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(str(WrittenByAnother()))
 
+    def get_next_url(self, result: object) -> str:
+        """The only officer would wait for their own acceptance."""
+        is_next = works_alone(self.user) and not settling.awaiting_provider(self.records)
+        return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)
+
 
 class ApproveProposalView(CheckedStepView):
     service = steps.approve_proposal
-    template_name = "records/review.html"
+    template_name = "records/check_answers.html"
     form_class = HandOnForm
     form_takes = {"late": "late"}
     extra_context = {"return_route": "send_back_proposal"}
     submit_label = "承認"
-    explanation = (
-        "個人情報保護管理責任者として承認し、情報公開課へ提出します。目的外利用は、提供する課にも表示されます。"
-    )
+    explanation = "個人情報保護管理責任者として承認し、情報公開課へ提出します。"
     success_message = "承認し、情報公開課へ提出しました。"
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:

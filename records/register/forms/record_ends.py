@@ -11,13 +11,11 @@ from common.validators import reason_text
 from records.models import RecordVersion
 from records.proposals.forms.proposals import TokenForm
 from records.sheets.kinds import kind_of
-from web.forms import ECHO, area
+from web.forms import area, day_box
 
 
 def _last_day() -> WholeDateField:
-    return WholeDateField(
-        label="終了する日", widget=forms.TextInput(attrs=ECHO), help_text="利用・提供・委託・結合を行う最終日"
-    )
+    return day_box("終了する日", help_text="利用・提供・委託・結合を行う最終日")
 
 
 def _reason() -> forms.CharField:

@@ -8,7 +8,7 @@ from django import forms
 from common.formfields import WholeDateField
 from common.validators import reason_text
 from records.models import Partner
-from web.forms import ECHO, StepForm, area
+from web.forms import ECHO, RowForm, StepForm, area, day_box
 
 
 class UndoForm(StepForm):
@@ -20,9 +20,7 @@ class UndoForm(StepForm):
 class WithdrawConsentForm(UndoForm):
     """同意の撤回."""
 
-    ends_on = WholeDateField(
-        label="利用できる最終日", widget=forms.TextInput(attrs=ECHO), help_text="翌日から、効力がなくなります。"
-    )
+    ends_on = day_box("利用できる最終日", help_text="翌日から、効力がなくなります。")
 
     field_order = ["ends_on", "reason"]
 
@@ -58,12 +56,7 @@ class SuccessionForm(UndoForm):
         self.fields["reason"].help_text = "例：吸収合併、事業譲渡、重複して登録した相手方の統合"
 
 
-class UndoRenameForm(UndoForm):
+class UndoRenameForm(UndoForm, RowForm):
     """With the lock, so that a second click does not undo the renaming before."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
-
-    @staticmethod
-    def of(partner: Partner) -> dict[str, Any]:
-        """The values that it opens with."""
-        return {"lock": partner.lock}

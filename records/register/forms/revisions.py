@@ -6,12 +6,11 @@ from typing import Any
 from django import forms
 from django.utils.html import format_html
 
-from common.formfields import WholeDateField
 from records.proposals.forms.steps import ReviseForm
 from records.register.services.revisions import START_FIELDS
 from records.sheets.forms.folding import POINTED
 from records.sheets.forms.records import RecordForm
-from web.forms import ECHO
+from web.forms import day_box
 
 
 class BeginChangeForm(ReviseForm):
@@ -23,12 +22,7 @@ class BeginChangeForm(ReviseForm):
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes"}),
         help_text="作成後に、選択した項目の入力欄が開きます。",
     )
-    starts_on = WholeDateField(
-        label="変更する日",
-        required=False,
-        widget=forms.TextInput(attrs=ECHO),
-        help_text="この日から、変更後の内容になります。",
-    )
+    starts_on = day_box("変更する日", required=False, help_text="この日から、変更後の内容になります。")
 
     field_order = ["changes", "starts_on", "title", "reason"]
     optional_notes = dict.fromkeys(("changes", "starts_on"), "未定の場合は空欄")

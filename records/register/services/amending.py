@@ -10,14 +10,13 @@ from django.utils import timezone
 from common.wareki import BLANK, PartialDate
 from history.once import sent_before
 from history.writing import Actor
-from organization import rules
 from organization.models.departments import heir_for
 from records.importing.services.migrating import require_essentials
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect
 from records.proposals.services.drafting import create_proposal
 from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.proposals.services.routes import offered_routes
 from records.register import facts
 from records.register.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
@@ -44,8 +43,7 @@ def revise_record(
     The same `token` again gives the first file back. `starts_on`: the day from which the change holds.
     Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
     """
-    record = lock_record(record)
-    rules.require(actor, "revise_record", record)
+    record = locked_record(record, actor, "revise_record")
     existing: Proposal | None = sent_before(Proposal, token, {"title": title})
     if existing is not None:
         return existing
@@ -74,8 +72,7 @@ def add_change(
         set_start(draft, starts_on)
         facts.take(draft, facts.outdated([draft], timezone.localdate())[0])
     kind_of(record).derive(draft)
-    draft.full_clean()
-    return draft.save_as(actor, action=action, reason=reason)
+    return draft.store_as(actor, action=action, reason=reason)
 
 
 def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int) -> RecordVersion:
@@ -139,8 +136,7 @@ def correct_record(
     Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
     Raises StaleEdit, NotInForceYet, NothingToCorrect, NotASlip, RecordIncomplete, RouteDoesNotFit, ChangeTooEarly.
     """
-    record = lock_record(record)
-    rules.require(actor, "correct_record", record)
+    record = locked_record(record, actor, "correct_record")
     record.check_lock(lock)
     if record.valid_from is None:
         raise NotInForceYet

@@ -13,11 +13,10 @@ from django.utils import timezone
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 from organization.models.departments import successors_on
 from records.models import Confirmation, OutOfPurposeUseVersion
 from records.proposals.services.errors import SamePairInForce
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import lock_record, locked_record
 from records.proposals.services.notifications import notify
 from records.register.services.validity import end_with_consent, period_on_paper, put_into_force
 from records.states import FINAL, SETTLED, WAITING, Route, Status
@@ -39,8 +38,7 @@ class AlreadyWithdrawn(DomainError):
 class NotWithdrawn(DomainError):
     """There is no withdrawal to undo."""
 
-    def __init__(self) -> None:
-        super().__init__("この目的外利用には、同意の撤回が登録されていません。")
+    default_message = "この目的外利用には、同意の撤回が登録されていません。"
 
 
 class WrongLastDay(DomainError):
@@ -50,11 +48,10 @@ class WrongLastDay(DomainError):
 class FiledAgain(DomainError):
     """Another record has taken the place of the use."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "同じ業務の間の目的外利用が別の記録票で有効になっており、期間が重なるため取り消せません。"
-            "先に、その記録票の受理または結果を取り消してください。"
-        )
+    default_message = (
+        "同じ業務の間の目的外利用が別の記録票で有効になっており、期間が重なるため取り消せません。"
+        "先に、その記録票の受理または結果を取り消してください。"
+    )
 
 
 def may_be_withdrawn(use: Use, today: date) -> bool:
@@ -115,8 +112,7 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
 
 def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
     """`use`, and all its versions with the oldest first."""
-    use = lock_record(use)
-    rules.require(actor, action, use)
+    use = locked_record(use, actor, action)
     return use, [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
 
 

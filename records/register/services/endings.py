@@ -22,7 +22,7 @@ from organization.charge_holders import holders
 from organization.models import Role
 from records.models import EndingAnswer, PeriodEnd, RecordVersion, ReminderDay
 from records.models.about import column_of
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import lock_record, locked_record
 from records.sheets.kinds import OUT_OF_PURPOSE, RecordKind, kind_of
 from records.states import UNDECIDED, Status
 from web.tasks import open_rows
@@ -34,8 +34,7 @@ USUAL_DAYS = (90, 30)
 class NothingEnds(DomainError):
     """終わりのない記録: without a last day to come, nothing is asked."""
 
-    def __init__(self) -> None:
-        super().__init__("この記録票には、今後満了する期間がありません。")
+    default_message = "この記録票には、今後満了する期間がありません。"
 
 
 def reminder_days(day: date) -> list[int]:
@@ -99,9 +98,7 @@ def _remind(record: RecordVersion, times: Iterable[int], day: date, actor: Actor
     people = holders((Role.CLERK, Role.HEAD), day, record.owner) if due else []
     if not people:
         return False
-    end.told = [*end.told, *due]
-    end.full_clean()
-    end.save_as(actor, action="send_reminders")
+    end.store_as(actor, action="send_reminders", told=[*end.told, *due])
     kind = kind_of(record)
     text = f"事業は継続しますか：{kind.short}「{record}」の期間が、{format_date(record.last_day)}に満了します。"
     for user in people:
@@ -115,14 +112,11 @@ def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor) 
 
     A second answer changes its words alone.
     """
-    record = lock_record(record)
-    rules.require(actor, "answer_ending", record)
+    record = locked_record(record, actor, "answer_ending")
     if not record.in_force(day) or record.last_day is None:
         raise NothingEnds
     end = _end_of(record)
-    end.answer, end.note = EndingAnswer.ENDS, note
-    end.full_clean()
-    return end.save_as(actor, action="answer_ending")
+    return end.store_as(actor, action="answer_ending", answer=EndingAnswer.ENDS, note=note)
 
 
 def answer_of(record: RecordVersion) -> PeriodEnd | None:

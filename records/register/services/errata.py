@@ -24,8 +24,7 @@ CARRY = "carry_correction"
 class NothingToCorrect(DomainError):
     """直したところのない正誤."""
 
-    def __init__(self) -> None:
-        super().__init__("訂正した箇所がありません。")
+    default_message = "訂正した箇所がありません。"
 
 
 class NotASlip(DomainError):
@@ -107,8 +106,7 @@ def carry_into_change(
     if draft.status in FINAL:  # the route of its submission, or the one that the office chose
         draft.route = route
     draft.lock += 1
-    draft.full_clean()
-    draft.save_as(actor, action=CARRY, reason=reason)
+    draft.store_as(actor, action=CARRY, reason=reason)
 
 
 def carry_into_copies(
@@ -127,8 +125,7 @@ def carry_into_copies(
         if any(carried):
             keep_rows(copy, write=Write(actor, CARRY, reason))
             copy.lock += 1
-            copy.full_clean()
-            copy.save_as(actor, action=CARRY, reason=reason)
+            copy.store_as(actor, action=CARRY, reason=reason)
         if not all(carried):
             left.append(copy)
     return left
@@ -138,9 +135,7 @@ def _carry(section: PaperSection, wrong: str, right: str, actor: Actor, reason: 
     text = merged(section.text, wrong, right)
     if text is None or section.baseline_text != wrong:
         return False
-    section.text, section.baseline_text = text, right
-    section.full_clean()
-    section.save_as(actor, action=CARRY, reason=reason)
+    section.store_as(actor, action=CARRY, reason=reason, text=text, baseline_text=right)
     return True
 
 

@@ -24,7 +24,7 @@ from organization.models.departments import heir_for
 from records.models import Proposal, RecordVersion
 from records.proposals.services.drafting import begin_file, create_proposal
 from records.proposals.services.errors import NotInForce, RecordContradictory
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import lock_record, locked_record
 from records.register.services.amending import require_latest
 from records.register.services.validity import end_problems
 from records.sheets.kinds import KINDS, kind_of
@@ -65,8 +65,7 @@ def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str,
     The same `token` again gives the first file back. Raises AlreadyChanged, Ended, ChangeUnderWay, NotInForce,
     RecordContradictory (a day on which the record is not in force).
     """
-    record = lock_record(record)
-    rules.require(actor, "end_record", record)
+    record = locked_record(record, actor, "end_record")
     existing: Proposal | None = sent_before(Proposal, token, {"title": title})
     if existing is not None:
         return existing
@@ -117,14 +116,12 @@ def end_activity_records(
 @transaction.atomic
 def edit_end(record: RecordVersion, *, ends_on: date, reason: str, lock: int, actor: Actor) -> RecordVersion:
     """終了の編集: its day and its reason. Raises StaleEdit, RecordContradictory."""
-    record = lock_record(record)
-    rules.require(actor, "edit_end", record)
+    record = locked_record(record, actor, "edit_end")
     if lock != record.lock:
         raise StaleEdit(record)
     record.ends_on, record.end_reason, record.lock = ends_on, reason, record.lock + 1
     _require_fitting(record)
-    record.full_clean()
-    return record.save_as(actor, action="edit_end")
+    return record.store_as(actor, action="edit_end")
 
 
 def _add_ends(
@@ -146,8 +143,7 @@ def add_end(
     end.proposal, end.position, end.replaces = proposal, position, record
     end.ends_on, end.end_reason = ends_on, words
     _require_fitting(end)
-    end.full_clean()
-    return end.save_as(actor, action=action, reason=reason)
+    return end.store_as(actor, action=action, reason=reason)
 
 
 def _copy(record: RecordVersion) -> RecordVersion:

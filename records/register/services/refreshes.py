@@ -31,11 +31,13 @@ def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
     if not values:
         raise NotRefreshable("反映する内容はありません。記録票は、最新の内容です。")
     labels = "、".join(one.label for one in facts.changes(record, values))
+    proposal, name = record.proposal, record.activity_name
     facts.take(record, values)
+    if (title := facts.retitled(proposal.title, name, record.activity_name)) != proposal.title:
+        proposal.store_as(actor, action=ACTION, title=title, lock=proposal.lock + 1)
     record.lock += 1
     if record.valid_from is None:
-        record.full_clean()
-        record.save_as(actor, action=ACTION)
+        record.store_as(actor, action=ACTION)
     else:
         put_into_force(record, actor=actor, action=ACTION)
     if record.status != Status.DRAFT:

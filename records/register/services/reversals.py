@@ -10,12 +10,11 @@ from django.db import transaction
 from common.municipality import localize
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 from records.contracts.services.supervision import entries_of
 from records.importing.services.completing import COUNCIL_FIELDS
 from records.importing.services.migrating import require_essentials
 from records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.register.services.amending import require_latest
 from records.register.services.endings import answer_of
 from records.register.services.errata import carry_into_change, columns_of
@@ -42,7 +41,7 @@ class NotReversible(DomainError):
 @transaction.atomic
 def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
     """記録票の削除の取消し: the sheet returns to its draft. Raises NotReversible, and what `require_latest` raises."""
-    record = _lock(record, "undo_record_removal", actor)
+    record = locked_record(record, actor, "undo_record_removal")
     if record.proposal.status != Status.DRAFT:
         raise NotReversible("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
     if record.replaces is not None:
@@ -56,7 +55,7 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
 @transaction.atomic
 def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Actor) -> Any:
     """提供課の回答の取消し: a confirmation or an objection is unanswered again. Raises NothingToReverse."""
-    use = _lock(use, "undo_provider_answer", actor)
+    use = locked_record(use, actor, "undo_provider_answer")
     if use.confirmation == Confirmation.PENDING:
         raise NothingToReverse("回答")
     use.confirmation, use.confirmation_note = Confirmation.PENDING, ""
@@ -66,12 +65,10 @@ def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Act
 @transaction.atomic
 def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
     """「終了する」の回答の取消し: the question is the department's task again. Raises NothingToReverse."""
-    end = answer_of(_lock(record, "undo_ending_answer", actor))
+    end = answer_of(locked_record(record, actor, "undo_ending_answer"))
     if end is None:
         raise NothingToReverse("回答")
-    end.answer, end.note = EndingAnswer.NONE, ""
-    end.full_clean()
-    return end.save_as(actor, action="undo_ending_answer", reason=reason)
+    return end.store_as(actor, action="undo_ending_answer", reason=reason, answer=EndingAnswer.NONE, note="")
 
 
 def filled_in(record: Any, undo: str) -> dict[str, Any]:
@@ -101,7 +98,7 @@ def undo_completion(record: Any, *, reason: str, actor: Actor, names: Collection
 
 
 def _empty(record: Any, undo: str, names: Collection[str] | None, reason: str, actor: Actor) -> Any:
-    record = _lock(record, undo, actor)
+    record = locked_record(record, actor, undo)
     kind, before, blanks = kind_of(record), columns_of(record), filled_in(record, undo)
     chosen, period = list(blanks if names is None else names), kind.period(record)
     if not chosen or not set(chosen) <= set(blanks):
@@ -125,15 +122,14 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
 
     It may be typed in or imported again. Raises NotReversible.
     """
-    record = _lock(record, "undo_migration", actor)
+    record = locked_record(record, actor, "undo_migration")
     _require_unused(record)
     record.status, record.valid_from, record.valid_to = Status.WITHDRAWN, None, None
     _save(record, "undo_migration", reason, actor)
     record.proposal.status = Status.WITHDRAWN
     for row in (record.proposal, getattr(record, kind_of(record).identity)):
         row.token = uuid.uuid4()  # an import derives the token from the row, and would meet it again
-        row.full_clean()
-        row.save_as(actor, action="undo_migration", reason=reason)
+        row.store_as(actor, action="undo_migration", reason=reason)
     return record
 
 
@@ -148,13 +144,6 @@ def _require_unused(record: Any) -> None:
         )
 
 
-def _lock(record: Any, action: str, actor: Actor) -> Any:
-    record = lock_record(record)
-    rules.require(actor, action, record)
-    return record
-
-
 def _save(record: Any, action: str, reason: str, actor: Actor) -> Any:
     record.lock += 1
-    record.full_clean()
-    return record.save_as(actor, action=action, reason=reason)
+    return record.store_as(actor, action=action, reason=reason)

@@ -63,8 +63,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     cut_short = following.valid_from if following else ended_on(record)
     record.valid_from, record.valid_to = start, earlier(own_end, cut_short)
     record.is_superseded = following is not None and cut_short == start
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason)
     if replaced is not None and replaced.is_superseded:  # a corrected start gives the first day back, once it is free
         _end_on(replaced, end, actor=actor, action=action, reason=reason)
 
@@ -88,8 +87,7 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
             )
     was_in_force, replaced = record.valid_from is not None, record.replaces
     record.valid_from = record.valid_to = None
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason)
     if was_in_force and replaced is not None:
         _resume(replaced, actor=actor, action=action, reason=reason)
 
@@ -101,9 +99,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     """
     was_in_force, replaced = record.valid_from is not None, record.replaces
     until = replaced.valid_to if replaced is not None else None
-    record.valid_from, record.valid_to, record.is_superseded = None, None, False
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason, valid_from=None, valid_to=None, is_superseded=False)
     if replaced is not None and (was_in_force or record.is_end):
         _end_on(replaced, period_on_paper(replaced)[1], actor=actor, action=action, reason=reason)
     # The step itself notifies the department of its proposal or batch, which may be another.
@@ -125,8 +121,7 @@ def end_with_consent(record: RecordVersion, *, actor: Actor, action: str, reason
         return
     if record.valid_from is not None:
         record.valid_to = earlier(record.valid_to, record.consent_until)
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason)
 
 
 def ended_on(record: RecordVersion) -> date | None:
@@ -140,8 +135,7 @@ def _end_what_it_replaces(record: RecordVersion, *, actor: Actor, action: str, r
     if problems := end_problems(record):
         raise RecordContradictory([f"{record}：{problem}" for problem in problems])
     _end_on(record.replaces, record.ends_on + timedelta(days=1), actor=actor, action=action, reason=reason)
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason)
 
 
 def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -150,8 +144,7 @@ def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) 
     took_effect = record.replaces.valid_to == after and record.replaces.valid_to != period_on_paper(record.replaces)[1]
     if took_effect and after <= timezone.localdate():
         raise Ended(record.ends_on)
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason)
     if took_effect:
         _resume(record.replaces, actor=actor, action=action, reason=reason)
 
@@ -234,6 +227,4 @@ def _end_on(record: RecordVersion, day: date | None, *, actor: Actor, action: st
     day = earlier(day, record.consent_until)
     if record.valid_from is None or record.valid_to == day:
         return
-    record.valid_to, record.is_superseded = day, day == record.valid_from
-    record.full_clean()
-    record.save_as(actor, action=action, reason=reason)
+    record.store_as(actor, action=action, reason=reason, valid_to=day, is_superseded=day == record.valid_from)

@@ -68,7 +68,6 @@ class EditEndView(CommentedFormView, RecordFormView):
     form_class = EditEndForm
     service = record_ends.edit_end
     template_name = "records/edit_end.html"
-    submit_label = "保存"
     success_message = "終了の内容を保存しました。"
 
     def get_object(self) -> Any:

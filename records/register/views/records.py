@@ -157,6 +157,9 @@ class RefreshRecordView(ActionView):
         record: RecordVersion = self.find(records_of(self.kwargs["kind"]))
         return record
 
+    def get_next_url(self, result: RecordVersion) -> str | RecordVersion:
+        return reverse("resume_proposal", args=[result.proposal_id]) if "then" in self.request.GET else result
+
 
 class CorrectRecordView(RecordFormView):
     service = amending.correct_record

@@ -11,6 +11,7 @@ from functools import cached_property
 from django.db.models import Model
 
 from common.rows import RowsField
+from records.interview import script
 from records.models import Paper, Proposal, RecordVersion
 from records.review.checks.items import ItemLists, read_items
 from records.sheets.kinds import OUT_OF_PURPOSE, kind_of
@@ -128,6 +129,11 @@ class Reading:
     def only_ends(self) -> bool:
         """Whether it does nothing but end records."""
         return bool(self.records) and not self.papers and all(record.is_end for record in self.records)
+
+    @cached_property
+    def settled(self) -> set[str]:
+        """The codes of rules, and the parts, that choices have answered."""
+        return script.settled(self.records)
 
     @cached_property
     def kinds(self) -> frozenset[str]:

@@ -1,6 +1,6 @@
 """点検の実施: every rule asked of a file, with the answers that the department gave."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from records.models import CheckAnswer, Proposal
@@ -102,10 +102,19 @@ def check_texts(reading: Reading) -> Checks:
 
 
 def _checked(rule: Rule, reading: Reading, row: CheckAnswer | None) -> Checked:
-    finding = rule.find(reading) if rule.asks(reading) else None
+    finding = finding_of(rule, reading) if rule.asks(reading) else None
     answer = None if row is None or row.is_taken_back else row
     changed = answer is not None and answer.text_digest != digest_of(rule, reading, finding)
     return Checked(rule, finding, answer, changed, lock=row.lock if row else 0)
+
+
+def finding_of(rule: Rule, reading: Reading) -> Finding | None:
+    """What the rule finds, without what a choice of the interview has answered."""
+    finding = None if rule.code in reading.settled else rule.find(reading)
+    if finding is None or not reading.settled.intersection(finding.parts):
+        return finding
+    parts = tuple(part for part in finding.parts if part not in reading.settled)
+    return replace(finding, parts=parts) if parts else None
 
 
 def digest_of(rule: Rule, reading: Reading, finding: Finding | None) -> str:

@@ -3,13 +3,11 @@
 from django import forms
 
 from common.forms import WardForm
-from common.validators import reason_text
+from web.forms import text_box
 
 
 class AnswerCheckForm(WardForm):
     """該当なしの答え: the reason is required; there is one form for each warning, with ids of its own."""
 
-    reason = forms.CharField(
-        label="該当しない理由", widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}), validators=[reason_text]
-    )
+    reason = text_box("該当しない理由")
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput, initial=0)

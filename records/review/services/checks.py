@@ -6,13 +6,12 @@ from django.utils import timezone
 
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from organization.models import User
 from records.models import CheckAnswer, Proposal
-from records.proposals.services.locks import lock_proposal
 from records.review.checks import RULES, Level
 from records.review.checks.loading import read_file
-from records.review.checks.running import digest_of
+from records.review.checks.running import digest_of, finding_of
 
 
 class NotAnswerable(DomainError):
@@ -29,8 +28,7 @@ def answer_check(proposal: Proposal, *, rule: str, reason: str, lock: int, actor
     `lock`: that of the answer which stood when the form was opened, 0 for none. Raises NotAnswerable, StaleEdit,
     ValidationError for an empty reason.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "answer_check", proposal)
+    proposal = locked(proposal, actor, "answer_check")
     asked = RULES[rule]
     if asked.level is Level.STOP:
         raise NotAnswerable(asked.name)
@@ -42,23 +40,19 @@ def answer_check(proposal: Proposal, *, rule: str, reason: str, lock: int, actor
     answer.reason, answer.is_taken_back = reason.strip(), False
     answer.answered_by = actor if isinstance(actor, User) else None
     answer.answered_at = timezone.now()
-    answer.text_digest = digest_of(asked, reading, asked.find(reading))
-    answer.full_clean()
-    return answer.save_as(actor, action="answer_check")
+    answer.text_digest = digest_of(asked, reading, finding_of(asked, reading))
+    return answer.store_as(actor, action="answer_check")
 
 
 @transaction.atomic
 def take_back_answer(proposal: Proposal, *, rule: str, lock: int, actor: Actor) -> CheckAnswer:
     """答えの取消し: the warning stands again; the answer stays in the trail. Raises StaleEdit."""
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "take_back_answer", proposal)
+    proposal = locked(proposal, actor, "take_back_answer")
     answer = _standing(proposal, rule)
     if answer is None or answer.is_taken_back:
         raise StaleEdit(answer)
     answer.check_lock(lock)
-    answer.is_taken_back = True
-    answer.full_clean()
-    return answer.save_as(actor, action="take_back_answer")
+    return answer.store_as(actor, action="take_back_answer", is_taken_back=True)
 
 
 def _standing(proposal: Proposal, rule: str) -> CheckAnswer | None:

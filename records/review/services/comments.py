@@ -7,11 +7,10 @@ from typing import NamedTuple
 from django.db import transaction
 
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 from organization.models import User
 from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
 from records.models.about import column_of
-from records.proposals.services.locks import lock_proposal
 from records.states import UNDER_REVIEW, Status
 
 Part = RecordVersion | Paper | Proposal
@@ -34,8 +33,7 @@ def comment_on_proposal(
 
     They take the place of what the same person said there in this review.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "comment_on_proposal", proposal)
+    proposal = locked(proposal, actor, "comment_on_proposal")
     own = proposal.comments.filter(written_by=actor, state=CommentState.UNDER_REVIEW)
     standing = {comment.field: comment for comment in own if comment.is_about(part)}
     about = {} if isinstance(part, Proposal) else column_of(part)
@@ -45,8 +43,7 @@ def comment_on_proposal(
         )
         if comment.text != texts[place.name]:
             comment.place, comment.wording, comment.text = place.label, place.text, texts[place.name]
-            comment.full_clean()
-            comment.save_as(actor, action="comment_on_proposal")
+            comment.store_as(actor, action="comment_on_proposal")
 
 
 def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:
@@ -69,8 +66,7 @@ def answering_comments(proposal: Proposal, *, answers: Mapping[int, bool], actor
         return
     with transaction.atomic():
         yield
-        proposal = lock_proposal(proposal)
-        rules.require(actor, "answer_comments", proposal)
+        proposal = locked(proposal, actor, "answer_comments")
         for comment in proposal.comments.filter(pk__in=answers, state__in=[CommentState.OPEN, CommentState.DONE]):
             state = CommentState.DONE if answers[comment.pk] else CommentState.OPEN
             if comment.state != state:

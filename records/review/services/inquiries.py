@@ -16,6 +16,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
+from organization.locks import locked
 from organization.models import Department, Role, User
 from records.models import EntryKind, Inquiry, InquiryEntry, InquiryState, Paper, Party, Proposal, RecordVersion
 from records.models.about import column_of
@@ -30,29 +31,25 @@ _ROLES = {Party.OFFICE: [Role.OFFICE], Party.IT: [Role.IT]}
 class NotAParty(DomainError):
     """照会の当事者でない側: this side has no hand in the file, or cannot see it yet."""
 
-    def __init__(self) -> None:
-        super().__init__("この案件では、その照会先には照会できません。照会先を選択し直してください。")
+    default_message = "この案件では、その照会先には照会できません。照会先を選択し直してください。"
 
 
 class NotTheAsker(DomainError):
     """照会した側でない人: only the side that asked ends the question or asks again."""
 
-    def __init__(self) -> None:
-        super().__init__("照会の終了と再照会は、照会元のみ行えます。")
+    default_message = "照会の終了と再照会は、照会元のみ行えます。"
 
 
 class NotOfThisFile(DomainError):
     """ほかの案件の記録票・資料: a question speaks of what is in its own file."""
 
-    def __init__(self) -> None:
-        super().__init__("照会の対象は、この案件の記録票または資料の中から選択してください。")
+    default_message = "照会の対象は、この案件の記録票または資料の中から選択してください。"
 
 
 class InquiryClosed(DomainError):
     """終わった照会: what was ended is not taken up again; a new question is a new 照会."""
 
-    def __init__(self) -> None:
-        super().__init__("この照会は終了しています。新たに照会してください。")
+    default_message = "この照会は終了しています。新たに照会してください。"
 
 
 @dataclass(frozen=True)
@@ -115,8 +112,7 @@ def ask_inquiry(
 
     The same `token` again gives the first one back. Raises NotAParty, NotOfThisFile.
     """
-    proposal = lock_proposal(proposal)
-    rules.require(actor, "ask_inquiry", proposal)
+    proposal = locked(proposal, actor, "ask_inquiry")
     existing = Inquiry.objects.filter(token=token).first()
     if existing is not None:
         return existing
@@ -138,8 +134,7 @@ def ask_inquiry(
         token=token,
         **(column_of(record) if record else {}),
     )
-    inquiry.full_clean()
-    inquiry.save_as(actor, action="ask_inquiry")
+    inquiry.store_as(actor, action="ask_inquiry")
     _write(inquiry, EntryKind.QUESTION, text, token, actor, "ask_inquiry")
     _tell(inquiry, inquiry.asked, "照会があります", actor)
     return inquiry
@@ -152,9 +147,7 @@ def answer_inquiry(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> 
     if inquiry.entries.filter(token=token).exists():
         return inquiry
     rules.require(actor, "answer_inquiry", inquiry)
-    inquiry.state, inquiry.waits_for = InquiryState.ANSWERED, ""
-    inquiry.full_clean()
-    inquiry.save_as(actor, action="answer_inquiry")
+    inquiry.store_as(actor, action="answer_inquiry", state=InquiryState.ANSWERED, waits_for="")
     _write(inquiry, EntryKind.ANSWER, text, token, actor, "answer_inquiry")
     _tell(inquiry, inquiry.asking, "照会に回答がありました", actor)
     return inquiry
@@ -170,9 +163,7 @@ def ask_again(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inqui
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
         raise InquiryClosed
-    inquiry.state, inquiry.waits_for = InquiryState.OPEN, inquiry.asked
-    inquiry.full_clean()
-    inquiry.save_as(actor, action="ask_again")
+    inquiry.store_as(actor, action="ask_again", state=InquiryState.OPEN, waits_for=inquiry.asked)
     _write(inquiry, EntryKind.QUESTION, text, token, actor, "ask_again")
     _tell(inquiry, inquiry.asked, "再照会があります", actor)
     return inquiry
@@ -186,9 +177,7 @@ def close_inquiry(inquiry: Inquiry, *, actor: User) -> Inquiry:
     _require_asker(inquiry, actor)
     if inquiry.state == InquiryState.CLOSED:
         return inquiry
-    inquiry.state, inquiry.waits_for = InquiryState.CLOSED, ""
-    inquiry.full_clean()
-    return inquiry.save_as(actor, action="close_inquiry")
+    return inquiry.store_as(actor, action="close_inquiry", state=InquiryState.CLOSED, waits_for="")
 
 
 @transaction.atomic
@@ -201,8 +190,7 @@ def reopen_inquiry(inquiry: Inquiry, *, reason: str, actor: User) -> Inquiry:
         return inquiry
     before = inquiry.history.exclude(state=InquiryState.CLOSED).latest("history_id")
     inquiry.state, inquiry.waits_for = before.state, before.waits_for
-    inquiry.full_clean()
-    return inquiry.save_as(actor, action="reopen_inquiry", reason=reason)
+    return inquiry.store_as(actor, action="reopen_inquiry", reason=reason)
 
 
 def is_asker(inquiry: Inquiry, actor: User) -> bool:
@@ -239,8 +227,7 @@ def _write(inquiry: Inquiry, kind: EntryKind, text: str, token: UUID, actor: Use
         written_at=timezone.now(),
         token=token,
     )
-    entry.full_clean()
-    return entry.save_as(actor, action=action)
+    return entry.store_as(actor, action=action)
 
 
 def _tell(inquiry: Inquiry, party: str, words: str, actor: Actor) -> None:

@@ -1,6 +1,6 @@
 """コメントのページ: a part of a file beside its paper, with a box for a comment at each field."""
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.contrib import messages
 from django.forms.boundfield import BoundField
@@ -12,6 +12,7 @@ from common.text import row_number
 from common.views import answer_form, go_to
 from organization import rules
 from records.models import CommentState, Proposal
+from records.proposals.views.base import PROPOSALS
 from records.review.commenting import Remark, fragment_of, keep_typed_reason, parts_of, places_of, remarks_on, words_of
 from records.review.forms.comments import CommentsForm
 from records.review.services import comments as services
@@ -41,11 +42,11 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     `&box=` keeps to the fields that one box of the sheet prints; comments.js asks for that form alone.
     """
     try:
-        proposal = rules.find(_proposals(), request.user, "comment_on_proposal", pk=pk)
+        proposal = rules.find(PROPOSALS, request.user, "comment_on_proposal", pk=pk)
     except rules.NotPermitted as refusal:
         if request.method != "POST":
             raise
-        return _closed(request, _proposals().get(pk=pk), refusal)
+        return _closed(request, PROPOSALS.get(pk=pk), refusal)
     parts = parts_of(proposal)
     part = _chosen(request, parts)
     places = places_of(part)
@@ -94,7 +95,3 @@ def _closed(request: HttpRequest, proposal: Proposal, refusal: rules.NotPermitte
     places = places_of(_chosen(request, parts_of(proposal)))
     typed = typed_in(CommentsForm(request.POST, places=places))
     return answer_closed(request, proposal, "コメント", proposal, refusal, typed)
-
-
-def _proposals() -> Any:
-    return Proposal.objects.select_related("department__parent", "written_by", "retention")

@@ -6,7 +6,7 @@ from django import forms
 
 from records.models.grounds import NumberData, SensitiveData
 from records.sheets.data_categories import FIELDS, UNCONFIRMED, suggestions
-from web.forms import StepForm
+from web.forms import RowForm
 
 _CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 _HELP = {
@@ -30,7 +30,7 @@ def show_suggestions(form: Any, record: Any) -> None:
         form[name].help_text += suggested.get(name, "")
 
 
-class DataCategoriesForm(StepForm):
+class DataCategoriesForm(RowForm):
     """要配慮個人情報・特定個人情報の確認."""
 
     sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)
@@ -41,8 +41,3 @@ class DataCategoriesForm(StepForm):
         super().__init__(*args, **kwargs)
         ask_for_categories(self)
         show_suggestions(self, record)
-
-    @staticmethod
-    def of(record: Any) -> dict[str, Any]:
-        """What it says now."""
-        return {name: getattr(record, name) for name in (*FIELDS, "lock")}

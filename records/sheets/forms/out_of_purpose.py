@@ -7,7 +7,6 @@ from django.utils import timezone
 
 from organization.models import Department
 from records.models import OutOfPurposeUseVersion
-from records.proposals.services.drafting import SHEET_SPACE
 from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import (
     CRITERIA,
@@ -25,10 +24,6 @@ from records.sheets.forms.parts import (
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, checked_number, date_boxes, typed_fields
 from records.sheets.kinds import OUT_OF_PURPOSE
 from web.forms import area
-
-
-def _printed_name(department: Department) -> str:
-    return department.full_name.replace(" ", SHEET_SPACE)
 
 
 class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
@@ -93,8 +88,8 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         if chosen is None or typed is None:
             return given
         former = self.instance.providing_department
-        if not typed or (former not in (None, chosen) and typed == _printed_name(former)):
-            given["providing_department_name"] = _printed_name(chosen)
+        if not typed or (former not in (None, chosen) and typed == former.sheet_name):
+            given["providing_department_name"] = chosen.sheet_name
         return given
 
     def clean_providing_number(self) -> str:

@@ -11,7 +11,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.models import RecordVersion
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.register.services.errata import carry_into_change, columns_of
 from records.sheets.data_categories import FIELDS
 from records.sheets.kinds import kind_of
@@ -29,8 +29,7 @@ def confirm_data_categories(
     record: RecordVersion, *, sensitive_data: str, number_data: str, lock: int, actor: Actor
 ) -> RecordVersion:
     """Set both answers, unless an approved sheet would print otherwise. Raises StaleEdit, ValidationError."""
-    record = lock_record(record)
-    rules.require(actor, ACTION, record)
+    record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
     before, printed = columns_of(record), _printed(record)
     record.sensitive_data, record.number_data = sensitive_data, number_data
@@ -38,8 +37,7 @@ def confirm_data_categories(
         raise DomainError("変更された項目がありません。「含む」または「含まない」を選択してください。")
     if _printed(record) != printed and (printed or not record.is_migrated):
         raise ValidationError({"number_data": _PRINTED})
-    record.full_clean()
-    record.save_as(actor, action=ACTION)
+    record.store_as(actor, action=ACTION)
     latest = _carry_into_coming(record, changed, before, actor)
     carry_into_change(latest, changed, before, actor=actor, reason=rules.RULES[ACTION].label)
     return record

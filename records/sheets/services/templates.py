@@ -6,10 +6,9 @@ from django.db import transaction
 
 from common import wareki
 from history.writing import Actor
-from organization import rules
 from records.models import RecordVersion
 from records.proposals.services.errors import NotATemplate
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 
 BRACKETS = ("council_date", "change_council_date")
 
@@ -21,13 +20,11 @@ def keep_templates(record: RecordVersion, *, templates: Mapping[str, str], actor
     `templates`: name of a field in BRACKETS → 「令和 年 月 日」. Raises NotATemplate for a text that is a date: only
     a decision fills a bracket.
     """
-    record = lock_record(record)
-    rules.require(actor, "keep_templates", record)
+    record = locked_record(record, actor, "keep_templates")
     for name in BRACKETS:
         if name in templates:
             template = wareki.parse(templates[name])
             if not template.is_blank:
                 raise NotATemplate(templates[name])
             setattr(record, name, template)
-    record.full_clean()
-    return record.save_as(actor, action="keep_templates")
+    return record.store_as(actor, action="keep_templates")

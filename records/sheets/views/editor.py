@@ -180,6 +180,7 @@ def _sheet_context(form: RecordForm, record: RecordVersion, sheet: Preview) -> d
         "fragment": sheet_fragment(sheet.draft, sheet.values, marks_changes=True),
         "missing_boxes": sheet.missing_boxes,
         "missing_links": [(form[name].focus_id, form[name].label) for name in map(form.field_of, sheet.missing)],
+        "is_ahead": not record.lock and not form.errors,
         "remarks": remarks(sheet.draft),
         "successors": successor_grounds(sheet.draft),
         "too_long": sheet.too_long,

@@ -38,8 +38,7 @@ class Answer:
 class RowNotHere(DomainError):
     """ほかの調査票の行: an answer to a row that is not on this sheet."""
 
-    def __init__(self) -> None:
-        super().__init__("この調査票にない行への回答です。画面を開き直して、もう一度入力してください。")
+    default_message = "この調査票にない行への回答です。画面を開き直して、もう一度入力してください。"
 
 
 class StaleAnswers(DomainError):
@@ -73,8 +72,7 @@ class AnswersMissing(DomainError):
 class SurveyIsClosed(DomainError):
     """締切済: the campaign is over; a sheet is neither returned nor answered any more."""
 
-    def __init__(self) -> None:
-        super().__init__("この状況調査は締め切られています。")
+    default_message = "この状況調査は締め切られています。"
 
 
 @dataclass(frozen=True)
@@ -144,8 +142,7 @@ def answer_survey(sheet: SurveySheet, *, answers: Mapping[int, Answer], actor: A
         for name, value in answers[row.pk].values().items():
             setattr(row, name, value)
         row.lock += 1
-        row.full_clean()
-        row.save_as(actor, action="answer_survey")
+        row.store_as(actor, action="answer_survey")
     return len(changed)
 
 
@@ -173,8 +170,7 @@ def submit_survey(sheet: SurveySheet, *, actor: Actor, on: date) -> SurveySheet:
     if missing:
         raise AnswersMissing(missing)
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.SUBMITTED, on, ""
-    sheet.full_clean()
-    return sheet.save_as(actor, action="submit_survey")
+    return sheet.store_as(actor, action="submit_survey")
 
 
 @transaction.atomic
@@ -188,8 +184,7 @@ def return_survey(sheet: SurveySheet, *, reason: str, actor: Actor, on: date) ->
     if sheet.survey.closed_on is not None:
         raise SurveyIsClosed
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, reason
-    sheet.full_clean()
-    sheet.save_as(actor, action="return_survey", reason=reason)
+    sheet.store_as(actor, action="return_survey", reason=reason)
     tell_returned(sheet, reason, on)
     return sheet
 

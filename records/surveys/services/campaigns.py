@@ -43,8 +43,7 @@ def _without(names: Sequence[str]) -> str:
 class DuePassed(DomainError):
     """過ぎた回答期限: nobody can keep a day that is over."""
 
-    def __init__(self) -> None:
-        super().__init__("回答期限は、本日以降の日にしてください。")
+    default_message = "回答期限は、本日以降の日にしてください。"
 
 
 def require_due(due_on: date, on: date) -> None:
@@ -56,9 +55,7 @@ def require_due(due_on: date, on: date) -> None:
 def move_due(campaign: Any, due_on: date, *, action: str, reason: str, actor: Actor, on: date) -> None:
     """回答期限: write `campaign` with its new day and the reason. Raises DuePassed, ReasonRequired."""
     require_due(due_on, on)
-    campaign.due_on = due_on
-    campaign.full_clean()
-    campaign.save_as(actor, action=action, reason=reason)
+    campaign.store_as(actor, action=action, reason=reason, due_on=due_on)
 
 
 def due_words(due_on: date, on: date) -> str:
@@ -78,9 +75,7 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
         if not tell_department(row, words, on):
             without.append(row.department.full_name)
             continue
-        row.reminded_on = on
-        row.full_clean()
-        row.save_as(actor, action=action)
+        row.store_as(actor, action=action, reminded_on=on)
         told += 1
     if not told:
         raise NobodyToRemind(without)

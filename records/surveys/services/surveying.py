@@ -12,6 +12,7 @@ from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
 from organization.models.departments import with_predecessors
 from records.models import SheetStatus, Survey, SurveyRow, SurveySheet, SurveyStatus
@@ -58,8 +59,7 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
         raise NothingToAsk(year)
     for department, due in surveys.by_department(found, on).items():
         sheet = SurveySheet(survey=survey, department=department)
-        sheet.full_clean()
-        sheet.save_as(actor, action="open_survey")
+        sheet.store_as(actor, action="open_survey")
         _add_rows(sheet, due, actor, "open_survey")
         tell_department(sheet, f"{survey}が始まりました。回答期限は{format_date(due_on)}です。", on)
     return survey
@@ -68,8 +68,7 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
 def _write_once(survey: Survey, actor: Actor) -> Survey | None:
     """Write the survey; None, or the one of the same token that the first of two clicks wrote meanwhile."""
     try:
-        survey.full_clean()
-        survey.save_as(actor, action="open_survey")
+        survey.store_as(actor, action="open_survey")
     except (ValidationError, IntegrityError) as refusal:
         existing = Survey.objects.filter(token=survey.token).first()
         if existing is None and isinstance(refusal, IntegrityError):
@@ -87,8 +86,7 @@ def refresh_survey(survey: Survey, *, actor: Actor, on: date) -> int:
     A submitted sheet that gets a further row goes back to its department. A record that a correction took out of the
     year keeps its row, which is no longer counted.
     """
-    survey = lock_survey(survey)
-    rules.require(actor, "refresh_survey", survey)
+    survey = locked(survey, actor, "refresh_survey")
     rows = {surveys.key_of_row(row): row for row in SurveyRow.objects.filter(survey=survey)}
     found = surveys.due_records(survey.fiscal_year)
     current = {due.key: due for due in found}
@@ -106,10 +104,7 @@ def _renew_row(row: SurveyRow, due: Due | None, actor: Actor) -> None:
         values.pop("starts_on")  # what was answered stays; the sheet's page shows it beside the record
     if all(getattr(row, name) == value for name, value in values.items()):
         return
-    for name, value in values.items():
-        setattr(row, name, value)
-    row.full_clean()
-    row.save_as(actor, action="refresh_survey")
+    row.store_as(actor, action="refresh_survey", **values)
 
 
 def _ask_further(survey: Survey, department: Department, due: list[Due], actor: Actor, on: date) -> None:
@@ -120,8 +115,7 @@ def _ask_further(survey: Survey, department: Department, due: list[Due], actor: 
         sheet = SurveySheet(survey=survey, department=department)
     elif sheet.status == SheetStatus.SUBMITTED:
         sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, COUNTED
-    sheet.full_clean()
-    sheet.save_as(actor, action="refresh_survey")
+    sheet.store_as(actor, action="refresh_survey")
     _add_rows(sheet, due, actor, "refresh_survey")
     tell_department(sheet, f"{survey}：{COUNTED}", on)
 
@@ -131,8 +125,7 @@ def _add_rows(sheet: SurveySheet, found: Iterable[Due], actor: Actor, action: st
     for position, due in enumerate(found, start=last + 1):
         name, pk = due.key
         row = SurveyRow(survey=sheet.survey, sheet=sheet, position=position, **{f"{name}_id": pk}, **due.texts())
-        row.full_clean()
-        row.save_as(actor, action=action)
+        row.store_as(actor, action=action)
 
 
 @transaction.atomic
@@ -141,8 +134,7 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
 
     Raises NobodyToRemind.
     """
-    survey = lock_survey(survey)
-    rules.require(actor, "remind_survey", survey)
+    survey = locked(survey, actor, "remind_survey")
     (waiting,) = open_rows("surveys", on)
     words = f"{survey}の調査票が未提出です。{due_words(survey.due_on, on)}"
     return remind(waiting.filter(survey=survey), words, action="remind_survey", actor=actor, on=on)
@@ -151,23 +143,17 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
 @transaction.atomic
 def close_survey(survey: Survey, *, actor: Actor, on: date) -> Survey:
     """状況調査の締切り: no further answer; sheets that were not submitted say so and are not counted."""
-    survey = lock_survey(survey)
-    rules.require(actor, "close_survey", survey)
-    survey.status, survey.closed_on = SurveyStatus.CLOSED, on
-    survey.full_clean()
-    survey.save_as(actor, action="close_survey")
+    survey = locked(survey, actor, "close_survey")
+    survey.store_as(actor, action="close_survey", status=SurveyStatus.CLOSED, closed_on=on)
     for sheet in survey.sheets.filter(status=SheetStatus.DRAFT):
-        sheet.status = SheetStatus.UNANSWERED
-        sheet.full_clean()
-        sheet.save_as(actor, action="close_survey")
+        sheet.store_as(actor, action="close_survey", status=SheetStatus.UNANSWERED)
     return survey
 
 
 @transaction.atomic
 def move_survey_due(survey: Survey, *, due_on: date, reason: str, actor: Actor, on: date) -> Survey:
     """回答期限の変更, told to the departments that have not submitted. Raises DuePassed, ReasonRequired."""
-    survey = lock_survey(survey)
-    rules.require(actor, "move_survey_due", survey)
+    survey = locked(survey, actor, "move_survey_due")
     return _set_due(survey, due_on, "move_survey_due", reason, actor, on)
 
 
@@ -177,13 +163,10 @@ def reopen_survey(survey: Survey, *, due_on: date, reason: str, actor: Actor, on
 
     Raises DuePassed, ReasonRequired.
     """
-    survey = lock_survey(survey)
-    rules.require(actor, "reopen_survey", survey)
+    survey = locked(survey, actor, "reopen_survey")
     survey.status, survey.closed_on = SurveyStatus.OPEN, None
     for sheet in survey.sheets.filter(status=SheetStatus.UNANSWERED):
-        sheet.status = SheetStatus.DRAFT
-        sheet.full_clean()
-        sheet.save_as(actor, action="reopen_survey", reason=reason)
+        sheet.store_as(actor, action="reopen_survey", reason=reason, status=SheetStatus.DRAFT)
     return _set_due(survey, due_on, "reopen_survey", reason, actor, on)
 
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.functional import cached_property
@@ -24,11 +24,13 @@ from web.lists import ListView
 from web.refusals import refusals_in
 from web.sheets import sheet_html, sheet_pdf
 
+_SHEETS = SurveySheet.objects.select_related("survey", "department__parent")
+
 
 class SurveySheetListView(ListView):
     title = "状況調査票"
     caption = "自課の状況調査票の一覧。新しい年度の順。"
-    queryset = surveys.with_counts(SurveySheet.objects.select_related("survey", "department__parent"))
+    queryset = surveys.with_counts(_SHEETS)
     ordering = ["-survey__fiscal_year", "department__parent__name", "department__name", "pk"]
     columns = [
         Column("年度", "survey.year_label", link=True, order=F("survey__fiscal_year")),
@@ -41,7 +43,7 @@ class SurveySheetListView(ListView):
 
 def view_surveysheet(request: HttpRequest, pk: int) -> HttpResponse:
     """状況調査票: as it prints, its state, and what may be done next."""
-    sheet = rules.find(_sheets(), request.user, "view_surveysheet", pk=pk)
+    sheet = rules.find(_SHEETS, request.user, "view_surveysheet", pk=pk)
     steps = ["answer_survey", "submit_survey", *([] if sheet.survey.closed_on else ["return_survey"])]
     context = {
         "sheet": sheet,
@@ -62,9 +64,7 @@ class AnswerSurveyView(ServiceFormView):
     service = answering.answer_survey
     template_name = "records/answer_survey.html"
     context_object_name = "sheet"
-
-    def get_object(self) -> Any:
-        return self.find(_sheets())
+    queryset = _SHEETS
 
     @cached_property
     def page(self) -> ListPage:
@@ -113,9 +113,7 @@ def _differences(form: AnswerSurveyForm, rows: list[SurveyRow]) -> list[Differen
 
 class SheetStepView(ServiceFormView):
     template_name = "records/survey_sheet_step.html"
-
-    def get_object(self) -> Any:
-        return self.find(_sheets())
+    queryset = _SHEETS
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"fragment": sheet_html(CODE, self.object)}
@@ -139,9 +137,5 @@ class ReturnSurveyView(SheetStepView):
 
 def print_survey_sheet(request: HttpRequest, pk: int) -> HttpResponse:
     """状況調査票の印刷: characters without a shape are asked about first."""
-    sheet = rules.find(_sheets(), request.user, "print_survey_sheet", pk=pk)
+    sheet = rules.find(_SHEETS, request.user, "print_survey_sheet", pk=pk)
     return sheet_pdf(request, CODE, sheet, f"{CODE}-{sheet.pk}")
-
-
-def _sheets() -> QuerySet:
-    return SurveySheet.objects.select_related("survey", "department__parent")

@@ -104,6 +104,8 @@ def test_many_private_characters_are_counted():
         ("番号,名称\n1,2".encode("utf-16-be"), "読み取れない|UTF-16|NUL"),
         ("number,name\n1,2".encode("utf-16-le"), "UTF-16であるか"),
         ("業務登録番号,名称\n1,区民部の業務".encode("euc_jp"), "EUC-JPです"),
+        ("名称\n見本①".encode("euc_jis_2004"), "EUC-JPです"),
+        ("氏名\n伊藤 雅也".encode("euc_jp"), "EUC-JPです"),
         ("業務登録番号,名称\n1,区民部の業務".encode("iso2022_jp"), "JIS（ISO-2022-JP）です"),
         ("番号,名称\n1,あ\0い".encode(), "2行目にNUL文字"),
         (b"MZ\x90\x00\x03\x00\x00\x00\x04\x00\x00\x00\xff\xff", "中身はプログラム（.exe）"),

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from openpyxl.utils.datetime import WINDOWS_EPOCH, to_excel
 
-from common.tables.number_formats import BUILT_IN, shown_number, shown_text
+from common.tables.number_formats import BUILT_IN, is_unread, shown_number, shown_text
 from common.tables.reading import read_book
 from common.tables.shapes import TableError
 from common.tables.sheets import Aside, Merge
@@ -35,7 +35,11 @@ def cells(sheet):
         (7, '"第"General"号"', "第7号"),
         (2.5, "0_ ", "3"),
         (0.125, "0.0#%", "12.5%"),
-        (12_345, '#,##0,"千人"', "12千人"),
+        (12_345, '#,##0,"千人"', "12,345人"),
+        (345, '#,##0,"千人"', "345人"),
+        (12_345, '"約"0"."0,"万人"', "約12,345人"),
+        (1_234_567, '0.0,,"百万件"', "1,234,567件"),
+        (12, '0"千人"', "12千人"),
         (-5, '0;"▲"0', "▲5"),
         (-5, "0.0", "-5.0"),
         (0, '#,##0;-#,##0;"なし"', "なし"),
@@ -54,10 +58,64 @@ def cells(sheet):
         (DAY, BUILT_IN[55], "2024年5月"),
         (DAY, "mmm-yy", "2024年5月"),
         (43_600, '[<=43585]ggge"年度";[<43922]"令和元年度";ggge"年度"', "令和元年度"),
+        (DAY, 'aaaa"に回収"', "水曜日に回収"),
+        (DAY, "(aaa)", "(水)"),
+        (1.5, '"発生から"[h]:mm"で削除"', "発生から36:00で削除"),
+        (0.0625, '[m]"分後"', "90分後"),
+        (DAY + 0.375, 'h"時"mm"分に回収"', "9時00分に回収"),
+        (0.375, "h:mm", "09:00"),
     ],
 )
 def test_a_number_is_what_its_format_shows(value, code, shown):
     assert shown_number(value, code, WINDOWS_EPOCH) == shown
+    assert not is_unread(code)
+
+
+@pytest.mark.parametrize("code", ["bbbb", 'm/d"に発覚、"h:mm"に回収"', '# ?/?"人分"', 'd"日間"'])
+def test_a_format_that_is_not_understood_marks_its_cell_and_is_not_passed_on(code):
+    sheet = sheet_of("a.xlsx", book([DAY], formats={"A1": code}))
+    assert cells(sheet)[0][0].startswith(("45413", "2024-05-01"))
+    assert sheet.asides == [Aside(Kind.FORMAT, code, 1, 0)]
+
+
+@pytest.mark.parametrize(
+    ("code", "shown", "read"),
+    [('#,##0,"千人"', "12千人", "12,345人"), ("#,##0,", "12", ""), ('0"万"0,"千人"', "1万2千人", "")],
+)
+def test_a_number_shown_in_thousands_keeps_its_digits_or_marks_its_cell(code, shown, read):
+    spaces = " ".join(f'xmlns:{n}="urn:oasis:names:tc:opendocument:xmlns:{n}:1.0"' for n in ("office", "table", "text"))
+    calc = (
+        f'<a {spaces}><table:table><table:table-row><table:table-cell office:value-type="float" office:value="12345">'
+        f"<text:p>{shown}</text:p></table:table-cell></table:table-row></table:table></a>"
+    )
+    for name, content in ("a.xlsx", book([12_345], formats={"A1": code})), ("a.ods", zipped({"content.xml": calc})):
+        sheet = sheet_of(name, content)
+        assert cells(sheet) == [[read or shown]], name
+        assert [aside.kind for aside in sheet.asides] == ([] if read else [Kind.FORMAT]), name
+
+
+@pytest.mark.parametrize(
+    ("up", "shown", "unread"), [("1", "850¹", []), ("注2", "850（注2）", []), ("概数", "850（概数）", ["概数"])]
+)
+def test_a_raised_run_is_never_run_into_its_number(up, shown, unread):
+    rich = f'<r><t>850</t></r><r><rPr><vertAlign val="superscript"/></rPr><t>{up}</t></r>'
+    word = run("850") + run(up, '<w:vertAlign w:val="superscript"/>')
+    names = ("office", "table", "text", "style")
+    spaces = " ".join(f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"' for name in names)
+    calc = (
+        f'<a {spaces}><style:style style:name="T"><style:text-properties style:text-position="super 58%"/>'
+        "</style:style><table:table><table:table-row><table:table-cell><text:p>850"
+        f'<text:span text:style-name="T">{up}</text:span></text:p></table:table-cell></table:table-row>'
+        "</table:table></a>"
+    )
+    for name, content in {
+        "a.xlsx": xlsx(f'<row><c t="inlineStr"><is>{rich}</is></c></row>'),
+        "a.docx": docx(f"<w:tbl><w:tr><w:tc><w:p>{word}</w:p></w:tc></w:tr></w:tbl>"),
+        "a.ods": zipped({"content.xml": calc.encode()}),
+        "a.xls": f"<table><tr><td>850<sup>{up}</sup></table>".encode(),
+    }.items():
+        sheet = sheet_of(name, content)
+        assert (cells(sheet), sheet.asides) == ([[shown]], [Aside(Kind.RAISED, one, 1, 0) for one in unread]), name
 
 
 def test_a_text_takes_its_format_and_a_hidden_value_is_set_aside():
@@ -151,8 +209,34 @@ def run(text, properties=""):
     return f"<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>"
 
 
-def field(inner):
-    return f'<w:r><w:fldChar w:fldCharType="begin">{inner}</w:fldChar></w:r>'
+def field(inner="", kind="begin"):
+    return f'<w:r><w:fldChar w:fldCharType="{kind}">{inner}</w:fldChar></w:r>'
+
+
+@pytest.mark.parametrize(
+    ("instruction", "result", "shown", "unread"),
+    [
+        (r"eq \o\ac(□,レ)", None, "☑", None),
+        (r"eq \o\ad(○,有)", None, "有\u20dd", None),
+        (r"EQ \o\ac(有,○)", "有", "有\u20dd", None),
+        (r"eq \o\ad(病歴,　　　　)", None, "病歴", None),
+        (r"EQ \* jc2 \* hps10 \o\ad(\s\up 9(びょうれき),病歴)", None, "病歴", None),
+        (r"eq \o(\s\up 6(株式),\s\do 2(会社))", None, "株式会社", None),
+        ("MACROBUTTON Check ■", None, "■", None),
+        ("XE 病歴", None, "", None),
+        ("REF a", "収納課", "収納課", None),
+        ("REF a", None, "", "（文字なし）"),
+        (r"eq \f(1,2)", None, "1 2", "1 2"),
+        (r"eq \o(有,＝)", None, "有 ＝", "有 ＝"),
+    ],
+)
+def test_a_field_is_rendered_or_marks_its_cell_in_both_of_words_forms(instruction, result, shown, unread):
+    simple = f'<w:fldSimple w:instr=" {instruction} ">{run(result) if result else ""}</w:fldSimple>'
+    parts = f"{field()}<w:r><w:instrText> {instruction}</w:instrText></w:r>"
+    parts += (field(kind="separate") + run(result) if result else "") + field(kind="end")
+    for xml in (simple, parts):
+        sheet = sheet_of("a.docx", docx(f"<w:tbl><w:tr><w:tc><w:p>{xml}{run('欄')}</w:p></w:tc></w:tr></w:tbl>"))
+        assert (cells(sheet), sheet.asides) == ([[f"{shown}欄"]], [Aside(Kind.FIELD, unread, 1, 0)] if unread else [])
 
 
 W14 = 'xmlns:x="http://schemas.microsoft.com/office/word/2010/wordml"'
@@ -167,7 +251,6 @@ IN_WORD = [
     (field('<w:ffData><w:checkBox><w:default w:val="1"/><w:checked w:val="0"/></w:checkBox></w:ffData>'), "□", None),
     (field('<w:ffData><w:ddList><w:result w:val="1"/><w:listEntry/><w:listEntry w:val="無"/></w:ddList></w:ffData>'),
      "無", None),
-    (field("") + r"<w:r><w:instrText> eq \o\ac(□,レ)</w:instrText></w:r>" + field(""), "☑", None),
     (run("病歴", "<w:vanish/>"), "", (Kind.HIDDEN, "病歴")),
     (run("病歴", '<w:rStyle w:val="b"/>'), "", (Kind.HIDDEN, "病歴")),
     (f"<w:del><w:r><w:delText>旧</w:delText></w:r></w:del><w:ins>{run('新')}</w:ins>", "新", (Kind.DELETED, "旧")),

@@ -34,6 +34,7 @@ from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
+from organization.paper_approvals import SKIPPED
 from organization.permissions import RULES
 from tests.disclosures import letters, standing
 from tests.disclosures.dump import whole_database
@@ -63,6 +64,7 @@ from tests.disposal.test_nothing_left import backed_up, exported
 from tests.files.test_redaction import BLACK, kinds, written
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
+from tests.organization.one_officer import choose_one_officer
 from tests.printing.papers import text_of
 from tests.wards import shared
 from tests.writes import refused, rolled_back
@@ -125,6 +127,11 @@ class TestSubmitted:
         reference(CopyPolicy, is_check_waived=True)
         entry = approve(self.document, self.maker).history.latest()
         assert (entry.is_self_approved, entry.history_change_reason) == (True, copies.WAIVED)
+
+    def test_so_does_the_setting_of_one_officer(self):
+        choose_one_officer()
+        entry = approve(self.document, self.maker).history.latest()
+        assert (entry.is_self_approved, entry.history_change_reason) == (True, SKIPPED)
 
     def test_any_change_voids_the_approval(self):
         document, held = self.document, name_withheld()

@@ -8,12 +8,12 @@ from django.core.exceptions import ValidationError
 from disclosures.decisions.services.documents import Found
 from disclosures.models import Copy
 from disclosures.redaction.copies import FitCopy, fit_copy
-from disclosures.redaction.marks import marks_of
+from disclosures.redaction.marks import content_of, marks_of, quoted
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.findings import confirm_findings
 from files import issued
-from files.blackout.geometry import Box
+from files.blackout.geometry import Box, around
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -36,7 +36,9 @@ from tests.disclosures.redaction.records import (
 )
 from tests.disclosures.redaction.test_copies import approve, disclosed
 from tests.disclosures.steps import ON, answered, asked, executed, name_withheld
+from tests.files.blackout.pages import pdf
 from tests.files.blackout.test_comparison import given
+from tests.files.blackout.test_words import UPRIGHT
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -69,6 +71,11 @@ def hide(document, words, count=None):
 def cover(document, box):
     page, part = at(document, 1)["page"], draft(document).basis.parts[0].key
     marks.add_mark(document, page=page, box=box, turn=0, part=part, actor=SYSTEM)
+
+
+def reject_all(document, place):
+    suggested = list(marks_of(document).filter(page=at(document, place)["page"]).values_list("pk", flat=True))
+    marks.reject_marks(document, **at(document, place), marks=suggested, former=None, actor=SYSTEM)
 
 
 def found(document):
@@ -122,6 +129,8 @@ def test_a_place_stays_for_a_reason_that_the_checker_has_seen_and_the_next_versi
     office, other = browser(maker), browser(checker)
     page, before = (one.get(url("view_copy", first)) for one in (office, other))
     assert page.text.index(f"<mark>{SHELTER}</mark>") < page.text.index("写しの内容")
+    assert "写しを承認" not in before.text
+    assert "墨塗りしていない箇所 1か所" in press(office, page, "この語句を墨塗り").text
     (code,) = (one.code for one in draft(first).findings)
     for typed, refusal in (
         ({"reason": WHY}, "チェックを入れて"),
@@ -133,7 +142,7 @@ def test_a_place_stays_for_a_reason_that_the_checker_has_seen_and_the_next_versi
         assert (response.status_code, refusal in response.text) == (422, True)
     press(office, page, "確認済にする", codes=code, reason=WHY)
     assert not any(form in whole_database() for words in (WHY, SHELTER) for form in (words, json.dumps(words)[1:-1]))
-    page = press(other, before, "写しを承認", pages=[1])
+    page = other.post(url("approve_copy", first), {"digest": draft(first).copy.digest, "reasons": 0, "pages": [1]})
     assert "その理由を確認して" in page.text
     assert f"{WHY}（{maker}）" in page.text
     press(other, page, "写しを承認", pages=[1])
@@ -159,6 +168,27 @@ def test_an_approved_copy_from_before_the_comparison_leaves_with_what_its_checke
     assert copies.download_approved_copy(fresh(first), actor=maker).startswith(b"%PDF")
 
 
+def test_a_word_over_the_end_of_a_page_and_a_lone_reading_are_found_and_hidden(built):
+    _, document, maker, _ = built
+    form = "".join(UPRIGHT.format(0, left, 1, 11, "区<br>分") for left in (150, 190, 230))
+    pages = (
+        "見本つばさ寮のこと",
+        f"{form}<br><br><p>その日に移った先は見本つ</p>－2－",
+        "<p>ばさ寮である。</p>宛先はミホンツバサリョウ",
+    )
+    with_original(document, maker, pdf("".join(f'<div style="break-after: page">{one}</div>' for one in pages)))
+    for place in (2, 3):
+        if marks_of(document).filter(page=at(document, place)["page"]):
+            reject_all(document, place)
+    hide(document, "見本つばさ寮", 1)
+    finished(document, maker)
+    submitted(document, maker)
+    assert found(document) == [*[("word", "見本つばさ寮")] * 2, ("reading", "ミホンツバサリョウ")]
+    hide(document, "見本つばさ寮")
+    submitted(document, maker)
+    assert found(document) == []
+
+
 def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
     document = handed_in(built, "2-coloured-cells")
     assert found(document) == []
@@ -172,8 +202,7 @@ def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
 
 def test_readings_beside_hidden_names_are_found(built):
     def names_alone(document):
-        suggested = list(marks_of(document).values_list("pk", flat=True))
-        marks.reject_marks(document, **at(document, 1), marks=suggested, former=None, actor=SYSTEM)
+        reject_all(document, 1)
         for name in ("見本沢千鶴", "見本田浩二", "見本野優子"):
             cover(document, next(hits_in(document, name)).content.boxes[0])
 
@@ -218,3 +247,51 @@ def test_a_note_is_withheld_by_a_box_or_disclosed_on_a_page_that_is_checked_like
     marks.edit_original_page(document, **at(document, 2), values={"is_excluded": True}, actor=SYSTEM)
     submitted(document, maker)
     assert found(document) == [("note", note)]
+
+
+def box_around(document, *words):
+    cover(document, around(box for word in words for one in hits_in(document, word) for box in one.content.boxes))
+
+
+@pytest.mark.parametrize("how", ["suggestion", "search", "box"])
+def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built, how):
+    first, second, maker, checker = built
+    with_original(first, maker, pdf("<p>振込先はﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙとした。</p>"))
+    reject_all(first, 2)
+    check_pages(first)
+    submitted(first, maker)
+    approve(first, checker)
+    with_original(second, maker, given("3-furigana"))
+    if how == "suggestion":
+        finished(second)
+    else:
+        reject_all(second, 1)
+        (hide if how == "search" else box_around)(second, "見本沢千鶴")
+    assert (draft(first).copy.state, found(first)) == ("waiting", [("reading", "ﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙ")])
+    assert quoted(first.case, "みほんざわ　ちづる氏の記録")
+    hide(first, "見本沢千鶴")
+    submitted(first, maker)
+    assert found(first) == []
+
+
+@pytest.mark.parametrize(
+    "written", ["見本ひだまり寮に", "「見本ひだまり寮」", "見本ひだまり寮（みほんひだまりりょう）で"]
+)
+def test_a_box_that_takes_in_a_particle_or_brackets_withholds_the_word(built, written):
+    first, second, maker, _ = built
+    box_around(with_original(second, maker, pdf(f"<p>{written}</p>")), written)
+    assert found(first) == [("word", SHELTER)]
+
+
+def test_a_name_and_its_reading_are_one_decision_which_later_originals_follow(built):
+    _, second, maker, _ = built
+
+    def texts(place):
+        rows = marks_of(second).filter(page=at(second, place)["page"])
+        return [content_of(one, second.case.key).text for one in rows]
+
+    with_original(second, maker, pdf("<p>見本原　幸恵（みほんばら・さちえ）さんが来た。</p>"))
+    assert texts(1) == ["見本原幸恵"]
+    finished(second)
+    with_original(second, maker, pdf("<p>見　本　原　　幸　恵</p><p>表札にみほんばらさちえとある。</p>"))
+    assert texts(2) == ["見本原幸恵", "みほんばらさちえ"]

@@ -8,6 +8,7 @@ from pikepdf import Dictionary, Name
 from disclosures.redaction.comparison import left_legible, touched_characters
 from files.blackout.copies import Sheet, burn
 from files.blackout.geometry import TURNS, Box
+from files.blackout.layout import Layout
 from files.blackout.texts import read_pages
 from files.blackout.words import occurrences
 from tests.files.blackout.pages import changed, pdf
@@ -54,7 +55,7 @@ def kinds_found(spoilt, name, font, size, before, tint, stamp, turn, short):
     )
     content = changed(content, a_note) if spoilt == "a note" else content
     (text,) = read_pages(content, [1], ocr=False)
-    (first,), (second,), (ruby,) = (hit.boxes for one in name for hit in occurrences(text, one))
+    (first,), (second,), (ruby,) = (hit.boxes for one in name for hit in occurrences(Layout(text), one))
     early = Box(second.left, second.top, second.right - short * size - 1, second.bottom)
     boxes = {
         "a place is forgotten": [first, ruby],
@@ -63,7 +64,7 @@ def kinds_found(spoilt, name, font, size, before, tint, stamp, turn, short):
     }.get(spoilt, [first, second, ruby])
     touched, pages = touched_characters(text, boxes), []
     burn([Sheet(lambda: content, 1, turn, boxes, "mono" if "one bit" in spoilt else "auto", touched)], pages.append)
-    return {kind for kind, *_ in [*pages[0].faults, *left_legible(text, pages[0].black, [word])]}
+    return {kind for kind, *_ in [*pages[0].faults, *left_legible(Layout(text), pages[0].black, [word])]}
 
 
 @pytest.mark.parametrize("examples", [2, pytest.param(25, marks=pytest.mark.sweep)])

@@ -105,6 +105,5 @@ def test_the_search_marks_a_name_with_its_ruby(built, office):
     listed = office.post(url("find_words", document), {"words": "見本沢　千鶴"})
     assert "ふりがな「ミホンザワチヅル」を含む" in listed.text
     press(office, listed, "チェックした箇所")
-    assert [one.is_hidden for one in hits_in(document, "見本沢千鶴", "ミホンザワ", "チヅル", "同席")] == [True] * 3 + [
-        False
-    ]
+    words = ("見本沢千鶴", "ミホンザワ", "チヅル", "同席")
+    assert [one.is_hidden for word in words for one in hits_in(document, word)] == [True] * 3 + [False]

@@ -9,8 +9,10 @@ import pikepdf
 from PIL import Image
 from weasyprint import HTML
 
+from files.blackout import words
 from files.blackout.characters import Character, PageText
 from files.blackout.geometry import Box, Size, turned
+from files.blackout.layout import Layout
 
 WIDTH, HEIGHT = 300, 200  # points
 
@@ -66,3 +68,12 @@ def read(*lines, how="text", turn=0, rules=()):
                 characters.append(Character(letter, turned(box, Size(900, 900), turn), row))
             x += width
     return PageText(characters, how, rules=list(rules))
+
+
+def text_in(page, boxes):
+    """The characters whose middles the boxes cover."""
+    return "".join(one.text for one in page.characters if any(box.holds(*one.box.middle) for box in boxes))
+
+
+def occurrences(page, word, **options):
+    return words.occurrences(Layout(page), word, **options)

@@ -11,7 +11,7 @@ from files.blackout.copies import Sheet, burn
 from files.blackout.geometry import Box, turned
 from files.errors import FileRefused
 from files.redaction import examine
-from tests.files.blackout.pages import drawn, pdf, saved, with_entries
+from tests.files.blackout.pages import drawn, occurrences, pdf, saved, with_entries
 from tests.printing.papers import text_of
 
 NAME = '<p style="font-family: Noto Serif CJK JP">見本　花子 gjy</p>'
@@ -34,7 +34,7 @@ def pictures(copy):
 def test_the_boxes_of_found_words_cover_all_their_ink(entries, turn):
     content = with_entries(pdf(NAME), **entries)
     (page,), (size,) = texts.read_pages(content, [1]), originals.page_sizes(content)
-    (hit,) = texts.occurrences(page, "見本花子gjy")
+    (hit,) = occurrences(page, "見本花子gjy")
     plain, burnt = pictures(burn([Sheet(lambda: content, 1, turn, boxes) for boxes in ([], hit.boxes)]))
     place = [round(side * 300 / 72) for side in turned(hit.boxes[0], size, turn)]
     assert plain.crop(place).getextrema() == (0, 255)

@@ -12,9 +12,10 @@ from django.conf import settings
 from pikepdf import Dictionary, Name
 
 from files.blackout import texts
+from files.blackout.characters import PageText
 from files.blackout.suggestions import Known, suggest
-from files.blackout.texts import PageText, occurrences, read_pages, text_in
-from tests.files.blackout.pages import changed, drawn, pdf, read, saved
+from files.blackout.texts import read_pages
+from tests.files.blackout.pages import changed, drawn, occurrences, pdf, read, saved, text_in
 from tests.setup.ports import NO_NETWORK
 
 

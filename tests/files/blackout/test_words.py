@@ -4,10 +4,11 @@ from functools import cache
 
 import pytest
 
+from files.blackout.layout import Layout
 from files.blackout.suggestions import Known, suggest
-from files.blackout.texts import read_pages, text_in
-from files.blackout.words import occurrences, readings
-from tests.files.blackout.pages import given, pdf, read
+from files.blackout.texts import read_pages
+from files.blackout.words import readings, spoken
+from tests.files.blackout.pages import given, occurrences, pdf, read, text_in
 
 UPRIGHT = '<div style="position: absolute; top: {}pt; left: {}pt; line-height: {}; font-size: {}pt">{}</div>'
 
@@ -33,14 +34,13 @@ def hidden(page):
 
 
 def read_as(page, word):
-    return ["".join(one.text for one in readings(page, place)) for place in occurrences(page, word)]
+    return ["".join(one.text for one in readings(Layout(page), place)) for place in occurrences(page, word)]
 
 
 def test_ruby_brackets_and_a_kana_line_are_suggested_with_their_names():
     assert hidden(page_of("3-furigana")) == [
         ("見本沢千鶴", "ミホンザワチヅル見本沢千鶴"),
         ("見本田浩二", "見本田浩二ミホンダコウジ"),
-        ("ﾐﾎﾝﾉﾕｳｺ", "ﾐﾎﾝﾉﾕｳｺ"),
         ("見本野優子", "ﾐﾎﾝﾉﾕｳｺ見本野優子"),
     ]
     assert [read_as(page_of("3-furigana"), word) for word in ("千鶴", "同席")] == [["チヅル"], [""]]
@@ -67,6 +67,16 @@ def test_a_grid_of_letters_is_read_in_the_direction_that_gives_names(lines, name
     assert [text for text, _ in hidden(read(*lines))] == (names or [line.replace("　", "") for line in lines])
 
 
+@pytest.mark.parametrize("gap", [1, 4], ids=["close", "apart"])
+def test_a_word_is_found_over_the_end_of_a_line_in_either_of_two_columns(gap):
+    left = ["このたびは御多用の中を見本", "坂進さんに御出席いただき、"]
+    right = ["あわせて同席された方は、田", "中さんであることが分かる。"]
+    page = read(*(one + "　" * gap + other for one, other in zip(left, right, strict=True)), "以上")
+    for word in ("見本坂進", "田中"):
+        assert [text_in(page, one.boxes) for one in occurrences(page, word)] == [word]
+    assert occurrences(read("山田　　　課長", "中村　　　係長"), "田中") == []
+
+
 def test_a_word_is_not_read_down_through_prose():
     assert occurrences(read("水田の脇に", "車中の人が"), "田中") == []
 
@@ -86,6 +96,8 @@ def test_a_word_is_not_read_down_through_prose():
         (["山田　太郎　ヤマダ　タロウ"], "ヤマダタロウ"),
         (["フリガナ　　ヤ　　マ　　ダ　　タ　　ロ　　ウ", "氏名　　　　山田太郎"], "ヤマダタロウ"),
         (["山田太郎（ケアマネ）が来た。"], ""),
+        (["山田太郎（ケースワーカー）が来た。"], ""),
+        (["氏名　山田太郎　氏名カナ　ヤマダタロウ"], "ヤマダタロウ"),
         (["山田太郎の職業（パート）を聞いた。"], ""),
         (["ありがとう", "山田太郎"], ""),
     ],
@@ -103,3 +115,77 @@ def test_ruby_stands_beside_upright_names_and_does_not_part_a_wrapped_one():
     found = [read_as(page, name) for name in ("山田太郎", "佐藤花子", "鈴木一郎")]
     assert found == [["やまだたろう"], ["さとうはなこ"], ["すずきいちろう"]]
     assert {"山田太郎", "佐藤花子", "鈴木一郎"} <= {text for text, _ in hidden(page)}
+
+
+@pytest.mark.parametrize(
+    ("line", "reading", "found"),
+    [
+        ("名義　ﾐﾎﾝ ｷﾖｳｺ", "みほんきょうこ", ["ﾐﾎﾝｷﾖｳｺ"]),
+        ("そしてみほん・きょうこらしい", "ミホンキョウコ", ["みほん・きょうこ"]),
+        ("電話で「はやしです」と名乗った。", "ハヤシ", ["はやし"]),
+        ("名義　ハヤシタロウ", "はやし", ["ハヤシ"]),
+        ("草をはやしている。", "はやし", []),
+        ("ハラスメントの相談", "はら", []),
+    ],
+)
+def test_a_reading_is_found_in_any_kana_and_a_short_one_only_as_a_word(line, reading, found):
+    assert [one.text for one in occurrences(read(line), reading, is_reading=True)] == found
+
+
+def test_a_reading_is_suggested_away_from_its_name():
+    pages = [read("見本沢千鶴（ミホンザワチヅル）さんが来た。"), read("表札にみほんざわちづるとある。")]
+    assert [one.text for one in suggest(pages, Known()) if one.page] == ["みほんざわちづる"]
+
+
+def test_a_name_ends_before_its_bracket_and_a_label_is_no_name():
+    assert hidden(read("佐藤　花子（はなこ）が話した。"))[0] == ("佐藤花子", "佐藤花子はなこ")
+    form = read("氏名　　　　　山田　律子", "電話　　　　　なし", "氏名カナ　　　ヤマダ　リツコ", "区分　　　　　新規")
+    assert hidden(form) == [("山田律子", "山田律子ヤマダリツコ")]
+
+
+@pytest.mark.parametrize(
+    ("line", "word", "found"),
+    [
+        ("口座名義　ﾐﾎﾝｻﾞﾜ ﾁﾂﾞﾙ", "見本沢　千鶴", ["ﾐﾎﾝｻﾞﾜﾁﾂﾞﾙ"]),
+        ("表札にやまざき・きょうことある。", "山崎京子", ["やまざき・きょうこ"]),
+        ("ミホンヒダマリリョウへ移った。", "見本ひだまり寮", ["ミホンヒダマリリョウ"]),
+        ("名義　ヤマザキケイコ", "山崎京太", []),
+        ("ささきほどの件", "佐々木", []),
+    ],
+)
+def test_a_reading_that_stands_by_no_name_is_known_by_its_sound(line, word, found):
+    page = read(line)
+    assert [hit.text for kana in spoken(Layout(page), [word]) for hit in occurrences(page, kana)] == found
+
+
+def test_the_sound_of_a_name_or_of_its_surname_is_suggested():
+    pages = [read("見本橋誠さんが来た。"), read("電話では「みほんばし」と言った。", "宛名はミホンバシマコトとした。")]
+    assert [one.text for one in suggest(pages, Known())] == ["見本橋誠", "みほんばし", "ミホンバシマコト"]
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("見本川春子さんに伝えた。", "見本川春子"),
+        ("窓口で見本島一郎が話した。", "見本島一郎"),
+        ("先日森恵子さんが来た。", "森恵子"),
+        ("当日林太郎さんが来た。", "林太郎"),
+        ("父山田太郎が来た。", "山田太郎"),
+        ("15日山田太郎が来た。", "山田太郎"),
+    ],
+)
+def test_a_rare_surname_is_suggested_whole(line, name):
+    assert [text for text, _ in hidden(read(line))] == [name]
+
+
+def test_a_dot_between_the_halves_of_a_name_does_not_part_it():
+    page = read("山田・太郎と中村")
+    assert [len(occurrences(page, word)) for word in ("山田太郎", "田太")] == [1, 0]
+
+
+def test_a_browsers_pdf_is_read_as_it_was_typed_and_no_box_has_a_letters_shape():
+    """Chromium writes radicals for 漢字, and Type 3 glyphs whose boxes are those of their ink."""
+    page = page_of("printed-by-a-browser")
+    assert hidden(page) == [(name, name) for name in ("長谷川青子", "西戸民夫", "斉藤一郎")]
+    assert min(one.box.height for one in page.characters) > 10
+    assert len(occurrences(read("⻑⾕川と⻄⼾と⻆田"), "長谷川と西戸と角田")) == 1  # as it may be stored

@@ -279,13 +279,27 @@ PAIRS = [
             "the reason is encrypted in the row, and shown only once the paper is cancelled",
         ),
     ),
-    Pair("execute_disclosure", notified, execute, lambda w: remove(w.result, "remove_execution", w)),
+    Pair(
+        "execute_disclosure",
+        notified,
+        execute,
+        lambda w: remove(w.result, "remove_execution", w),
+        stays={"Handover gained * execution_id=*": "it is a line of its execution, and counts only with that"},
+    ),
     Pair(
         "close_request",
         executed,
         lambda w: closing.close_request(w.case, retention_years=5, on=DAY, actor=w.office),
         lambda w: closing.reopen_request(w.case, reason=REASON, actor=w.office),
         stays={"DisclosureRequest.retention_years: None -> 5": "the form of the next closing proposes them"},
+    ),
+    Pair(
+        "close_request",
+        notified,
+        lambda w: closing.close_request(w.case, retention_years=5, undelivered_reason=REASON, on=DAY, actor=w.office),
+        lambda w: closing.reopen_request(w.case, reason=REASON, actor=w.office),
+        stays={"DisclosureRequest.retention_years: None -> 5": "the form of the next closing proposes them"},
+        stays_again={"Handover * reason=*": ENCRYPTED_ANEW},
     ),
     Pair(
         "file_appeal",

@@ -1,0 +1,13 @@
+"""The module 特定個人情報保護評価."""
+
+from assessments.models import Assessment, AssessmentStatus
+from organization.modules import Module, register
+from organization.permissions import PARTS
+
+register(
+    Module(
+        "assessments", "特定個人情報保護評価", 40, {*PARTS["assessments"], "assessments", "reviews"},
+        duty="評価を実施する義務（番号法第28条）",
+        open_cases=lambda: [Assessment.objects.filter(status=AssessmentStatus.RUNNING)],
+    )
+)  # fmt: skip

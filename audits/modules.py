@@ -1,0 +1,15 @@
+"""The module 監査. The auditor's view of the trail is always on."""
+
+from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus
+from organization.modules import Module, register
+from web.menu import routes_of
+
+register(
+    Module(
+        "audits", "監査", 42, {*routes_of("audit_list"), "audit", "audit-items", "audit-paper"},
+        open_cases=lambda: [
+            Audit.objects.filter(status=AuditStatus.PLANNED),
+            AuditFinding.objects.filter(status__in=[FindingStatus.OPEN, FindingStatus.REPORTED]),
+        ],
+    )
+)  # fmt: skip

@@ -1,0 +1,113 @@
+"""The kinds of values: what is surely no part of one, and what makes one doubtful."""
+
+import re
+import unicodedata
+from enum import Flag, auto
+from functools import cache, lru_cache
+
+from common.plausibility.neighbours import PAGE_NUMBER, TOTAL
+from common.text import without_radicals
+
+
+class Kind(Flag):
+    """NAME is any other text of one line."""
+
+    PERSON = auto()
+    ORGANISATION = auto()
+    NAME = auto()
+    COUNT = auto()
+    DATE = auto()
+    CHOICE = auto()
+    ITEMS = auto()
+    TEXT = auto()
+
+
+_PARTIES = Kind.PERSON | Kind.ORGANISATION
+_NAMES = _PARTIES | Kind.NAME
+_FIGURES = Kind.COUNT | Kind.DATE
+_ANY = _NAMES | _FIGURES | Kind.CHOICE | Kind.ITEMS | Kind.TEXT
+_UNUSUAL = re.compile("[※*＊†注\\[¹²³⁴-⁹₀-₉①-⑳⓫-⓾❶-➓\u00ad\u200b-\u200d\u2060\ufeff\u2e80-\u2fd5\u3099\u309a]")
+_INVISIBLE = re.compile("[\u00ad\u200b\u2060\ufeff]")
+_VOICED = re.compile(".[\u3099\u309a]")
+_RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # but for m² and powers of ten
+_RAISED_MARK = re.compile(rf"(?<=\S){_RAISED}")
+_MARK = re.compile(
+    rf"(?<=[^\s*＊])[ 　]?(?:{_RAISED}|[（(\[［](?:[※*＊†]|注)\s?\d{{0,2}}[)）\]］]|\[\d\]"
+    r"|(?:※+|†|(?<![*＊])[*＊]|(?<![受発外])注(?=\d))\d{0,2}(?=[^\S\n]*(?:[、,，\n※（(]|\Z)))"
+)
+_SMALL = "[₀-₉①-⑳⓫-⓾❶-➓]"  # which a reader of figures would fold into the figure beside them
+_MARK_OF_FIGURE = re.compile(rf"(?<=\d){_SMALL}+(?=[人名件]?\s*\Z)")
+# The bytes of Japanese in UTF-8, which a text has again once it is written in the CP932 that it was misread as.
+_MISREAD = re.compile(rb"[\xe3-\xe9][\x80-\xbf]{2}[\xe3-\xe9][\x80-\xbf]{2}(?:(?<=\A.{6})\Z|[\xe3-\xe9][\x80-\xbf]{2})")
+# Those of EUC-JP, which become half-width kana and rare kanji only.
+_MISREAD_EUC = re.compile(rb"(?s)(?=[^\x80-\xa0]*+\Z).*?[\xa1-\xdf]{2}[\xe0-\xfc]")
+_KANJI = "一-鿿々"
+_SIGN = f"(?:{_SMALL}|[⑴-⒇★☆◆◇●▲△▼▽])"
+_GARBLED = "文字化けと思われる文字があります。"
+_NOTE = "注記やページ番号と思われる部分があります。"
+_OTHER_KIND = "この項目の値ではないようです。"
+_POSTS = "[会課部局室所校園社座学院係]長|委員|教授|講師|[護計理労書]士|医師|代[表理]|理事|議員|欠員|大学|協会|会社|法人"
+_FORM = "(?:株式|有限|合同)会社|(?:社団|財団|福祉|活動)法人|[（(][株有福][)）]|[㈱㈲]"
+# EUC-JP read as CP932 is half-width kana that nobody can pronounce.
+_NO_SYLLABLE = (
+    "[｡-ﾟ](?:(?<![ｳｶ-ﾄﾊ-ﾎ])ﾞ|(?<![ﾊ-ﾎ])ﾟ|(?<![ｷｼﾁﾆﾋﾐﾘﾃﾌﾞﾟ])[ｬｭｮ]|(?<![ｲｳｸｼﾁﾂﾃﾄﾌﾞ])[ｧ-ｫ]|(?<=[､･]).[､･].[､･]|[\uf8f0-\uf8f3])"
+)
+# A pattern for long texts begins with a character and looks behind afterwards, which is several times as quick.
+_DOUBTS = (
+    (_ANY, _NO_SYLLABLE, _GARBLED),
+    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # or pairs that are common kanji and kana
+    (_ANY, r"[\ufffd\ufffc]|[縺繧繝][^ぁ-ん縺繧繝]|[Â-ï][¡-¿]|\?\?|&#x?[0-9A-Fa-f]+;|\(cid:\d+\)", _GARBLED),
+    (_ANY, r"[Œƒ‚ˆ‰‹][¡-ÿ]|_x[0-9A-F]{4}_", _GARBLED),
+    (_ANY, rf"\?(?:(?<=[{_KANJI}ァ-ー].)(?=[{_KANJI}ァ-ー])|(?<![^\s、].)(?=[{_KANJI}]))", _GARBLED),
+    (_NAMES | Kind.COUNT | Kind.ITEMS, r"[?？](?:(?<![ぁ-んA-Za-z/].)|(?<=\?)(?=[ぁ-鿿]))", _GARBLED),
+    (_NAMES, r"[〓\u2e80-\u2fd5]|&(?:amp|nbsp|quot);", _GARBLED),
+    (_PARTIES, r"[?？□■]", _GARBLED),
+    (_ANY, r"^(?:#(?:REF!|N/A|VALUE!|DIV/0!|NAME\?|NUM!|##+)|\d\.\d+E\+\d+)$", "表計算ソフトのエラー表示などです。"),
+    (Kind.ITEMS | Kind.TEXT, rf"(?<=\n)(?!\d+/\d+$)(?:{PAGE_NUMBER})$", _NOTE),
+    (_NAMES, r"※", _NOTE),
+    (_FIGURES, rf"\d\s*{_SMALL}|{_SMALL}\s*\d", _NOTE),
+    (_PARTIES, rf"\A{_SIGN}|(?:{_SIGN}|[（(](?:\d\d?|再掲)[)）])\Z", _NOTE),
+    (_PARTIES, r"\A(?!未定).*[（(](?:旧|[^)）]*(?:\d年|変更|廃止|予定|続き))", _NOTE),
+    (Kind.ITEMS, r"(?<=\n)\d+$", _NOTE),
+    (_PARTIES, r"\A[^（(]*[)）]|[（(][^)）]*\Z|\A(?:株式|有限|合同)会社\Z", "名称が途中で切れているようです。"),
+    (_PARTIES, rf"\A(?:{TOTAL}|{PAGE_NUMBER}|(?:該当)?なし|不明|同[上左右]|[（(][^（()）]*[)）])\Z", _OTHER_KIND),
+    (_PARTIES, r"\A(?:全|計|ほか|他)?\s*[\d,]+\s*(?:[社件名人者課部]|団体)\Z|(?:。|現在|一覧|名簿)\Z", _OTHER_KIND),
+    (_PARTIES | Kind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
+    (
+        Kind.COUNT,
+        r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z",
+        _OTHER_KIND,
+    ),
+    (Kind.ORGANISATION, rf"\A(?!未定|.*(?:企業体|JV|ＪＶ))(?>.*?(?:{_FORM})){{2}}", "複数の相手方と思われます。"),
+    (Kind.PERSON, rf"{_POSTS}|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S", "氏名のほかの内容があるようです。"),
+)
+
+
+def normalised(text: str, kind: Kind) -> str:
+    """With ideographs for radicals, and without invisible characters and the marks of footnotes.
+
+    A text keeps a mark that is written on the line, and any value keeps the marks that its own lines explain.
+    """
+    if not _UNUSUAL.search(text):
+        return text
+    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), _INVISIBLE.sub("", without_radicals(text)))
+    text = _MARK_OF_FIGURE.sub("", text) if kind in _FIGURES else text
+    is_explained = re.search(r"\n\s*[（(]?[※*＊†注⁽¹²³]", text)
+    return text if is_explained else (_RAISED_MARK if kind is Kind.TEXT else _MARK).sub("", text)
+
+
+@cache
+def _doubts_of(kind: Kind) -> list[tuple[re.Pattern[str], str]]:
+    return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _DOUBTS if kind in kinds]
+
+
+@lru_cache(maxsize=4096)  # a column repeats its values
+def doubt(text: str, kind: Kind) -> str:
+    """A Japanese sentence that quotes the place and says why it may be wrong; empty for a plausible value."""
+    if _MISREAD.search(written := text.encode("cp932", "ignore")) or _MISREAD_EUC.match(written):
+        return f"「{' '.join(text[:30].split())}」：{_GARBLED}"
+    for pattern, words in _doubts_of(kind):
+        if found := pattern.search(text):
+            around = text[max(found.start() - 20, 0) : found.start() + 30]
+            return f"「{' '.join(around.split())}」：{words}"
+    return ""

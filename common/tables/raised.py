@@ -1,0 +1,35 @@
+"""Raised and lowered runs as plain text that cannot be mistaken for the rest of a number or a name."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from itertools import groupby
+
+UP, DOWN = "superscript", "subscript"  # as Office names them
+_SUPERSCRIPTS = str.maketrans("0123456789()", "⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾")
+_MARK = re.compile(r"\(?(?:[※*†]+|注)\d*\)?")
+
+
+def rendered(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
+    """The text of each (text, UP or DOWN or anything else), and what is off the line for no known reason.
+
+    850 with a raised 1 is 850¹. What is unknown stays, in brackets.
+    """
+    texts, unread = [text for text, _ in runs], ""
+    levels = [level if level in (UP, DOWN) else "" for _, level in runs]
+    if not any(levels) or len({level for text, level in zip(texts, levels, strict=True) if text.strip()}) < 2:
+        return texts, ""
+    for level, group in groupby(range(len(runs)), levels.__getitem__):
+        first, *rest = group
+        words = "".join(texts[at] for at in (first, *rest))
+        folded = unicodedata.normalize("NFKC", words).strip()
+        is_formula = level == DOWN and first > 0 and re.search(r"[A-Za-z]\Z", texts[first - 1])  # CO₂
+        if not level or is_formula or folded in ("", "st", "nd", "rd", "th", "TM", "®"):
+            continue
+        if level == UP and re.fullmatch(r"\(?[0-9]{1,2}\)?", folded):
+            words = folded.translate(_SUPERSCRIPTS)
+        else:
+            unread += "" if _MARK.fullmatch(folded) else words
+            words = f"（{words.strip('()（）')}）"
+        texts[first : first + 1 + len(rest)] = [words, *[""] * len(rest)]
+    return texts, unread

@@ -1,0 +1,12 @@
+"""The module 苦情."""
+
+from complaints.models import Complaint, ComplaintStatus
+from organization.modules import Module, register
+from organization.permissions import PARTS
+
+register(
+    Module(
+        "complaints", "苦情", 14, PARTS["complaints"], duty="苦情の処理に努める義務（法第128条）",
+        open_cases=lambda: [Complaint.objects.filter(status=ComplaintStatus.OPEN)],
+    )
+)  # fmt: skip

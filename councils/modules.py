@@ -1,0 +1,16 @@
+"""The module of the council's meetings."""
+
+from councils.models import Meeting, MeetingStatus
+from organization.modules import Module, register
+from organization.permissions import PARTS
+
+_SHEETS = ("agenda", "amendment", "convocation", "meeting-paper", "minutes", "packet")
+_NAMES = {"councils", "next_meeting", "secretariat_day", *_SHEETS}
+_OPEN = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
+
+register(
+    Module(
+        "meetings", "審議会（会議の運営）", 31, {*PARTS["councils"], *_NAMES}, ("council",),
+        open_cases=lambda: [Meeting.objects.filter(status__in=_OPEN)],
+    )
+)  # fmt: skip

@@ -1,0 +1,30 @@
+"""The name of the 審査会, which a municipality that began with the eight questions is asked at its first appeal."""
+
+from django import forms
+from django.db import transaction
+
+from disclosures.models import Appeal
+from organization import rules
+from organization.models import Ward
+from organization.services import save_ward
+from web.editing import ServiceFormView
+
+
+class ReviewBoardMixin(ServiceFormView):
+    def get_form(self, form_class: object = None) -> forms.BaseForm:
+        form: forms.BaseForm = super().get_form()
+        ward = rules.may(self.user, "edit_organization") and Ward.objects.exclude(started_on=None).first()
+        if ward and not Appeal.objects.exists():
+            note = "条例で名称を確認してください。自治体の設定に保存され、諮問書の宛先になります。"
+            form.fields["review_board"] = forms.CharField(
+                label="諮問する審査会の名称", max_length=80, initial=ward.review_board, required=False, help_text=note
+            )
+        return form
+
+    @transaction.atomic
+    def perform(self, form: forms.BaseForm) -> object:
+        if name := form.cleaned_data.pop("review_board", ""):
+            ward = Ward.objects.select_for_update().get()
+            ward.review_board = name
+            save_ward(ward, actor=self.user, reason="最初の審査請求の受付")
+        return super().perform(form)

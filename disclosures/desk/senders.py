@@ -1,0 +1,40 @@
+"""What the first letter needs to know of the municipality: asked beside the letter, and kept as its settings."""
+
+from collections.abc import Mapping
+from copy import deepcopy
+
+from django import forms
+
+from common import municipality
+from organization import rules, services
+from organization.models import OrganHead, User, Ward
+
+_FIELDS = {
+    "address": forms.CharField(label="庁舎の所在地", max_length=120, required=False),
+    "telephone": forms.CharField(label="担当課の電話番号", max_length=40, required=False),
+    "head_name": forms.CharField(max_length=80, required=False, help_text="空欄の場合は、職名のみ記載します。"),
+}
+NAMES = tuple(_FIELDS)
+
+
+def fields_for(user: User) -> dict[str, forms.Field]:
+    """The head's name may stay unset, so it is asked only along with the others."""
+    ours = municipality.current()
+    unset = [name for name in ("address", "telephone") if not getattr(ours, name)]
+    if not (unset and ours.name and rules.may(user, "edit_organization")):
+        return {}
+    fields = deepcopy(_FIELDS)
+    fields["head_name"].label = f"{ours.head}の氏名"
+    return {name: fields[name] for name in unset + ["head_name"] * (not OrganHead.objects.exists())}
+
+
+def remember_sender(given: Mapping[str, str], *, actor: User) -> None:
+    """Raises NotPermitted, ValidationError."""
+    ward = Ward.objects.select_for_update().get()
+    if contact := {name: given[name] for name in ("address", "telephone") if given.get(name)}:
+        vars(ward).update(contact)
+        services.save_ward(ward, actor=actor, reason="最初の通知書の作成")
+    if name := given.get("head_name"):
+        head = OrganHead(organ=services.head_organ(actor=actor), title=ward.facts.head, name=name)
+        head.full_clean()
+        head.save_as(actor, action="edit_organization")

@@ -1,0 +1,76 @@
+"""Which documents of a decision were shown, handed out or given up, and which are left."""
+
+from datetime import date
+from typing import NamedTuple
+
+from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.cases import related_rows
+from disclosures.models import DisclosureRequest, Document, Method, Outcome
+from disclosures.redaction.marks import keyed
+from disclosures.redaction.parts import NOT_DISCLOSED, basis_of
+
+
+class Disclosed(NamedTuple):
+    """A disclosed document. `methods`: those by which it was disclosed as the decision in force has it."""
+
+    document: Document
+    name: str
+    methods: set[str]
+    is_given_up: bool
+
+    @property
+    def is_left(self) -> bool:
+        """Whether it keeps the request from being closed."""
+        return not (self.methods or self.is_given_up)
+
+    @property
+    def is_copied(self) -> bool:
+        """Whether the requester has a copy, so that another would be charged a second time."""
+        return bool(self.methods - {Method.READING})
+
+
+def document_names(case: DisclosureRequest) -> dict[Document, str]:
+    """As the request's page counts them; a title is encrypted."""
+    return {one: f"文書{number}" for number, one in enumerate(related_rows.standing(case, "documents"), 1)}
+
+
+def parts_key(document: Document) -> int:
+    """Changes with what is withheld of it, and with a ruling until the parts after it are entered."""
+    rows = [one for one in related_rows.standing(document.case, "withholdings") if one.document_id == document.pk]
+    parts, ruling = [(one.opened("part"), one.ground_id) for one in rows], None
+    if related_rows.standing(document.case, "appeals") and (basis := basis_of(document)).appeal:
+        parts = [(one.text, one.ground and one.ground.pk) for one in basis.parts]
+        ruling = basis.appeal.pk if basis.obstacle else None
+    return keyed(document.case.key, "handover", sorted(map(str, parts)), ruling)
+
+
+def disclosed_by(outcome: Outcome) -> list[Disclosed]:
+    """An execution of an earlier release names no documents, and counts for all those of its decision."""
+    case, decision = outcome.case, in_force(outcome)
+    names = {one: name for one, name in document_names(case).items() if one.outcome_id == outcome.pk}
+    if not names or not decision.discloses or case.erased_on:
+        return []
+    since = (decision.appeal and (decision.told_on or decision.appeal.ruled_on)) or date.min
+    rows = related_rows.standing(case, "handovers")
+    unnamed = set(related_rows.standing(case, "executions")) - {row.execution for row in rows}
+    of_all = {one.method for one in unnamed if one.outcome_id == outcome.pk and one.executed_on >= since}
+    rows = [row for row in rows if not (row.execution and row.execution.is_removed)]
+    found = []
+    for document, name in names.items():
+        if decision.appeal and basis_of(document).obstacle == NOT_DISCLOSED:  # another 実施機関's refusal stands
+            continue
+        key = (document.pk, parts_key(document))
+        methods = {row.execution and row.execution.method for row in rows if (row.document_id, row.parts_key) == key}
+        found.append(Disclosed(document, name, of_all | methods - {None}, None in methods))
+    return found
+
+
+def told_disclosures(case: DisclosureRequest) -> list[list[Disclosed]]:
+    """The documents of each decision that can be carried out."""
+    outcomes = [] if case.lapsed_on else related_rows.standing(case, "outcomes")
+    return [disclosed_by(one) for one in outcomes if first_told_on(one)]
+
+
+def documents_left(case: DisclosureRequest) -> list[Disclosed]:
+    """Of all decisions."""
+    return [one for some in told_disclosures(case) for one in some if one.is_left]

@@ -1,0 +1,107 @@
+"""The questions about what rows would store (common.plausibility). What the register holds already raises none."""
+
+import math
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import date
+
+from common.plausibility.kinds import Kind, doubt
+from common.plausibility.neighbours import outliers
+from common.plausibility.twins import Twins
+from common.text import name_key
+from common.values import counts, dates
+from common.wareki import DateTextError
+from exchange.columns import Column
+from exchange.drafts import Draft, Unknown
+from exchange.questions import Question
+
+Asked = Iterator[tuple[Draft, Question]]
+ADVICE = "正しい値に修正するか、このままでよいか確認してください。"
+FAR = "「{text}」：この列のほかの値から大きく離れています。"
+HEADING = "「{text}」：見出しと同じ文字です。"
+TWIN = "「{name}」は「{twin}」とよく似ています。同じものであれば値を修正し、別のものであればこのままにしてください。"
+_GAPS = {Kind.COUNT: 2, Kind.DATE: 25}  # powers of ten; years
+_NUMBER = re.compile(counts.NUMBER)
+
+
+def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
+    """Each value by itself, and beside the others of its column."""
+    label, kind = column.label, column.kind
+    cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
+    sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
+    far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
+    is_party = kind in (Kind.PERSON, Kind.ORGANISATION)
+    for (draft, text), size in zip(cells, sizes, strict=True):
+        if not _is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
+            continue
+        value = draft.values.get(column.attribute)
+        words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
+        if not words and column.required and text == label:
+            words = HEADING.format(text=text)
+        if not words and size in far and (kind is Kind.DATE or (size or 0) >= 3):  # a few persons are never odd
+            words = FAR.format(text=text[:40])
+        if words:
+            yield draft, Question(label, words + ADVICE, is_risky=True, topic=words.rpartition("」：")[2])
+
+
+def _is_stored(draft: Draft, label: str) -> bool:
+    if draft.faults and any(fault.column == label for fault in draft.faults):
+        return False
+    return draft.is_new or any(change.column == label for change in draft.changes)
+
+
+def _size(draft: Draft, column: Column, text: str) -> float | None:
+    """A date's year, or the power of ten of a count."""
+    if column.kind is Kind.COUNT:
+        found = _NUMBER.search(counts.folded(text.split("｜")[:2][-1][:100]))
+        return math.log10(number) if found and (number := counts.number_of(found[0])) else None
+    value = draft.values.get(column.attribute)
+    if isinstance(value, str):
+        with suppress(DateTextError):
+            value = dates.read_date(value).value
+    day = getattr(value, "start", value)
+    return day.year if isinstance(day, date) else None
+
+
+def of_twins(
+    drafts: Sequence[Draft],
+    column: Column,
+    known: Iterable[str],
+    *,
+    key: Callable[[str], str] = name_key,
+    bare: Callable[[str], str] = name_key,
+    is_list: bool = True,
+) -> Asked:
+    """New names that are near twins of a `known` one, or of an earlier row's. One `key` is one name.
+
+    `is_list`: each row means another one, so two that the file both lists may well differ in one character.
+    """
+    stored = {key(name): name for name in known}
+    names = [(draft, name, key(name)) for draft in drafts if (name := draft.target(column.attribute))]
+    new = [(draft, name, own) for draft, name, own in names if _is_stored(draft, column.label) and own not in stored]
+    listed = {own for _, _, own in names} if is_list and new else set()
+    twins, found = Twins(bare, of_persons=column.kind is Kind.PERSON), dict[str, str]()
+    for own, name in stored.items() if new else ():
+        twins.add(name, with_slips=own not in listed)
+    for draft, name, own in new:
+        if own not in found:
+            found[own] = twins.near(name)
+            twins.add(name, with_slips=not is_list)
+        if (twin := found[own]) and twin != draft.state.get(column.attribute):  # its own old name is no twin
+            draft.unknown = [*draft.unknown, Unknown(column.label, name, [twin])]
+            yield draft, Question(column.label, TWIN.format(name=name[:60], twin=twin[:60]), is_risky=True)
+
+
+def of_twins_within(
+    owner: str, drafts: Sequence[Draft], column: Column, known: Iterable[tuple[int, str]], key: Callable[[str], str]
+) -> Asked:
+    """`of_twins` among those of one `owner`, the attribute of a department or a body. `known`: (owner's pk, name)."""
+    rows, names = defaultdict[int, list[Draft]](list), defaultdict[int, list[str]](list)
+    for draft in drafts:
+        rows[getattr(draft.target(owner), "pk", 0)].append(draft)
+    for pk, name in known:
+        names[pk].append(name)
+    for pk, own in rows.items():
+        yield from of_twins(own, column, names[pk], key=key)

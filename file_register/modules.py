@@ -1,0 +1,14 @@
+"""The module 個人情報ファイル簿."""
+
+from file_register.models import PersonalFileVersion
+from organization.modules import Module, register
+from organization.permissions import PARTS
+from registry.models import ActivityStatus
+
+register(
+    Module(
+        "files", "個人情報ファイル簿", 11, {*PARTS["file_register"], "file_register", "file-entry", "files"},
+        duty="ファイル簿を作成し、公表する義務（法第75条）",
+        open_cases=lambda: [PersonalFileVersion.objects.filter(status=ActivityStatus.SUBMITTED)],
+    )
+)  # fmt: skip

@@ -1,0 +1,69 @@
+"""What the eight questions leave open. Nothing waits for it: the national rule holds, and it is a task."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from django.db.models import Exists, Model, QuerySet
+from django.urls import reverse
+
+from common.regime import Regime
+from councils.models import Body
+from disclosures.models import FeeSchedule, TermPolicy
+from dispatches.models import ApprovalPolicy, Mode
+from file_register.models import FilePolicy
+from incidents.models import LeakPolicy, PublicationPolicy
+from organization import modules, rules
+from organization.models import Assignment, Role, User
+from public.models import PublicPolicy
+
+
+class Setting(NamedTuple):
+    """Open while `lacks` has a row. `code`: its master, or else a route. `meanwhile`: what holds until then."""
+
+    title: str
+    meanwhile: str
+    module: str
+    lacks: Callable[[], QuerySet]
+    code: str
+    page: str = "create_master"
+    action: str = "edit_reference"
+
+    @property
+    def url(self) -> str:
+        """A master's form leads back to the list of these."""
+        url = reverse(self.page, args=[self.code] if self.code else [])
+        return f"{url}?next={reverse('first_steps')}" if self.page == "create_master" else url
+
+
+def _without(model: type[Model], **conditions: str) -> Callable[[], QuerySet]:
+    return lambda: User.objects.filter(~Exists(model._default_manager.filter(**conditions)))
+
+
+_PEOPLE = ("users", "create_master", "edit_organization")
+_NO_HEAD = ApprovalPolicy.objects.filter(~Exists(Assignment.objects.filter(role=Role.HEAD)), mode=Mode.IN_APPLICATION)
+SETTINGS = (
+    Setting("担当者", "請求や事故の処理に必要です。", "", _without(Assignment, role=Role.OFFICE), *_PEOPLE),
+    Setting("決裁する課長", "登録するまで、決裁を依頼できません。", "", _NO_HEAD.all, *_PEOPLE),
+    Setting("監査の担当者", "監査の実施に必要です。", "audits", _without(Assignment, role=Role.AUDITOR), *_PEOPLE),
+    Setting("開示等請求の期限", "延長の日数と根拠の条も照合します。未確認の日数は、法の上限で計算します。", "requests",
+            TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).all, "term-policies", "master_rows"),
+    Setting("手数料と写しの費用", "登録するまで、通知書に金額は入りません。", "requests",
+            _without(FeeSchedule), "fee-schedules"),
+    Setting("条例要配慮個人情報の定め", "確認するまで、漏えい等報告の要否は法の基準で判定します。", "incidents",
+            _without(LeakPolicy), "leak-policies"),
+    Setting("事故の公表の基準", "登録するまで、公表の時期は判定しません。", "incidents",
+            _without(PublicationPolicy), "publication-policies"),
+    Setting("本人の数が少ないファイルの公表", "確認するまで、法が公表を求めるファイルのみ公表します。", "files",
+            _without(FilePolicy), "file-policies"),
+    Setting("業務登録の公表の範囲", "登録するまで、業務登録は公表しません。", "activities",
+            _without(PublicPolicy), "public-policies"),
+    Setting("審議会の定め", "会議の登録に必要です。", "meetings", _without(Body), "", "create_body"),
+)  # fmt: skip
+
+
+def open_settings(user: User) -> list[Setting]:
+    """Those of the modules in use that `user` may settle; one query."""
+    own = [one for one in SETTINGS if one.module not in modules.codes_off() and rules.may(user, one.action)]
+    asked = {f"lacks_{place}": Exists(one.lacks()) for place, one in enumerate(own)}
+    found = User.objects.filter(pk=user.pk).values("pk", **asked).get()
+    return [one for one, name in zip(own, asked, strict=True) if found[name]]

@@ -1,0 +1,137 @@
+"""The home's list (要対応): what a user must do, the most urgent first, and what others owe."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from itertools import groupby
+from typing import NamedTuple
+
+from common import municipality
+from common.countdown import Countdown
+from history.memo import Memo
+from organization import rules
+from organization.models import User
+from web.tasks import Task, TaskSource, queries
+from web.tasks.sources import WEEK
+
+ROWS = 50
+LEAST_READ, LEAST_SHOWN = 10, 2  # of one source, so that a long one hides no other
+_FRIDAY = 4
+
+
+class Row(NamedTuple):
+    """A task, `days` before its deadline or else its `target` day (目安). `rank` is its place in its source."""
+
+    source: TaskSource
+    task: Task
+    rank: int
+    days: int
+    target: date | None
+
+
+@dataclass(frozen=True)
+class Pile:
+    """The rows that are shown, and by source how many more there are."""
+
+    rows: list[Row]
+    rest: Counter[TaskSource]
+
+    @property
+    def more(self) -> int:
+        """How many are not shown."""
+        return self.rest.total()
+
+    @property
+    def total(self) -> int:
+        """Shown or not."""
+        return len(self.rows) + self.more
+
+    @property
+    def lists(self) -> dict[str, str]:
+        """The titles of the lists that have the rest, by their URLs."""
+        return {str(source.list_url): source.title for source in self.rest if source.list_url}
+
+
+class Inbox(NamedTuple):
+    """`own`: the user's tasks. `awaited`: what others owe, and is not late."""
+
+    own: Pile
+    awaited: Pile
+
+    def counts(self) -> dict[str, int]:
+        """How many tasks there are: in all as "home", and by the list of their cases."""
+        counts = Counter(row.source.counted_in for row in self.own.rows)
+        for source, count in self.own.rest.items():
+            counts[source.counted_in] += count
+        return {page: count for page, count in counts.items() if page} | {"home": self.own.total}
+
+
+_MEMO: Memo[Inbox] = Memo()
+
+
+def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
+    """With at most `room` rows in each pile. It is read again only after a write to one of its tables."""
+    sources = queries.offered(user, day)
+    if not sources:
+        return _read([], room)
+    stored = [source for source in sources if not source.is_live]
+    key = user.pk, rules.reach(user), day, room, municipality.last_read(), *(source.code for source in stored)
+    kept = _MEMO.get(key, lambda: _read(stored, room), trail=sources[0].shared("trail", dict))
+    live = _read([source for source in sources if source.is_live], room)
+    return Inbox(_first([kept.own, live.own], room), _first([kept.awaited, live.awaited], room))
+
+
+def _read(sources: Sequence[TaskSource], room: int) -> Inbox:
+    found, inbox = queries.find(sources), Inbox(Pile([], Counter()), Pile([], Counter()))
+    totals = [one.total for one in found if one.source.counted_in]
+    share = next((most for most in range(LEAST_READ, room) if sum(min(one, most) for one in totals) >= room), room)
+    for one in found:
+        source = one.source
+        most = (room if source.is_legal else share) if source.counted_in else room * LEAST_READ // ROWS
+        # Where a row may become a 督促, only reading it tells whose it is.
+        tasks = one.read(one.total if source.late_verb else most)
+        for pile in inbox:
+            its = [task for task in tasks if task.is_awaited == (pile is inbox.awaited)]
+            pile.rows.extend(_row(source, task, rank) for rank, task in enumerate(its[:room]))
+            pile.rest[source] += len(its[room:])
+        (inbox.own if source.counted_in else inbox.awaited).rest[source] += one.total - len(tasks)
+    return inbox
+
+
+def _row(source: TaskSource, task: Task, rank: int) -> Row:
+    """A target day that has passed is today: it is no deadline, so nothing is overdue."""
+    if task.countdown:
+        return Row(source, task, rank, task.countdown.days, None)
+    today, start = source.day, task.since or task.day or source.day
+    allowed = min(WEEK, source.assumed_days) if task.state[0] == "returned" else source.assumed_days
+    target = start if start > today else start + timedelta(days=allowed)
+    days = max(Countdown.to(target, today).days, 0)
+    return Row(source, task, rank, days, today + timedelta(days=days))
+
+
+def _first(piles: Sequence[Pile], room: int) -> Pile:
+    """Two sources that lead to the same form give one row, with the deadline of either; what came back has its own."""
+    leads: dict[tuple[str, bool], TaskSource] = {}
+    every = sorted((row for pile in piles for row in pile.rows), key=lambda row: (bool(row.target), _urgency(row)))
+    forms = [(row.task.step_url or row.task.url, row.task.state[0] == "returned") for row in every]
+    rows = [row for row, form in zip(every, forms, strict=True) if leads.setdefault(form, row.source) is row.source]
+    rows.sort(key=lambda row: (row.rank >= LEAST_SHOWN, not (row.source.is_legal and row.days <= WEEK), _urgency(row)))
+    rest = sum((pile.rest for pile in piles), Counter(row.source for row in rows[room:]))
+    return Pile(sorted(rows[:room], key=_urgency), rest)
+
+
+def _urgency(row: Row) -> tuple[int, bool, int, int]:
+    return row.days, bool(row.target), row.source.order, row.rank
+
+
+def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
+    """The rows under their headings."""
+    friday = today + timedelta(days=(_FRIDAY - today.weekday()) % WEEK)
+
+    def heading(row: Row) -> str:
+        if row.days <= 0:
+            return "期限超過" if row.days else "本日中"
+        return f"今週（{friday.month}月{friday.day}日まで）" if row.days <= (friday - today).days else "来週以降"
+
+    return [(words, list(its)) for words, its in groupby(rows, heading)]

@@ -1,0 +1,18 @@
+"""The module 事故."""
+
+from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
+from organization.modules import Module, register
+from organization.permissions import PARTS
+
+_SHEETS = ("press-release", "incident-report", "incident-notice", "leak-report", "incident-table")
+
+register(
+    Module(
+        "incidents", "事故", 13, {*PARTS["incidents"], "incidents", "leaks", *_SHEETS},
+        duty="漏えい等を報告し、本人に通知する義務（法第68条）",
+        open_cases=lambda: [
+            Incident.objects.filter(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN]),
+            Spread.objects.filter(status=SpreadStatus.OPEN),
+        ],
+    )
+)  # fmt: skip

@@ -1,0 +1,237 @@
+"""The forms of the interview: its first two pages, and a page's part of the editor's form."""
+
+import re
+from collections.abc import Sequence
+from copy import copy, deepcopy
+from dataclasses import dataclass
+from datetime import date
+from typing import cast
+
+from django import forms
+from django.forms import BoundField
+from django.http import QueryDict
+
+from common.forms import WardForm
+from common.municipality import localize
+from organization.models import User
+from records.interview.script import Question, pages, present
+from records.models import RecordVersion
+from records.planning.forms import QuestionsForm, intentions
+from records.planning.procedures import Plan
+from records.review.checks.items import split_items
+from records.review.services.completeness import missing_fields
+from records.sheets.data_categories import FIELDS as CATEGORIES
+from records.sheets.data_categories import UNCONFIRMED
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.forms.data_categories import show_suggestions
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind, is_judged_by_act, kind_of
+from records.sheets.kinds.base import is_empty, partner_named
+from records.sheets.legal_grounds import open_families
+
+OTHER, NEW_ACTIVITY = "その他", "activity"
+_CHIPS = {"class": "chips"}
+_EXAMPLES = {
+    "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付",
+    "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
+    "out-of-purpose": "給付の対象者を決めるために、税の情報を参照する",
+    "provision": "他の自治体や団体に名簿を送付する",
+}
+_NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
+
+
+def options() -> list[tuple[str, str, str, str]]:
+    """Code, what one plans to do, an example, and the name of the procedure."""
+    return [
+        *((code, words, _EXAMPLES[code], KINDS[code].short) for code, words in intentions()),
+        (NEW_ACTIVITY, "個人情報を扱う業務を新たに始める", "新しい助成金の申請を受け付ける", "業務登録"),
+    ]
+
+
+def _items_of(text: str) -> list[str]:
+    """Without the register's numbering, which would have gaps in a selection. Only 1, 2, 3… throughout is one."""
+    items = [one.text for one in split_items(text)]
+    numbered = [found for at, one in enumerate(items, 1) if (found := _NUMBERED.fullmatch(one)) and int(found[1]) == at]
+    return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
+
+
+class IntentionForm(WardForm):
+    """何をしますか."""
+
+    kind = forms.MultipleChoiceField(
+        label="予定していること", choices=lambda: [one[:2] for one in options()], widget=forms.CheckboxSelectMultiple
+    )
+
+
+class BusinessForm(QuestionsForm):
+    """業務と目的 of a draft that does not exist yet."""
+
+    title = forms.CharField(
+        label="件名", max_length=200, required=False, help_text="空欄の場合は、業務の名称から付けます。"
+    )
+
+    def __init__(self, data: QueryDict | None, *, kinds: Sequence[RecordKind], actor: User, day: date) -> None:
+        super().__init__(data, actor=actor, day=day)
+        self.kinds = list(kinds)
+        kept = {"activity", "activity_name", "department", "makes_file", "title"}
+        kept |= {"providing_activity"} if OUT_OF_PURPOSE in kinds else set()
+        self.fields = {name: field for name, field in self.fields.items() if name in kept}
+        self.fields["purpose"] = deepcopy(FORMS[kinds[0].code].base_fields["purpose"])
+        self.fields["purpose"].required = True
+        self.fields["makes_file"].widget.attrs |= _CHIPS
+        for field in self.fields.values():
+            field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
+        _word(self["purpose"], pages()[kinds[0].code][0].questions[-1])
+
+    def clean(self) -> dict[str, object]:
+        self.cleaned_data["kind"] = [kind.code for kind in self.kinds]
+        return super().clean()
+
+    def plan(self) -> Plan:
+        unasked = dict.fromkeys(["uses_cloud", "connects", "uses_numbers", "providing_activity", "persons", "start"])
+        self.cleaned_data = unasked | {"partner_name": ""} | self.cleaned_data
+        return super().plan()
+
+
+def _word(field: BoundField, question: Question) -> None:
+    """The field's own label stays in its messages."""
+    field.label, field.help_text = localize(question.ask), localize(question.example)
+
+
+@dataclass(frozen=True)
+class Block:
+    """A question as it is drawn. `heading` is empty where its first field bears the question."""
+
+    question: Question
+    heading: str
+    fields: list[BoundField]
+    more: list[BoundField]
+    other: BoundField | None
+
+
+class PageForm:
+    """The editor's form with only the fields that `questions` ask, and their choices.
+
+    `offered`: the items of the 業務.
+    """
+
+    def __init__(
+        self, data: QueryDict | None, record: RecordVersion, questions: Sequence[Question], offered: str = ""
+    ) -> None:
+        self.record, self.questions = record, questions
+        self.choices = [one for one in questions if one.choices]
+        self.names = [name for one in questions for name in one.names(record)]
+        targets = dict.fromkeys(filter(None, (one.target(record) for one in self.choices)))
+        self.form = form = FORMS[kind_of(record).code](data, instance=copy(record))
+        if {*CATEGORIES} <= {*self.names}:
+            for name in CATEGORIES:
+                form.fields[name].widget = forms.RadioSelect(_CHIPS, form.fields[name].widget.choices)
+            show_suggestions(form, record)
+        form.fields = {name: form.fields[name] for name in ("lock", *self.names, *targets)}
+        self.texts = [form[name] for name in targets]
+        for name in {"kinds", "use_forms"} & {*self.names}:
+            form.fields[name].widget.attrs |= _CHIPS
+        if "grounds" in self.names and is_judged_by_act(record):
+            self._narrow_grounds()
+        if "partner_name" in self.names:
+            form.fields["partner_name"].widget.attrs["list"] = "partners"
+        self.items = next((name for name in ("items", "provided_items") if name in self.names), "")
+        if self.items and not getattr(record, self.items) and (items := _items_of(offered)):
+            form.fields["registered_items"] = forms.MultipleChoiceField(
+                label="業務登録の項目",
+                choices=dict.fromkeys((one, one) for one in items).keys(),
+                required=False,
+                widget=forms.CheckboxSelectMultiple(_CHIPS),
+            )
+        for question in self.choices:
+            self._offer(question)
+        form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
+        self.blocks = [self._block(one) for one in questions]
+
+    def _choice_field(self, name: str) -> forms.ChoiceField:
+        return cast(forms.ChoiceField, self.form.fields[name])
+
+    def _narrow_grounds(self) -> None:
+        """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""
+        kept = {ground for family in open_families(self.record) for ground in family.grounds}
+        kept |= {*getattr(self.record, "grounds", ())}
+        field = self._choice_field("grounds")
+        groups = cast(list[tuple[str, list[tuple[str, str]]]], field.choices)
+        field.choices = [one for _, group in groups for one in group if one[0] in kept]
+        field.widget.attrs["class"] = "boxes-v"
+
+    def _offer(self, question: Question) -> None:
+        answer, labels = question.answer(self.record), [*question.choices, OTHER, UNCONFIRMED]
+        own = next((one for one in answer if one not in labels), "")
+        ticked = [OTHER if one == own else one for one in answer]
+        self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
+            label=question.label,
+            choices=[(one, one) for one in labels],
+            required=False,
+            initial=ticked if question.multiple else next(iter(ticked), ""),
+            widget=(forms.CheckboxSelectMultiple if question.multiple else forms.RadioSelect)(_CHIPS),
+        )
+        self.form.fields[f"{question.key}_other"] = forms.CharField(
+            label=f"{question.label}（その他の内容）", required=False, max_length=100, initial=own
+        )
+        self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
+
+    def _block(self, question: Question) -> Block:
+        form, names = self.form, present(self.record, question.fields)
+        fields = [form[name] for name in names or [question.key]]
+        if is_single := len(fields) == 1:
+            _word(fields[0], question)
+        if self.items in names and "registered_items" in form.fields:
+            fields.insert(0, form["registered_items"])
+            fields[1].label, fields[1].help_text, is_single = "ほかの項目", "", False
+            form.needed = form.needed - {self.items}
+            form.optional_notes = form.optional_notes | {"registered_items": "必要なものだけを選択", self.items: ""}
+        more = [form[name] for name in present(self.record, question.more)]
+        other = form[f"{question.key}_other"] if question.choices else None
+        return Block(question, "" if is_single else localize(question.ask), fields, more, other)
+
+    def is_valid(self, *, is_strict: bool) -> bool:
+        """Sets `values` and `answers`. `is_strict`: what the sheet requires may not be left for later."""
+        form = self.form
+        if not form.is_valid():
+            return False
+        given = form.cleaned_data
+        self.values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)]}
+        if picked := given.get("registered_items"):
+            self.values[self.items] = "、".join(filter(None, [*picked, given[self.items]]))
+        if given.get("partner_address") == "" and (partner := partner_named(given["partner_name"])):
+            self.values["partner_address"] = partner.address
+        self.answers = {one: self._answer(one, is_strict) for one in self.choices}
+        draft = copy(self.record)
+        for name, value in self.values.items():
+            setattr(draft, name, value)
+        missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
+        for name in [name for name in missing if is_strict and name in self.names]:
+            form.add_error(name, form.fields[name].error_messages["required"])
+        return not form.errors
+
+    def _answer(self, question: Question, is_strict: bool) -> list[str]:
+        given, other = self.form.cleaned_data, f"{question.key}_other"
+        ticked = given[question.key] if question.multiple else list(filter(None, [given[question.key]]))
+        own = " ".join(given[other].splitlines())
+        if OTHER in ticked and not own:
+            self.form.add_error(other, "「その他」の内容を入力してください。")
+        elif UNCONFIRMED in ticked and len(ticked) > 1:
+            self.form.add_error(question.key, "「未確認」は、他の選択肢と同時には選択できません。")
+        elif is_strict and not ticked:
+            self.form.add_error(question.key, "選択してください。分からない場合は「未確認」を選択します。")
+        return [own if one == OTHER else one for one in ticked]
+
+    @property
+    def sentences(self) -> list[tuple[str, str, str, bool]]:
+        """Of each choice that writes one: its question's key, its label, the sentence, and whether it is ticked."""
+        writing = [(one, self.form[one.key].value() or []) for one in self.choices if one.target(self.record)]
+        return [
+            (one.key, label, localize(sentence), label in (ticked if one.multiple else [ticked]))
+            for one, ticked in writing
+            for label, sentence in one.choices.items()
+        ]
+
+    @property
+    def open_folds(self) -> list[Block]:
+        """The blocks whose folded fields have a value or an error."""
+        return [one for one in self.blocks if any(field.errors or not is_empty(field.value()) for field in one.more)]

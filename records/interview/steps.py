@@ -1,0 +1,98 @@
+"""Which pages a proposal's sheets are asked, and where a draft goes on."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from django.urls import reverse
+
+from organization.models import User
+from records.interview.script import Page, Question, pages_of, questions_of
+from records.models import Proposal, RecordVersion
+from records.proposals.progress import hand_on_url
+from records.register.services.revisions import is_untouched
+from records.review.checks import RULES
+from records.review.checks.reading import Reading
+from records.review.services.completeness import missing_fields
+from records.sheets.carrying import said_on
+from records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
+from records.sheets.kinds.base import is_empty
+
+
+def _finds(rule: str, record: RecordVersion) -> bool:
+    return RULES[rule].find(Reading(record.proposal, [record], [])) is not None
+
+
+_CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
+    "change": lambda record: record.is_change,
+    "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
+    "sensitive": lambda record: record.sensitive_data == "yes" or _finds("K7", record),
+    "undecided": lambda record: _finds("K12", record),
+}
+
+
+def applies(question: Question, record: RecordVersion) -> bool:
+    """An answer stays in view, and can be changed, when its condition no longer holds."""
+    return not question.when or bool(question.answer(record)) or _CONDITIONS[question.when](record)
+
+
+def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """Whether one answer serves both sheets: both are asked it, about one partner, and say the same so far."""
+    if not all(question in questions_of(one) and applies(question, one) for one in (record, earlier)):
+        return False
+    partners = {one.partner_name for one in (record, earlier) if hasattr(one, "partner_name")}
+    if len(partners) > 1 and question.key != "business":
+        return False
+    said = [(getattr(record, name), said_on(earlier, record, name)) for name in question.names(record)]
+    is_same = all(own == other or (is_empty(own) and is_empty(other)) for own, other in said)
+    return is_same and question.answer(record) == question.answer(earlier)
+
+
+@dataclass(frozen=True)
+class Step:
+    """A page of one sheet, with the questions that no earlier sheet answers for it."""
+
+    record: RecordVersion
+    page: Page
+    questions: Sequence[Question]
+
+    @property
+    def kind(self) -> RecordKind:
+        return kind_of(self.record)
+
+    @property
+    def url(self) -> str:
+        return page_url(self.record, self.page)
+
+    @property
+    def lacks_fields(self) -> bool:
+        """Whether it asks for something that the sheet requires and does not have."""
+        asked = {name for one in self.questions for name in one.names(self.record)}
+        return bool(asked.intersection(missing_fields(self.record)))
+
+    @property
+    def is_done(self) -> bool:
+        return not self.lacks_fields and all(one.answer(self.record) for one in self.questions if one.choices)
+
+
+def page_url(record: RecordVersion, page: Page) -> str:
+    return reverse("answer_questions", args=[kind_of(record), record.pk, page.slug])
+
+
+def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
+    """Sheet by sheet; a page with nothing left to ask is dropped."""
+    steps = []
+    for at, record in enumerate(records):
+        for page in pages_of(record):
+            applying = [one for one in page.questions if applies(one, record)]
+            if own := [one for one in applying if not any(follows(record, other, one) for other in records[:at])]:
+                steps.append(Step(record, page, own))
+    return steps
+
+
+def resume_url(user: User, proposal: Proposal) -> str:
+    """The first page that is not done, else 回答の確認. A returned draft opens there, with what was said of it."""
+    records = proposal.records()
+    if not records:
+        return reverse("add_record", args=[proposal.pk])
+    unfinished = (step.url for step in steps_of(records) if not step.is_done or is_untouched(step.record))
+    return (not proposal.return_reason and next(unfinished, "")) or hand_on_url(user, proposal, records)

@@ -1,0 +1,192 @@
+"""The pages of the interview. 回答の確認 is the page of the steps that hand a draft on and approve it."""
+
+from collections.abc import Sequence
+from typing import cast
+from uuid import UUID, uuid4, uuid5
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpResponse
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_safe
+
+from common.boxes import typed_in
+from common.views import answer_form, go_to, url_with
+from history import conflicts
+from history.errors import DomainError, StaleEdit
+from organization import rules
+from organization.http import SignedInRequest
+from records.interview import services
+from records.interview.forms import NEW_ACTIVITY, BusinessForm, IntentionForm, PageForm, options
+from records.interview.script import Page, pages_of
+from records.interview.steps import Step, applies, resume_url, steps_of
+from records.models import Partner, Proposal, RecordVersion
+from records.planning.forms import INTENTIONS, OwnActivityField
+from records.planning.services.planning import similar_drafts, started_with
+from records.planning.views import procedures
+from records.proposals.progress import hand_on_url
+from records.proposals.services.copying import files_to_copy
+from records.proposals.views.base import PROPOSALS, records_of
+from records.review.comparing import text_of
+from records.review.examples import examples
+from records.sheets.kinds import KINDS, RecordKind, kind_of
+from records.sheets.stale import in_words_of
+from records.sheets.views.closing import answer_closed
+from registry.models import ActivityVersion
+from web.refusals import refusals_in
+
+STARTED = "started"  # in the query of the second page; the draft's token follows from it, so Back creates no second one
+_EARLIER = 3
+_WITH_EXAMPLES = ("purpose", "work", "items", "provided_items", "ground_reason")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def find_procedures(request: SignedInRequest) -> HttpResponse:
+    """何をしますか, then 業務と目的. The questionnaire for those who cannot tell has the same address."""
+    is_started = STARTED in request.GET
+    if not is_started and (request.method == "POST" or request.GET.keys() - {"kind", "ticked"}):
+        return procedures.find_procedures(request)
+    if "kind" in request.GET and not is_started:  # the link that was followed has answered the first page
+        return go_to(request, request.path + url_with(request.GET, started=uuid4()))
+    form = IntentionForm(request.GET if is_started else None)
+    if form.is_valid():
+        kinds = [KINDS[code] for code in INTENTIONS if code in form.cleaned_data["kind"]]
+        return _ask_business(request, kinds) if kinds else go_to(request, "create_activity")
+    context = {"form": form, "options": options(), "ticked": request.GET.getlist("ticked"), "token": uuid4()}
+    context["earlier"] = files_to_copy(request.user).exclude(form_date=None).order_by("-form_date")[:_EARLIER]
+    return answer_form(request, "records/interview_start.html", context, invalid=is_started)
+
+
+def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind]) -> HttpResponse:
+    data = request.POST if request.method == "POST" else None
+    form = BusinessForm(data, kinds=kinds, actor=request.user, day=timezone.localdate())
+    if NEW_ACTIVITY in request.GET.getlist("kind"):
+        form.initial["activity"] = OwnActivityField.NEW
+    if form.is_valid():
+        token = uuid5(UUID(int=request.user.pk), request.GET.urlencode())
+        plan, given = form.plan(), form.cleaned_data
+        with refusals_in(form):
+            if proposal := started_with(token, request.user):
+                messages.warning(request, "案件は作成済みです。回答は、「業務と目的」の画面で修正してください。")
+            else:
+                if drafts := similar_drafts(plan):
+                    messages.warning(request, f"同じ業務の下書き「{drafts[0]}」が、ほかにあります。")
+                title = given["title"] or plan.title
+                proposal = services.start_interview(
+                    plan, title=title, purpose=given["purpose"], token=token, actor=request.user
+                )
+            return go_to(request, _paused(request) or resume_url(request.user, proposal))
+    steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])
+    context = {"form": form, "steps": steps, "current": steps[0], "kinds": kinds, "ticked": request.GET.getlist("kind")}
+    return answer_form(request, "records/interview_business.html", context, invalid=form.is_bound)
+
+
+@require_safe
+def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
+    """To where the draft goes on; to its page for those who cannot edit it now."""
+    proposal = rules.find(PROPOSALS, request.user, "resume_proposal", pk=pk)
+    may_edit = rules.may_on(request.user, "edit_proposal", proposal)
+    return go_to(request, resume_url(request.user, proposal) if may_edit else proposal)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, slug: str) -> HttpResponse:
+    """One page. Opened from 回答の確認 (`checking`) it has the sheet's shared questions too, and leads back there."""
+    data = request.POST if request.method == "POST" else None
+    try:
+        record = rules.find(records_of(kind), request.user, "answer_questions", pk=pk)
+    except rules.NotPermitted as refusal:
+        if data is None:
+            raise
+        record = records_of(kind).get(pk=pk)
+        typed = typed_in(PageForm(data, record, _page(record, slug).questions).form)
+        return answer_closed(request, record, kind.label, record.proposal, refusal, typed)
+    page, steps = _page(record, slug), steps_of(record.proposal.records())
+    current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
+    questions = [one for one in page.questions if applies(one, record)]
+    if current and "checking" not in request.GET:
+        questions = list(current.questions)
+    if not questions:
+        return go_to(request, "resume_proposal", pk=record.proposal_id)
+    versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
+    activity = versions.as_of(timezone.localdate()).first()
+    asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
+    form, then = asked.form, request.POST.get("then", "")
+    if asked.is_valid(is_strict=then not in ("back", "pause")):
+        try:
+            _save(request, asked)
+        except StaleEdit as refusal:
+            differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
+            conflicts.refuse(form, refusal)
+        except (DomainError, ValidationError) as refusal:
+            form.add_error(None, refusal.messages if isinstance(refusal, ValidationError) else str(refusal))
+        else:
+            return go_to(request, _paused(request) or _next_url(request, record, page, then))
+    names = [name for name in asked.names if name in _WITH_EXAMPLES]
+    similar = examples(request.user, record, names) if names else {}
+    context = {
+        "proposal": record.proposal,
+        "kind": kind,
+        "page": page,
+        "asked": asked,
+        "form": form,
+        "steps": steps,
+        "current": current,
+        "differences": differences,
+        "activity": activity,
+        "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
+        "last_time": _last_time(asked),
+        "examples": [one for found in similar.values() for one in found[:2]],
+    }
+    return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
+
+
+def _page(record: RecordVersion, slug: str) -> Page:
+    if page := next((one for one in pages_of(record) if one.slug == slug), None):
+        return page
+    raise Http404
+
+
+def _save(request: SignedInRequest, asked: PageForm) -> None:
+    remaining = services.answer_questions(
+        asked.record,
+        questions=asked.questions,
+        values=asked.values,
+        answers=asked.answers,
+        lock=asked.form.cleaned_data["lock"],
+        actor=request.user,
+    )
+    for label in remaining:
+        messages.warning(
+            request,
+            f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
+        )
+
+
+def _paused(request: SignedInRequest) -> str:
+    if request.POST.get("then") != "pause":
+        return ""
+    messages.success(request, "一時保存しました。要対応の一覧から再開できます。")
+    return "home"
+
+
+def _next_url(request: SignedInRequest, record: RecordVersion, page: Page, then: str) -> str:
+    """By the steps as they are now: an answer may have added or dropped a page."""
+    records = record.proposal.records()
+
+    def place(step: Step) -> tuple[int, int]:
+        return records.index(step.record), pages_of(step.record).index(step.page)
+
+    here, steps = Step(record, page, ()), [] if "checking" in request.GET else steps_of(records)
+    if then == "back" and steps:
+        return next((one for one in reversed(steps) if place(one) < place(here)), here).url
+    following = next((one.url for one in steps if place(one) > place(here)), "")
+    return following or hand_on_url(request.user, record.proposal, records)
+
+
+def _last_time(asked: PageForm) -> list[tuple[str, str]]:
+    if not (earlier := cast(RecordVersion | None, asked.record.replaces)):
+        return []
+    said = [(kind_of(earlier).label_of(name), text_of(earlier, name)) for name in asked.names]
+    said += [(one.label, "、".join(one.answer(earlier))) for one in asked.choices]
+    return [(label, text) for label, text in said if text]

@@ -1,0 +1,8 @@
+"""The module 運用状況."""
+
+from organization.modules import Module, register
+from web.menu import routes_of
+
+_REGISTERS = ("activities", "files", "requests", "incidents")
+
+register(Module("report", "運用状況の公表", 50, {*routes_of("annual_report"), "annual-report"}, _REGISTERS))

@@ -1,0 +1,39 @@
+"""Usernames as a directory compares them: regardless of case."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from string import ascii_lowercase, ascii_uppercase
+
+from django.conf import settings
+from django.http import HttpRequest
+
+from organization.models import User
+
+AMBIGUOUS = (
+    "大文字と小文字だけが異なる利用者名が複数登録されているため、ログインできません。"
+    "管理者に、利用者名の修正を依頼してください。"
+)
+# ASCII only: under Unicode's rules another person's name, with a Kelvin sign or a dotless i, would match too.
+_LOWER = str.maketrans(ascii_uppercase, ascii_lowercase)
+
+
+def users_named(name: str) -> list[User]:
+    """The active users that a directory's name may mean; of several, none may be signed in."""
+    found = User.objects.filter(username__iexact=name, is_active=True)
+    return [user for user in found if user.username.translate(_LOWER) == name.translate(_LOWER)]
+
+
+def ambiguous_names() -> list[list[str]]:
+    """Each group of active users' names that differ only in case."""
+    groups = defaultdict(list)
+    for name in User.objects.filter(is_active=True).values_list("username", flat=True):
+        groups[name.translate(_LOWER)].append(name)
+    return [sorted(names) for names in groups.values() if len(names) > 1]
+
+
+def lockout_name(request: HttpRequest, credentials: Mapping[str, str] | None) -> str | None:
+    """AXES_USERNAME_CALLABLE. With LDAP all spellings of a name, known or not, share one count of failures."""
+    name = (credentials or request.POST).get("username")
+    if not (name and settings.LDAP_SERVER):
+        return name
+    return min((user.username for user in users_named(name)), default=name.translate(_LOWER))

@@ -1,0 +1,103 @@
+"""The only officer acts for every department, and records a 決裁 on paper where a head would approve."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from dispatches.models import Mode, approval_mode
+from history.writing import SYSTEM
+from organization import rules
+from organization.models import Role, User
+from organization.paper_approvals import SKIPPED, PaperApprovalMissing
+from records.proposals.services.steps import submit_proposal
+from safeguards.services import self_checks
+from tests.dispatches.desk import choose
+from tests.file_register.factories import file_draft
+from tests.organization.factories import person
+from tests.organization.one_officer import choose_one_officer
+from tests.records.factories import section
+from tests.records.test_submit_proposal import written_by
+from tests.registry.factories import activity_draft
+from tests.safeguards.factories import plan
+from tests.seeds import seed_layouts
+from tests.writes import refused
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def officer(client):
+    choose_one_officer()
+    client.force_login(user := person(Role.OFFICE, section("総務課")))
+    return user
+
+
+def on_paper(approver="総務課長", days=0):
+    return {"paper_approved_on": timezone.localdate() + timedelta(days=days), "paper_approver": approver}
+
+
+def test_only_the_office_acts_for_departments_and_only_while_the_setting_holds(officer):
+    choose()
+    assert (rules.may(officer, "answer_referral"), approval_mode()) == (True, Mode.RECORDED)
+    assert not rules.may(person(Role.ADMIN), "answer_referral")
+    choose_one_officer(has_one_officer=False)
+    officer = User.objects.get(pk=officer.pk)
+    assert (rules.may(officer, "answer_referral"), approval_mode()) == (False, Mode.IN_APPLICATION)
+
+
+def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(client, officer):
+    seed_layouts(SYSTEM)
+    proposal = written_by(officer, section("住民課"))
+    url, typed = reverse("submit_proposal", args=[proposal.pk]), {"late_reason": "見本の理由"}
+    typed["version"] = client.get(url).context["form"]["version"].value()
+    with refused(PaperApprovalMissing):
+        submit_proposal(proposal, actor=officer)
+    assert client.post(url, typed).context["fields"] == list(typed.items())
+    assert "本日までの日" in client.post(url, typed | on_paper(days=1)).text
+    assert "自分以外" in client.post(url, typed | on_paper(officer.name)).text
+    assert client.post(url, typed | on_paper()).headers["Location"] == reverse("accept_proposal", args=[proposal.pk])
+    entry = proposal.history.latest()
+    assert (entry.status, entry.actor_role) == ("submitted", "所管課の代行")
+    assert entry.history_change_reason.endswith(f"総務課長決裁（{SKIPPED}）")
+
+
+def test_a_real_head_is_not_asked(officer):
+    head = person(Role.HEAD, department := section("住民課"))
+    assert (
+        SKIPPED not in submit_proposal(written_by(head, department), actor=head).history.latest().history_change_reason
+    )
+
+
+def test_a_self_check_names_the_approver_on_paper(client, officer):
+    today, department = timezone.localdate(), section("住民課")
+    sheet = plan(today).sheets.get(department=department)
+    said = {row.item_id: self_checks.Said("met") for row in self_checks.answers_of(sheet, today)}
+    self_checks.answer_self_check(sheet, answers=said, lock=sheet.lock, on=today, actor=officer)
+    self_checks.submit_self_check(sheet, on=today, actor=officer)
+    url = reverse("approve_self_check", args=[sheet.pk])
+    assert [client.post(url, sent).status_code for sent in ({}, on_paper("住民課長"))] == [422, 303]
+    sheet.refresh_from_db()
+    assert (sheet.status, sheet.approver) == ("submitted", "住民課長")
+
+
+@pytest.mark.parametrize(("draft", "name"), [(activity_draft, "activity"), (file_draft, "personal_file")])
+def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_paper(client, officer, draft, name):
+    seed_layouts(SYSTEM)
+    version = draft(section("住民課"))
+    submit, register = (reverse(f"{step}_{name}", args=[version.pk]) for step in ("submit", "register"))
+    page = client.get(reverse(f"create_{name}"))
+    assert page.context["form"].fields["department"].empty_label == "選択してください"
+    assert "へ提出" not in client.get(submit).text
+    assert client.post(submit, typed_into(client, submit)).headers["Location"] == register
+    typed = typed_into(client, register) | {"on": timezone.localdate()}
+    assert "決裁の記録" in client.post(register, typed).text
+    assert client.post(register, typed | on_paper()).status_code == 303
+    entry = version.history.latest()
+    assert (entry.status, entry.history_change_reason.endswith(f"総務課長決裁（{SKIPPED}）")) == ("registered", True)
+
+
+def typed_into(client, url):
+    return dict(html.fromstring(client.get(url).text).xpath("//main//form[@method='post']")[0].form_values())

@@ -1,0 +1,284 @@
+"""Filing by questions: each kind reaches 回答の確認 without a warning, and choices write and settle what they say."""
+
+import uuid
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from history.writing import SYSTEM
+from organization.models import Role
+from organization.services import name_ward
+from records.interview.forms import PageForm
+from records.interview.script import pages
+from records.models import Proposal
+from records.papers.layouts import offered
+from records.papers.services.papers import create_paper
+from records.proposals.services import steps
+from records.review.checks import RULES
+from records.review.checks.running import check_file
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION, kind_of
+from registry.corrections import correct_activity
+from registry.models import ActivityVersion
+from registry.transfers.services import transfer_activity
+from tests.organization.factories import person
+from tests.organization.test_modules import switch_off
+from tests.records.factories import change_of, decided, draft, edited, section, the_record
+from tests.registry.factories import registered_activity
+from tests.writes import nothing_written
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+TYPED = {
+    "purpose": "案内のため。",
+    "work": "通知の印刷",
+    "partner_name": "見本株式会社",
+    "linked_on": "R29.4.1",
+    "period_from": "R29.4.1",
+    "period_to": "R30.3.31",
+    "items": "氏名、病歴",
+    "provided_items": "氏名、病歴",
+    "received_items": "なし",
+    "volume": "約300人",
+    "kinds": ["family_register"],
+    "grounds": ["act_law"],
+    "ground_law": "地方税法",
+}
+CONNECTION = {"line": "LGWAN", "frequency": "毎日", "boundary": "未確認", "outage": "復旧を待つ"}
+
+
+def clerk_of(client, department):
+    user = person(Role.CLERK, department)
+    client.force_login(user)
+    return user
+
+
+def address(record, slug):
+    return reverse("answer_questions", args=[kind_of(record), record.pk, slug])
+
+
+def send(client, record, slug, **given):
+    record.refresh_from_db()
+    response = client.post(address(record, slug), {"lock": record.lock} | given)
+    record.refresh_from_db()
+    return response
+
+
+def answer_all(client, page):
+    """Answers page after page, each choice with its first. Returns the last page and the questions that were asked."""
+    keys = []
+    while "asked" in page.context:
+        asked = page.context["asked"]
+        keys += [one.key for one in asked.questions]
+        data = {field.name: field.value() or TYPED.get(field.name, "") for field in asked.form}
+        data = {name: value for name, value in data.items() if value}
+        data |= {one.key: next(iter(one.choices)) for one in asked.choices} | {"lock": asked.record.lock}
+        sent = client.post(address(asked.record, page.context["page"].slug), data)
+        assert sent.status_code == 303, sent.context["form"].errors
+        page = client.get(sent["Location"])
+    return page, keys
+
+
+def start(client, *kinds, makes_file="no"):
+    department = section("収納課")
+    clerk_of(client, department)
+    own = registered_activity(department=department, name="収納に関する業務")
+    other = registered_activity(department=section("税務課"), name="課税に関する業務")
+    url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": kinds})
+    data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}
+    client.post(url, data)
+    return client.get(client.post(url, data)["Location"])  # as after the browser's Back
+
+
+def keyword_warnings(proposal):
+    return [one.rule.code for one in check_file(proposal).found if one.rule.code.startswith("K")]
+
+
+def test_the_script_names_only_what_exists():
+    for code, of_kind in pages().items():
+        fields = FORMS[code].base_fields
+        questions = [one for page in of_kind for one in page.questions]
+        assert max(len(page.questions) for page in of_kind) <= 4
+        assert {*KINDS[code].required} <= {name for one in questions for name in (*one.fields, *one.more, *one.into)}
+        assert all(one.key not in fields if one.choices else {*one.fields} & {*fields} for one in questions)
+        assert {name for one in questions for name in one.settles if name.isascii()} <= {*RULES}
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_each_kind_is_filed_without_a_keyword_warning(client, code):
+    last, _ = answer_all(client, start(client, code))
+    proposal = Proposal.objects.get()
+    assert last.request["PATH_INFO"] == reverse("request_approval", args=[proposal.pk])
+    assert (last.context["obstacle"], keyword_warnings(proposal)) == (None, [])
+    assert "未回答" not in last.text
+    assert the_record(proposal).answers["配慮を要する項目"] if code != "out-of-purpose" else "人数" in last.text
+
+
+def test_what_two_kinds_share_is_asked_once_and_follows_until_one_sheet_says_otherwise(client):
+    last, keys = answer_all(client, start(client, "outsourcing", "linkage"))
+    outsourcing, linkage = Proposal.objects.get().records()
+    assert (len(keys), last.context["obstacle"], keyword_warnings(linkage.proposal)) == (len({*keys}), None, [])
+    assert (linkage.purpose, linkage.partner_name) == (outsourcing.purpose, outsourcing.partner_name)
+    assert (linkage.linked_on, linkage.provided_items) == (outsourcing.period_from, outsourcing.items)
+    assert "個人情報を閲覧しない" in linkage.linkage_form
+    edited(linkage, provided_items="氏名")
+    send(client, outsourcing, "items", items="住所", volume="約9人", handover="紙")
+    linkage.refresh_from_db()
+    assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
+
+
+@pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, PROVISION], ids=["use", "provision"])
+def test_a_change_answers_for_last_time_by_a_choice(client, kind):
+    grounds = {"grounds": ["council"], "criterion_article": None, "criterion_type": None, "applied_on": ""}
+    proposal = change_of(the_record(decided(kind, **grounds)), purpose="新しい目的")
+    clerk_of(client, proposal.department)
+    assert "K11" in keyword_warnings(proposal)
+    send(client, the_record(proposal), "further", duty="未確認", verification="その他", verification_other="苦情1件")
+    assert "K11" not in keyword_warnings(proposal)
+    rows = client.get(reverse("request_approval", args=[proposal.pk])).context["answers"][0][2]
+    assert [(one.text, bool(one.before)) for one in rows if one.label == kind.label_of("purpose")] == [
+        ("新しい目的", True)
+    ]
+    assert [one.text for one in rows if one.label == "前回分の検証"] == ["苦情1件"]
+
+
+def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(client):
+    record = the_record(draft(LINKAGE, volume="約300人"))
+    clerk = clerk_of(client, record.proposal.department)
+    send(client, record, "connection", **CONNECTION, linkage_form="通信は暗号化する。")
+    assert {"K4", "K6"}.isdisjoint(keyword_warnings(record.proposal))
+    assert "K2" in keyword_warnings(record.proposal)
+    reworded = record.linkage_form.replace("毎日行う", "毎朝行う")
+    send(client, record, "connection", **CONNECTION | {"line": "専用回線"}, linkage_form=reworded)
+    assert record.linkage_form.splitlines()[:3] == [
+        "通信は暗号化する。",
+        "専用回線により送受信する。",
+        "送受信は、毎朝行う。",
+    ]
+    page = send(client, record, "connection", **CONNECTION | {"frequency": "毎月"}, linkage_form=record.linkage_form)
+    assert "以前の内容が残っていないか" in client.get(page["Location"]).text
+
+    layout = next(one for one in offered(timezone.localdate()) if one.code == "paper-linkage")
+    paper = create_paper(record.proposal, layout=layout, token=uuid.uuid4(), actor=SYSTEM)
+    assert "LGWANにより送受信する。" in paper.sections.get(key="protection").text
+    steps.request_approval(record.proposal, actor=clerk)
+    late = send(client, record, "connection", **CONNECTION, linkage_form="遅れた入力")
+    assert (late.status_code, "遅れた入力" in late.text) == (409, True)
+    client.force_login(person(Role.HEAD, record.proposal.department))
+    shown = client.get(reverse("approve_proposal", args=[record.proposal_id]))
+    rows = {one.label: one.text for one in shown.context["answers"][0][2] if not one.is_printed}
+    assert rows.items() >= {"結合の形態": record.linkage_form, "件数・人数": "約300人", "管理の範囲": "未確認"}.items()
+    assert ("約300人" in shown.text, "/questions/" in shown.text) == (True, False)
+
+
+def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
+    page = start(client, "linkage")
+    record = page.context["asked"].record
+    with nothing_written():
+        for slug, given, words in [
+            ("partner", {"partner_name": "見本社"}, "結合年月日を入力してください。"),
+            ("partner", {"linked_on": "R9.2.30", "then": "pause"}, "という日はありません"),
+            ("connection", CONNECTION | {"line": ""}, "「未確認」を選択します。"),
+            ("connection", CONNECTION | {"line": "その他"}, "「その他」の内容を入力してください。"),
+            ("handling", {"terms": ["誓約書", "未確認"], "then": "pause"}, "同時には選択できません"),
+            ("connection", CONNECTION | {"lock": 0}, "保存"),
+        ]:
+            refused = send(client, record, slug, **given)
+            assert refused.status_code == 422
+            assert words in str(refused.context["form"].errors)
+    assert send(client, record, "partner", partner_name="見本社", then="pause")["Location"] == reverse("home")
+    resume = reverse("resume_proposal", args=[record.proposal_id])
+    [row] = [one for one in client.get(reverse("home")).context["inbox"].own.rows if one.task.step_url == resume]
+    assert (row.task.button, row.days <= 7) == ("再開", True)
+    assert (client.get(resume)["Location"], record.partner_name) == (address(record, "partner"), "見本社")
+    assert send(client, record, "items", then="back")["Location"] == address(record, "partner")
+    assert client.get(address(record, "nothing")).status_code == 404
+    clerk_of(client, section("別の課"))
+    assert client.get(address(record, "partner")).status_code == client.get(resume).status_code == 404
+
+
+def test_the_first_page_needs_an_answer_and_keeps_it_on_the_way_back(client):
+    clerk_of(client, section("収納課"))
+    url = reverse("find_procedures")
+    assert client.get(url, {"started": "1"}).status_code == 422
+    assert client.get(url, {"started": "1", "kind": "activity"})["Location"] == reverse("create_activity")
+    assert 'href="?ticked=linkage"' in client.get(url, {"started": "1", "kind": "linkage"}).text
+    assert client.get(url, {"ticked": "linkage"}).context["ticked"] == ["linkage"]
+    assert "必要な手続を確認" in client.get(url, {"guide": "1"}).text
+
+
+def test_number_data_narrows_the_grounds(client):
+    record = start(client, "provision").context["asked"].record
+
+    def grounds():
+        return [code for code, _ in client.get(address(record, "grounds")).context["form"].fields["grounds"].choices]
+
+    assert grounds() == ["act_law", "act_consent", "act_public_body", "act_special"]
+    edited(record, number_data="specific")
+    assert grounds() == ["number_19"]
+
+
+def test_the_answers_take_a_corrected_activity_in_place_also_in_the_offered_titles(client):
+    last, _ = answer_all(client, start(client, "outsourcing", "linkage"))
+    url, proposal = last.request["PATH_INFO"], Proposal.objects.get()
+    version = ActivityVersion.objects.get(name="収納に関する業務")
+    correct_activity(version, values={"name": "徴収の業務"}, lock=version.lock, reason="誤記のため", actor=SYSTEM)
+    for labels in (["業務の名称", "件名"], ["業務の名称"]):
+        (panel,) = html.fromstring(client.get(url).text).xpath("//*[@aria-labelledby='changed-facts']")
+        assert panel.xpath(".//dt/text()") == labels
+        assert client.get(client.post(panel.xpath(".//form/@action")[0])["Location"])["Location"] == url
+    proposal.refresh_from_db()
+    outsourcing, linkage = proposal.records()
+    assert {proposal.title, outsourcing.subject} == {"徴収の業務に係る外部委託・電算結合"}
+    assert (linkage.activity_name, client.get(url).context["obstacle"]) == ("徴収の業務", None)
+
+
+def test_a_page_whose_activity_has_moved_gives_back_what_was_typed(client):
+    record = start(client, "outsourcing").context["asked"].record
+    version = ActivityVersion.objects.get(name="収納に関する業務")
+    transfer_activity(version, department=section("保育課"), on=timezone.localdate(), reason="分掌の変更", actor=SYSTEM)
+    late = send(client, record, "work", work="<b>印刷</b>")
+    assert late.status_code == 404
+    assert ("移管" in late.text, html.fromstring(late.text).xpath("//*[@id='typed']/li/text()")) == (
+        True,
+        ["<b>印刷</b>"],
+    )
+    assert "印刷" not in client.post("/nowhere/", {"work": "印刷"}).text
+
+
+def test_only_the_kinds_in_use_are_offered(client):
+    name_ward("練馬区", actor=SYSTEM)
+    switch_off("linkage")
+    department = section("収納課")
+    clerk_of(client, department)
+    url = reverse("find_procedures")
+    adding = reverse("add_record", args=[draft(PROVISION, department=department).pk])
+    for page in (client.get(url), client.get(url, {"guide": "1"}), client.get(adding)):
+        assert ('value="provision"' in page.text, 'value="linkage"' in page.text) == (True, False)
+    assert client.get(url, {"started": "1", "kind": "linkage"}).status_code == 422
+    answers = {"answered": "1", "activity": "new", "activity_name": "見本", "makes_file": "no", "uses_numbers": "no"}
+    for connects in ("yes", "unknown"):
+        found = client.get(url, answers | {"uses_cloud": "yes", "connects": connects}).context
+        assert (found["plan"].kinds, found["open_sheets"]) == ([KINDS["outsourcing"]], [])
+
+
+@pytest.mark.parametrize(
+    ("registered", "offered"),
+    [
+        ("1氏名、２．住所、(3) 3歳児健診の結果", ["氏名", "住所", "3歳児健診の結果"]),
+        ("1月の所得、氏名", ["1月の所得", "氏名"]),
+        ("1月の所得", ["1月の所得"]),
+    ],
+)
+def test_the_items_of_the_activity_are_offered_without_their_numbering(registered, offered):
+    page = next(one for one in pages()["linkage"] if one.slug == "items")
+    form = PageForm(None, the_record(draft(LINKAGE, provided_items="")), page.questions, registered).form
+    assert [value for value, _ in form.fields["registered_items"].choices] == offered
+
+
+def test_the_head_is_told_of_a_new_file(client):
+    proposal = answer_all(client, start(client, "linkage", makes_file="yes"))[0].context["proposal"]
+    steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
+    client.force_login(person(Role.HEAD, proposal.department))
+    assert "名簿やデータベースを新たに作成します" in client.get(reverse("approve_proposal", args=[proposal.pk])).text

@@ -62,16 +62,16 @@ def verb_of(step: str) -> str:
     return _VERBS.get(name, f"{name}を行う")
 
 
-def _paper_url(case: DisclosureRequest, step: str | None = None) -> str:
-    """Where the task of the step's letter, or else the decision's, leads: the home then has one row for both."""
+def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str, str]:
+    """The button of the task of the step's letter, or else the decision's: the home then has one row for both."""
     for one in related_rows.every(case, "letters"):
         if one.stage == Approval.APPROVED:
             form, url = reverse("issue_letter", args=[case.pk, one.pk]), f"{case.get_absolute_url()}?letter={one.pk}"
         else:
             form = url = reverse("record_sending", args=[one.dispatch_key]) if one.stage == Status.ISSUED else ""
         if url and (form == step if step else one.kind == LetterKind.DECISION):
-            return url
-    return ""
+            return {"button": "送付を登録" if one.stage == Status.ISSUED else "発出", "step_url": url}
+    return {}
 
 
 class OnOfficeDays(TaskSource):
@@ -105,12 +105,12 @@ class RequestsToDecide(OnOfficeDays):
     def _task(self, case: DisclosureRequest, may: set[str]) -> Task:
         term = f"期限は{STATUTORY_MAXIMUM}の日数で計算しています。" if case.due_on and case.is_statutory_maximum else ""
         if case.status != RequestStatus.OPEN:  # whose later steps would take queries of their own
-            return self.line(case, verb=verb_of("決定の通知"), detail=term, step_url=_paper_url(case))
+            return self.line(case, verb=verb_of("決定の通知"), detail=term, **_paper_button(case))
         steps = steps_of(case, may, self.day, compares=False)
         owed = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
         if current(steps) or not owed:
             step = current(steps) or awaited(steps) or steps[-1]
-            form = {"button": step.button.label, "step_url": _paper_url(case, step.button.url)} if step.button else {}
+            form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
             return self.line(case, verb=verb_of(step.title), detail=f"{step.note}　{term}".strip(), **form)
         # The law's deadline runs while a department is asked, so its last week is late too.
         task = self.line(case, verb="所管課に回答を督促する", detail=f"所管課の回答待ち　{term}".strip())

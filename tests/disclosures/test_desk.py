@@ -137,6 +137,7 @@ def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(de
     assert press(desk.head, page).status_code == 303
     (row,) = [row for row in inbox_of(clerk, TODAY).own.rows if str(case) in row.task.title]
     assert row.task.countdown
+    assert row.task.button == "発出"
     assert row.task.step_url.endswith(f"?letter={letter.pk}")
     assert press(desk.clerk, desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)).status_code == 303
     (task,) = groups(clerk)["requests_to_finish"].rows

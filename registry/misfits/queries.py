@@ -3,11 +3,11 @@
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache, reduce
-from operator import or_
+from functools import lru_cache
 from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet, Value
+from django.db.models.functions import JSONObject
 
 from history.writing import Actor
 from organization import modules
@@ -79,7 +79,7 @@ class Mark:
 
 
 def with_marks(rows: QuerySet, day: date) -> QuerySet:
-    """For `marks`: a page on which everything fits needs no query of its own to know that."""
+    """For `marks`: a rule that has nothing for the page needs no query of its own to know that."""
     model: Any = rows.model
     annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(model, day))
     return annotated
@@ -87,9 +87,8 @@ def with_marks(rows: QuerySet, day: date) -> QuerySet:
 
 def marks(user: User, row: Any, day: date) -> list[Mark]:
     """For the page of `row`, which was read through `with_marks`."""
-    if not row.may_have_marks:
-        return []
-    found = find(_shown_on(type(row), row.pk, day), day, user)
+    suspect = [rule for rule in all_rules().values() if row.may_have_marks.get(rule.code)]
+    found = find([(rule, _shown_on(rule, type(row), row.pk, day)) for rule in suspect], day, user)
     return [_mark(user, one, type(row)) for one in found if one.is_visible]
 
 
@@ -101,11 +100,11 @@ def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
     return Mark(misfit, is_own, allowed, not misfit.is_blocking and permissions.may_on(user, action, misfit.row))
 
 
-def _shown_on(model: Any, key: Any, day: date) -> list[tuple[Rule, QuerySet]]:
-    shown = [rule for rule in all_rules().values() if model in rule.pages()]
-    return [(rule, rule.rows(day).filter(rule.shown_on(model, key))) for rule in shown]
+def _shown_on(rule: Rule, model: Any, key: Any, day: date) -> QuerySet:
+    return rule.rows(day).filter(rule.shown_on(model, key)).order_by()
 
 
 @lru_cache(maxsize=32)  # putting it together takes longer than the database's answer
-def _may_have_marks(model: Any, day: date) -> Any:
-    return reduce(or_, (Exists(rows.order_by()) for _, rows in _shown_on(model, OuterRef("pk"), day)))
+def _may_have_marks(model: Any, day: date) -> JSONObject:
+    shown = [rule for rule in all_rules().values() if model in rule.pages()]
+    return JSONObject(**{rule.code: Exists(_shown_on(rule, model, OuterRef("pk"), day)) for rule in shown})

@@ -391,6 +391,18 @@ def test_a_sheet_whose_sources_never_changed_is_not_read_and_more_that_differ_co
     assert counts[0] == counts[1]
 
 
+@pytest.mark.both_engines
+def test_a_page_reads_only_the_rules_that_have_something_for_it(ward):
+    sheets = queries.with_marks(OutsourcingVersion.objects.filter(pk=renew(ward).pk), TODAY)
+    fitting = sheets.get()
+    merge(ward)
+    differing = sheets.get()
+    (mark,) = queries.marks(ward.office, differing, TODAY)
+    alone = statements(lambda: queries.of_row(mark.misfit.rule, differing, TODAY, ward.office))
+    assert statements(lambda: queries.marks(ward.office, differing, TODAY)) == alone
+    assert statements(lambda: queries.marks(ward.office, fitting, TODAY)) == 0
+
+
 def test_the_undo_of_a_renaming_lists_the_sheets_that_keep_the_wrong_name(ward, client):
     edit_partner(ward, name="見本丙株式会社")
     sheet = renew(ward)

@@ -66,7 +66,7 @@ class Record:
     faults   heading → why its cell cannot be read
     given    the headings whose cells the file does not say: they never overwrite
     extent   its cells in the sheet: top, left, bottom, right
-    unplaced the file's headings under which it has content that goes nowhere yet
+    unplaced the file's heading → content that goes nowhere yet
     corrected  heading → the file's text, where the clerk has given another
     stands_for heading → the one that is corrected in its place, where a register makes its own rows; empty for none
     """
@@ -80,7 +80,7 @@ class Record:
     remarks: list[Remark] = field(default_factory=list)
     questions: list[Question] = field(default_factory=list)
     extent: tuple[int, int, int, int] = (0, 0, 0, 0)
-    unplaced: frozenset[str] = frozenset()
+    unplaced: dict[str, str] = field(default_factory=dict)
     corrected: Mapping[str, str] = field(default_factory=dict)
     stands_for: Mapping[str, str] = field(default_factory=dict)
 

@@ -191,6 +191,10 @@ class AttendanceResource(RegisterResource):
         people, is_excused = sheet.people[number_key(values["staff"])], values["result"] == EXCUSED
         if values.get("name") and name_key(values["name"]) not in {name_key(one.name) for one in people}:
             return {"name": [f"名簿の「{people[0].name}」と異なります。職員番号と名簿を確認してください。"]}
+        for heading, text in draft.record.unplaced.items() if values["result"] == ATTENDED else ():
+            if (key := name_key(text)) not in ("0", "-") and re.fullmatch(_RESULTS[ABSENT], key):
+                words = f"列「{heading[:20]}」は「{text[:20]}」です。修了としてよいか確認してください。"
+                draft.questions.append(Question(RESULT, words, is_risky=True, topic=heading))
         if self.titles and name_key(sheet.course.title) not in self.titles:
             if len(self.titles) > 1 or not values.get("title"):
                 return {"title": [f"複数の研修の一覧です。この研修の行は「{sheet.course}」に修正してください。"]}

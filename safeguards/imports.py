@@ -1,7 +1,7 @@
 """A roster as rows of named cells. Other columns are never kept."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import NamedTuple, TypeVar
@@ -18,6 +18,7 @@ from common.values import without_note
 from common.values.dates import Around, read_date
 from common.wareki import Precision
 from exchange.departments import HEADINGS as DEPARTMENT_HEADINGS
+from exchange.rows import DITTO
 
 T = TypeVar("T")
 Headings = Mapping[str, Sequence[str]]  # by a cell's name; of several in one table, the first in this order holds
@@ -38,7 +39,6 @@ ROSTER: Headings = PERSON | {
     "valid_from": ("指定日", "指定年月日", "開始日"),
     "valid_to": ("解除日", "解除年月日"),
 }
-_DITTO = ("同上", "〃")
 _HEADER_WITHIN, _FAULTS_SHOWN = 30, 20
 
 
@@ -85,7 +85,7 @@ def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: Lines) -> 
             name: normalised(" ".join(row.unstruck.get(at, row.shown(at)).split("\n")).strip(), Kind.NAME)
             for name, at in columns.items()
         }
-        above = cells = {name: above.get(name, text) if text in _DITTO else text for name, text in cells.items()}
+        above = cells = {name: above.get(name, text) if text in DITTO else text for name, text in cells.items()}
         if "surname" in cells and "name" not in cells:
             cells = cells | {"name": f"{cells['surname']} {cells.get('given_name', '')}".strip()}
         if row.is_hidden or not (cells["number"] or cells.get("name")):
@@ -114,15 +114,11 @@ def each(lines: Iterable[Line], read: Callable[[Mapping[str, str]], T]) -> list[
                 raise ValueError(fault)
             values.append(read(line.cells))
         except (ValueError, ValidationError) as refusal:
-            faults += [f"{line.place}：{words}" for words in _messages(refusal)]
+            faults += [f"{line.place}：{words}" for words in getattr(refusal, "messages", [refusal])]
     if faults:
         rest = [f"ほかに{len(faults) - _FAULTS_SHOWN:,}件の誤りがあります。"] if faults[_FAULTS_SHOWN:] else []
         raise ValidationError([*faults[:_FAULTS_SHOWN], *rest])
     return values
-
-
-def _messages(refusal: Exception) -> Iterator[str]:
-    yield from refusal.messages if isinstance(refusal, ValidationError) else [str(refusal)]
 
 
 def day_in(text: str, around: Around) -> date | None:

@@ -322,7 +322,7 @@ def _note_source(source: Source, records: Sequence[Record], found: Understood) -
             record.questions.append(question)
     elif is_open(source):
         for record in (record for record in records if record.cells.get(heading, "").strip()):
-            record.unplaced |= {heading}
+            record.unplaced[heading] = record.cells[heading]
 
 
 def is_open(source: Source) -> bool:

@@ -218,6 +218,16 @@ def test_nobody_has_attended_because_a_column_was_not_understood(ward):
     assert imported(ward, text).run.new == 1
 
 
+def test_a_result_that_another_column_contradicts_holds_its_row(ward):
+    page = imported(ward, "職員番号,進捗率,合否,受講日\n0021,100%,合格,12/2\n0022,100%,不合格,12/2")
+    assert (page.run.new, "「不合格」" in page.texts(QUESTIONS)[0]) == (1, True)
+
+
+def test_a_roster_reads_the_ditto_marks_of_the_registers():
+    table = imports.read_lines("a.csv", "職員番号,職名\n1,主任\n2,上に同じ".encode(), imports.ROSTER)
+    assert table.rows[1].cells["post"] == "主任"
+
+
 def test_the_review_calls_an_absentee_not_entered_and_the_import_not_final(ward):
     page = imported(ward, "職員番号,合否,受講日\n0021,合格,12/3\n0022,不合格,12/3")
     assert page.texts("//td[@class='outcome']") == ["新規", "登録なし"]

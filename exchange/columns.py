@@ -92,10 +92,6 @@ class Column(Field):
             return True
         return self.label in draft.record.given
 
-    def get_value(self, instance: Mapping[str, Any]) -> Any:
-        """The value in a row's state."""
-        return instance.get(self.attribute)
-
     def export(self, instance: Mapping[str, Any], **kwargs: Any) -> str:
         """The cell of a row's state."""
         return self.widget.render(instance.get(self.attribute))

@@ -20,9 +20,11 @@ from exchange.questions import Question
 Asked = Iterator[tuple[Draft, Question]]
 ADVICE = "正しい値に修正するか、このままでよいか確認してください。"
 FAR = "「{text}」：この列のほかの値から大きく離れています。"
+EARLY = "「{text}」：古すぎる日付です。元号や年の誤りと思われます。"
 HEADING = "「{text}」：見出しと同じ文字です。"
 TWIN = "「{name}」は「{twin}」とよく似ています。同じものであれば値を修正し、別のものであればこのままにしてください。"
 _GAPS = {Kind.COUNT: 2, Kind.DATE: 25}  # powers of ten; years
+_EARLIEST = 1946  # before it lie S typed for R or H, and small numbers shown as days
 _NUMBER = re.compile(counts.NUMBER)
 
 
@@ -33,15 +35,18 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
     sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
     far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
     is_party = kind in (Kind.PERSON, Kind.ORGANISATION)
+    headings = {label, *(word for word in column.also if is_party or "名" in word)}  # 利用事務 may be a name
     for (draft, text), size in zip(cells, sizes, strict=True):
         if not _is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
             continue
         value = draft.values.get(column.attribute)
         words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
-        if not words and column.required and text == label:
+        if not words and column.required and text in headings:
             words = HEADING.format(text=text)
         if not words and size in far and (kind is Kind.DATE or (size or 0) >= 3):  # a few persons are never odd
             words = FAR.format(text=text[:40])
+        if not words and kind is Kind.DATE and size and size < _EARLIEST:
+            words = EARLY.format(text=text[:40])
         if words:
             yield draft, Question(label, words + ADVICE, is_risky=True, topic=words.rpartition("」：")[2])
 

@@ -39,15 +39,18 @@ _SMALL = "[₀-₉①-⑳⓫-⓾❶-➓]"  # which a reader of figures would fol
 _MARK_OF_FIGURE = re.compile(rf"(?<=\d){_SMALL}+(?=[人名件]?\s*\Z)")
 # The bytes of Japanese in UTF-8, which a text has again once it is written in the CP932 that it was misread as.
 _MISREAD = re.compile(rb"[\xe3-\xe9][\x80-\xbf]{2}[\xe3-\xe9][\x80-\xbf]{2}(?:(?<=\A.{6})\Z|[\xe3-\xe9][\x80-\xbf]{2})")
-# Those of EUC-JP, which become half-width kana and rare kanji only.
-_MISREAD_EUC = re.compile(rb"(?s)(?=[^\x80-\xa0]*+\Z).*?[\xa1-\xdf]{2}[\xe0-\xfc]")
+_HALF_KANA = re.compile("[｡-ﾟ]")
+_COMMON, _RARE = 0x829F, 0x989F  # where kana and the kanji of JIS level 2 begin in CP932
 _KANJI = "一-鿿々"
 _SIGN = f"(?:{_SMALL}|[⑴-⒇★☆◆◇●▲△▼▽])"
 _GARBLED = "文字化けと思われる文字があります。"
 _NOTE = "注記やページ番号と思われる部分があります。"
+_CUT_OFF = "名称が途中で切れているようです。"
 _OTHER_KIND = "この項目の値ではないようです。"
 _POSTS = "[会課部局室所校園社座学院係]長|委員|教授|講師|[護計理労書]士|医師|代[表理]|理事|議員|欠員|大学|協会|会社|法人"
 _FORM = "(?:株式|有限|合同)会社|(?:社団|財団|福祉|活動)法人|[（(][株有福][)）]|[㈱㈲]"
+_UNIT = "[社件名人者課部円]|団体|法人"
+_STAND_IN = "(?:該当)?なし|不明|同[上左右]記?|.*(?:の(?:とおり|通り)|参照)|別紙|(?i:null|nan|none|n/a|true|false)"
 # EUC-JP read as CP932 is half-width kana that nobody can pronounce.
 _NO_SYLLABLE = (
     "[｡-ﾟ](?:(?<![ｳｶ-ﾄﾊ-ﾎ])ﾞ|(?<![ﾊ-ﾎ])ﾟ|(?<![ｷｼﾁﾆﾋﾐﾘﾃﾌﾞﾟ])[ｬｭｮ]|(?<![ｲｳｸｼﾁﾂﾃﾄﾌﾞ])[ｧ-ｫ]|(?<=[､･]).[､･].[､･]|[\uf8f0-\uf8f3])"
@@ -55,7 +58,9 @@ _NO_SYLLABLE = (
 # A pattern for long texts begins with a character and looks behind afterwards, which is several times as quick.
 _DOUBTS = (
     (_ANY, _NO_SYLLABLE, _GARBLED),
-    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # or pairs that are common kanji and kana
+    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ・] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # or pairs that are common kanji and kana
+    (_PARTIES, r"\A(?:[ｰ-ﾏ][｡-ﾟ・] ?)+[ｰ-ﾚ･・]?\Z", _GARBLED),  # however few, the last perhaps cut in two
+    (_PARTIES, "[ァ-ヶ][一力口夕卜][ァ-ヶ]|[力口夕卜工]ー|会杜", "形の似た別の文字と思われる部分があります。"),
     (_ANY, r"[\ufffd\ufffc]|[縺繧繝][^ぁ-ん縺繧繝]|[Â-ï][¡-¿]|\?\?|&#x?[0-9A-Fa-f]+;|\(cid:\d+\)", _GARBLED),
     (_ANY, r"[Œƒ‚ˆ‰‹][¡-ÿ]|_x[0-9A-F]{4}_", _GARBLED),
     (_ANY, rf"\?(?:(?<=[{_KANJI}ァ-ー].)(?=[{_KANJI}ァ-ー])|(?<![^\s、].)(?=[{_KANJI}]))", _GARBLED),
@@ -69,17 +74,20 @@ _DOUBTS = (
     (_PARTIES, rf"\A{_SIGN}|(?:{_SIGN}|[（(](?:\d\d?|再掲)[)）])\Z", _NOTE),
     (_PARTIES, r"\A(?!未定).*[（(](?:旧|[^)）]*(?:\d年|変更|廃止|予定|続き))", _NOTE),
     (Kind.ITEMS, r"(?<=\n)\d+$", _NOTE),
-    (_PARTIES, r"\A[^（(]*[)）]|[（(][^)）]*\Z|\A(?:株式|有限|合同)会社\Z", "名称が途中で切れているようです。"),
-    (_PARTIES, rf"\A(?:{TOTAL}|{PAGE_NUMBER}|(?:該当)?なし|不明|同[上左右]|[（(][^（()）]*[)）])\Z", _OTHER_KIND),
-    (_PARTIES, r"\A(?:全|計|ほか|他)?\s*[\d,]+\s*(?:[社件名人者課部]|団体)\Z|(?:。|現在|一覧|名簿)\Z", _OTHER_KIND),
+    (_PARTIES, r"\A(?!.[)）])[^（(]*[)）]|(?:[（(][^)）]*|[…・]|\.{3}|式会|\A(?:株式|有限|合同)会社)\Z", _CUT_OFF),
+    (_PARTIES, rf"\A(?:{TOTAL}|{PAGE_NUMBER}|{_STAND_IN}|[（(][^（()）]*[)）])\Z", _OTHER_KIND),
+    (_PARTIES, rf"(?:\A|[\s全計他]|ほか)(?:[\d,]+|(?<=[全計])[一二三四五六七八九十]+)\s*(?:{_UNIT})\Z", _OTHER_KIND),
+    (_PARTIES, r"(?:[:：]|No\.|\d[-－])\s*\d+\Z|[\s合小]計(?:\Z|[（(])|@\w+\.|://", _OTHER_KIND),
+    (_PARTIES, r"(?:。|現在|一覧|名簿|名称|[者社先体]名|御中|\s[様殿])\Z", _OTHER_KIND),
     (_PARTIES | Kind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
+    (Kind.COUNT, r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z", _OTHER_KIND),
     (
-        Kind.COUNT,
-        r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z",
-        _OTHER_KIND,
+        Kind.ORGANISATION,
+        r"\A(?!未定|.*(?:[課部局室所校園館係]|センター|委員会))[^（(]*、",
+        "複数の相手方と思われます。",
     ),
     (Kind.ORGANISATION, rf"\A(?!未定|.*(?:企業体|JV|ＪＶ))(?>.*?(?:{_FORM})){{2}}", "複数の相手方と思われます。"),
-    (Kind.PERSON, rf"{_POSTS}|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S", "氏名のほかの内容があるようです。"),
+    (Kind.PERSON, rf"{_POSTS}|..者\Z|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S", "氏名のほかの内容があるようです。"),
 )
 
 
@@ -96,6 +104,14 @@ def normalised(text: str, kind: Kind) -> str:
     return text if is_explained else (_RAISED_MARK if kind is Kind.TEXT else _MARK).sub("", text)
 
 
+def _is_debris(text: str) -> bool:
+    """Half-width kana among more rare kanji than common characters, as any other encoding looks in CP932."""
+    if not _HALF_KANA.search(text):
+        return False
+    codes = [int.from_bytes(one.encode("cp932", "ignore")) for one in text]
+    return sum(code >= _RARE for code in codes) > sum(_COMMON <= code < _RARE for code in codes)
+
+
 @cache
 def _doubts_of(kind: Kind) -> list[tuple[re.Pattern[str], str]]:
     return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _DOUBTS if kind in kinds]
@@ -104,7 +120,7 @@ def _doubts_of(kind: Kind) -> list[tuple[re.Pattern[str], str]]:
 @lru_cache(maxsize=4096)  # a column repeats its values
 def doubt(text: str, kind: Kind) -> str:
     """A Japanese sentence that quotes the place and says why it may be wrong; empty for a plausible value."""
-    if _MISREAD.search(written := text.encode("cp932", "ignore")) or _MISREAD_EUC.match(written):
+    if _MISREAD.search(text.encode("cp932", "ignore")) or _is_debris(text):
         return f"「{' '.join(text[:30].split())}」：{_GARBLED}"
     for pattern, words in _doubts_of(kind):
         if found := pattern.search(text):

@@ -7,7 +7,7 @@ from common.text import name_key
 
 _DASH = "[-－―‐ー–—]"
 PAGE_NUMBER = (
-    rf"{_DASH}\s*\d{{1,3}}\s*{_DASH}|[（(]?\d{{1,3}}\s*(?:[/／]\s*\d{{1,3}}\s*(?:ページ|頁)?|ページ|頁)[)）]?"
+    rf"{_DASH}\s*\d{{1,3}}\s*{_DASH}|[（(第]?\d{{1,3}}\s*(?:[/／]\s*\d{{1,3}}\s*(?:ページ|頁)?|ページ|頁)[)）]?"
     r"|(?i:p\.|page|ページ)\s*\d{1,3}(?:\s*(?:/|of)\s*\d{1,3})?"
 )
 _COUNT = r"[\d,]+[^\d課部局所室]{0,4}"
@@ -41,11 +41,12 @@ def is_total(texts: Sequence[str]) -> bool:
 
 
 def outliers(values: Sequence[float], gap: float) -> set[float]:
-    """The few values at either end that lie `gap` from all others, and further than those lie apart."""
+    """The few values at either end that lie `gap` from all others, and further than the bulk spreads."""
     ordered, found = sorted(values), set[float]()
-    for few in range(1, 2 + len(ordered) // 20) if len(ordered) >= _FEWEST else ():
-        if ordered[-few] - ordered[-few - 1] >= max(gap, ordered[-few - 1] - ordered[few - 1]):
+    most = min(len(ordered) // _FEWEST, 2 + len(ordered) // 20)
+    for few in range(1, most + 1):
+        if ordered[-few] - ordered[-few - 1] >= max(gap, ordered[-most - 1] - ordered[most - 1]):
             found.update(ordered[-few:])
-        if ordered[few] - ordered[few - 1] >= max(gap, ordered[-few] - ordered[few]):
+        if ordered[few] - ordered[few - 1] >= max(gap, ordered[-most] - ordered[most]):
             found.update(ordered[:few])
     return found

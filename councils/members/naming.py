@@ -22,7 +22,7 @@ def names_of(appointments: Iterable[Appointment], among: Iterable[Appointment] |
 def joined_name(text: str) -> str:
     """A name spaced out to fill its cell (山 田　太 郎) parts at its widest gap, and nowhere if there is none."""
     words = text.split()
-    if len(words) > 2 and any(len(word) == 1 for word in words):
+    if len(words) > 2 and sum(len(word) == 1 for word in words) > 1:
         gaps = [len(gap.replace("\u3000", "  ")) for gap in re.findall(r"\s+", text.strip())]
         cut = gaps.index(max(gaps)) + 1 if gaps.count(max(gaps)) == 1 else len(words)
         words = ["".join(words[:cut]), "".join(words[cut:])]

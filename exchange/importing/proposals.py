@@ -1,6 +1,7 @@
 """The operations that the reader is sure of in a table: headings, rows that are no entry, gaps, and further lines."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise
 
@@ -141,6 +142,7 @@ class TableProposer:
         self.area, self.headings, self.options, self.table = area, headings, options, table
         self.labels: set[str] = set()
         self.page_tops: set[int] = set()  # rows under a header, which may say a department again
+        self.page_ends: set[int] = set()  # rows above a header that stands again
         self.titles: set[str] = set()  # what stands above the first header, as `running_key`
         self.continued: list[SheetRow] = []
         self.above: SheetRow | None = None  # the first row of the entry that the next row may continue
@@ -167,11 +169,21 @@ class TableProposer:
                 self._judge(self.table, rows[at], rows[at + 1] if at + 1 < len(rows) else None, is_foot=at >= foot)
             at += 1
         self._propose_carries()
-        if len(self.continued) == 1 and not self.continued[0].covered:  # a habit repeats itself, a stray note does not
-            text = summary(self.continued[0])[:40]
-            self.area.guesses[self.continued[0].number] = (
-                f"「{text}」を前の行の続きとしました。正しいか確認してください。"
+        self._doubt_continued()
+
+    def _doubt_continued(self) -> None:
+        """Further lines are a habit where they differ. A stray note stands once, and a footer says the same again."""
+        keys = {row.number: re.sub(r"\d", "", summary(row)) for row in self.continued}
+        at_ends, everywhere = Counter(keys.get(number) for number in self.page_ends), Counter(keys.values())
+        for row in self.continued:
+            key = keys[row.number]
+            is_footer = row.number in self.page_ends and (_PAGE_HEAD.search(key) or 1 < at_ends[key] == everywhere[key])
+            is_same = len(everywhere) == len(filled(row)) == 1 and not (
+                SECOND_LINE.match(summary(row)) or _BOX.match(key)
             )
+            if is_footer or ((is_same or len(keys) == 1) and not row.covered):
+                words = f"「{summary(row)[:40]}」を前の行の続きとしました。正しいか確認してください。"
+                self.area.guesses[row.number] = words
 
     def _is_heading(self, row: SheetRow) -> bool:
         mask = self.area.mask(Kind.HEADING, row.number)
@@ -216,9 +228,7 @@ class TableProposer:
         before, table = self.table, Table(header, self.headings, is_turned=self.area.is_turned)
         self.page_tops.update(row.number for row in below)
         if before and before.columns == table.columns and before.words == table.words:  # on the next printed page
-            above = self.continued[-1] if self.continued else None
-            if above and above.number == self.last and _PAGE_HEAD.search(text := summary(above)):
-                self.area.guesses[above.number] = f"「{text}」を前の行の続きとしました。表題であれば除外してください。"
+            self.page_ends.add(self.last)
             self.last = header[-1].number
             return
         # A 単票 with its headings above their values: other headings for the one entry.

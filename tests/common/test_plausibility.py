@@ -89,6 +89,29 @@ def test_euc_that_was_read_as_half_width_kana_is_doubted(name):
     assert "文字化け" in doubt(name.encode("euc_jp").decode("cp932", "ignore"), Kind.NAME)
 
 
+@pytest.mark.parametrize("encoding", ["euc_jp", "utf-8"])
+def test_a_short_name_that_was_misread_is_doubted(encoding):
+    names = ["山田", "田中", "佐藤", "鈴木", "高橋", "中村", "森", "山田 花子", "鈴木商店"]
+    assert [name for name in names if not doubt(name.encode(encoding).decode("cp932", "ignore"), Kind.PERSON)] == []
+
+
+def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
+    stand_ins = ["NULL", "別紙のとおり", "1,200,000円", "見本区本町2-2", "info@example.jp", "No.2"]
+    totals = ["合計二社", "委託先数：2", "小計（区内）", "区内業者 計", "税務課 12名"]
+    spoilt = [
+        "見本組 御中",
+        "見本興業ほか2社",
+        "見本電算、試験商会",
+        "見本システ…",
+        "ｰ・ﾂﾀ",
+        "蜑榊ｾ・",
+        "見本デ一タ",
+        "見本株式会杜",
+    ]
+    sound = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "黒澤ｼｽﾃﾑ", "合計システム", "見本時計", "第一テスト", "見本市本町1丁目町会", "収納課、税務課"]
+    assert [text for text in stand_ins + totals + spoilt + sound if not doubt(text, Kind.ORGANISATION)] == sound
+
+
 def test_half_width_kana_that_can_be_read_is_not_doubted():
     names = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "ｳﾞｧｲｵﾘﾝ･ﾌｫｰﾗﾑ", "ﾃﾞｭｴｯﾄ､ﾊﾟｰﾃｨｰ", "ｼﾞｪｲ･ｴｽ･ｹｲ", "ﾀﾅｶ ｶｦﾙ", "ﾎﾃﾙ薔薇の会", "ｸｫｰﾀｰ"]
     assert [name for name in names if doubt(name, Kind.NAME)] == []
@@ -104,6 +127,7 @@ def test_totals_and_page_marks_are_told_from_entries():
 def test_a_value_stands_out_only_among_enough_others_that_lie_close():
     assert outliers([2020, 2021, 2023, 2204], 25) == {2204}
     assert outliers([1930, 2020, 2021, 2023], 25) == {1930}
+    assert outliers([1950, 1960, *range(2015, 2023)], 25) == {1950, 1960}
     assert not outliers([2020, 2021, 2204], 25)
     assert not outliers([1950, 1985, 2020, 2023], 25)
 
@@ -113,4 +137,5 @@ def test_a_twin_differs_by_a_slip_and_a_sister_unit_is_none():
     for name in ("戸籍住民課", "見本センター", "収納課", "都市整備部", "見本第一課", "東部土木課"):
         twins.add(name)
     assert list(map(twins.near, ["戸籍往民課", "見本セン夕一", "収納"])) == ["戸籍住民課", "見本センター", "収納課"]
+    assert list(map(twins.near, ["収納科", "収納課長"])) == ["収納課"] * 2
     assert not any(map(twins.near, ["出納課", "都市整備課", "見本第二課", "西部土木課"]))

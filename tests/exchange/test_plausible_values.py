@@ -111,6 +111,37 @@ def test_a_count_or_a_day_far_from_the_others_is_asked_about(section):
     ]
 
 
+def test_a_day_before_any_register_is_asked_about_without_neighbours(section):
+    assert held("files", ["ファイル名", "所管課", "登録年月日"], ["見本台帳", "収納課", "S5.4.1"]) == [
+        (2, "登録年月日")
+    ]
+
+
+def test_a_slip_in_a_loanword_or_a_heading_among_the_rows_is_asked_about():
+    names = ["見本メンテナンス", "見本メンテンス", "霞ヶ関倉庫", "霞が関倉庫", "業者名", "相手方"]
+    assert held("partners", ["名称", "住所"], *([name, "見本区1"] for name in names)) == [
+        (at, "名称") for at in (3, 5, 6, 7)
+    ]
+
+
+def test_a_word_behind_a_short_given_name_is_not_joined_to_it():
+    BodyRuleFactory()
+    rows = [["1", name] for name in ("見本 明 再任", "学識経験者", "試 験　太 郎")]
+    assert held("members", ["期", "氏名"], *rows) == [(2, "氏名"), (3, "氏名")]
+
+
+@pytest.mark.parametrize("is_headed", [True, False])
+def test_a_footer_in_unknown_words_is_not_taken_for_a_habit_of_further_lines(section, is_headed):
+    def asked(*lines):
+        rows = [[*HEAD, "記録項目"]]
+        for row, line in zip(ROWS[:2], lines, strict=True):
+            rows += [[*row, "氏名"], ["", "", "", line], *rows[:is_headed]]
+        return [bool(draft.questions) for draft in checked("registry", *rows)[1].drafts]
+
+    assert asked("見本区役所 その1", "見本区役所 その2") == [True, True]
+    assert asked("住所", "電話番号") == [False, False]
+
+
 def test_the_margins_of_a_printed_page_are_left_out():
     title = ["", "", "", "見本区業務一覧"]
     margins = [["", "", "", "- 1 -"], title, ["全1件"]]

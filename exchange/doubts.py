@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import date
 
 from common.plausibility.kinds import Kind, doubt
-from common.plausibility.neighbours import outliers
+from common.plausibility.neighbours import outliers, stray_figures
 from common.plausibility.twins import Twins
 from common.text import name_key
 from common.values import counts, dates
@@ -21,10 +21,13 @@ Asked = Iterator[tuple[Draft, Question]]
 ADVICE = "正しい値に修正するか、このままでよいか確認してください。"
 FAR = "「{text}」：この列のほかの値から大きく離れています。"
 EARLY = "「{text}」：古すぎる日付です。元号や年の誤りと思われます。"
+STRAY = "「{text}」：この列のほかの値と種類が違います。列のずれと思われます。"
+ERA_DAY = "「{text}」：Excelの日付の値として読みましたが、元号を省いた年月日とも読めます。"
 HEADING = "「{text}」：見出しと同じ文字です。"
 TWIN = "「{name}」は「{twin}」とよく似ています。同じものであれば値を修正し、別のものであればこのままにしてください。"
 _GAPS = {Kind.COUNT: 2, Kind.DATE: 25}  # powers of ten; years
 _EARLIEST = 1946  # before it lie S typed for R or H, and small numbers shown as days
+_ERA_DAY = re.compile(r"\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])")  # 30401 for R3.4.1
 _NUMBER = re.compile(counts.NUMBER)
 
 
@@ -34,6 +37,9 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
     cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
     sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
     far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
+    is_prose = kind in (Kind.NAME, Kind.TEXT) and label != "備考"  # which may hold anything
+    strays = stray_figures([text for _, text in cells]) if is_prose else set()
+    era_days = _era_days(draft.record.typed.get(label, "") for draft, _ in cells) if kind is Kind.DATE else set()
     is_party = kind in (Kind.PERSON, Kind.ORGANISATION)
     headings = {label, *(word for word in column.also if is_party or "名" in word)}  # 利用事務 may be a name
     for (draft, text), size in zip(cells, sizes, strict=True):
@@ -43,12 +49,22 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
         words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
         if not words and column.required and text in headings:
             words = HEADING.format(text=text)
+        if not words and text in strays:
+            words = STRAY.format(text=text[:40])
+        if not words and draft.record.typed.get(label) in era_days:
+            words = ERA_DAY.format(text=draft.record.typed[label])
         if not words and size in far and (kind is Kind.DATE or (size or 0) >= 3):  # a few persons are never odd
             words = FAR.format(text=text[:40])
         if not words and kind is Kind.DATE and size and size < _EARLIEST:
             words = EARLY.format(text=text[:40])
         if words:
             yield draft, Question(label, words + ADVICE, is_risky=True, topic=words.rpartition("」：")[2])
+
+
+def _era_days(typed: Iterable[str]) -> set[str]:
+    """A column's date serials, if each may be a day of an era. One true serial in 27 looks so."""
+    serials = {text for text in typed if len(text) == 5 and text.isdecimal()}
+    return serials if all(map(_ERA_DAY.fullmatch, serials)) else set()
 
 
 def _is_stored(draft: Draft, label: str) -> bool:

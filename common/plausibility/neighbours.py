@@ -11,7 +11,8 @@ PAGE_NUMBER = (
     r"|(?i:p\.|page|ページ)\s*\d{1,3}(?:\s*(?:/|of)\s*\d{1,3})?"
 )
 _COUNT = r"[\d,]+[^\d課部局所室]{0,4}"
-TOTAL = rf"[【(]?(?:(?:\S{{0,10}}[合小総累課部]計|計|件数|総数|total)[】)]?:?(?:{_COUNT})?|(?:全|以上、?){_COUNT})"
+_SUM = r"\S{0,10}(?:[合小総累課部]計|[課部]分)|計|件数|総数|total"
+TOTAL = rf"[【(]?(?:(?:{_SUM})[】)]?:?(?:{_COUNT})?|(?:全|以上、?){_COUNT})"
 _PAGE_NUMBER, _TOTAL = re.compile(PAGE_NUMBER), re.compile(TOTAL)
 # Behind words, 4/1 is a day and 2ページ a reference.
 _BESIDE_WORDS = re.compile(
@@ -19,6 +20,8 @@ _BESIDE_WORDS = re.compile(
     r"|次(?:頁|ページ)[へに]続く|^(?:印刷|出力)日時?[\s：:]+\S*\d|\d日\s*(?:印刷|出力)$"
 )
 _FIGURE = re.compile(r"[\d,.]+\D{0,4}|=.*|[-ー―]")
+_NO_WORDS = re.compile(r"(?:[RHS]|令和|平成)?\d+(?:[-－./年月]\d+){2}日?|[\d,]+[件人名円]")
+_WORDS = re.compile(r"(?![令平昭約])[ぁ-鿿]{2}")
 _FEWEST = 4  # values of a column, among which one can stand out
 
 
@@ -38,6 +41,12 @@ def is_total(texts: Sequence[str]) -> bool:
         return False
     words = (key for key in map(name_key, texts) if _TOTAL.fullmatch(key) or not _FIGURE.fullmatch(key))
     return bool(_TOTAL.fullmatch(next(words, ""))) and next(words, None) is None
+
+
+def stray_figures(texts: Sequence[str]) -> set[str]:
+    """The few days, counts or telephone numbers in a column of words, as a shifted cell leaves them."""
+    is_of_words = sum(not _WORDS.match(text) for text in texts) * _FEWEST <= len(texts)
+    return set(filter(_NO_WORDS.fullmatch, texts)) if is_of_words else set()
 
 
 def outliers(values: Sequence[float], gap: float) -> set[float]:

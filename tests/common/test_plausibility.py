@@ -118,7 +118,7 @@ def test_half_width_kana_that_can_be_read_is_not_doubted():
 
 
 def test_totals_and_page_marks_are_told_from_entries():
-    assert all(map(is_total, [["全2社"], ["以上3件", "120"], ["小計", "5"]]))
+    assert all(map(is_total, [["全2社"], ["以上3件", "120"], ["小計", "5"], ["収納課分 2件"]]))
     assert not any(map(is_total, [["全国協会"], ["合計", "収納課"], ["12"]]))
     assert all(map(is_page_mark, ["- 1 -", "一覧　2/2頁", "Page 2 of 3", "（次頁へ続く）"]))
     assert not any(map(is_page_mark, ["提出 4/1", "申請書 2ページ", "1-1"]))

@@ -117,6 +117,25 @@ def test_a_day_before_any_register_is_asked_about_without_neighbours(section):
     ]
 
 
+def test_serials_that_may_all_be_days_of_an_era_are_asked_about(section):
+    def asked(*days):
+        rows = [[f"見本{at}台帳", "収納課", day] for at, day in enumerate(days)]
+        return held("files", ["ファイル名", "所管課", "登録年月日"], *rows)
+
+    assert asked("30401", "41001") == [(2, "登録年月日"), (3, "登録年月日")]
+    assert asked("42461", "41001") == []
+
+
+@pytest.mark.parametrize("stray", ["03-0000-0000", "R5.4.1", "120件"])
+def test_a_figure_in_a_column_of_words_is_asked_about(stray):
+    def asked(heading, *texts):
+        return held("partners", ["名称", heading], *([f"見本{at}商事", one] for at, one in enumerate(texts)))
+
+    words = ["見本区本町1-1"] * 3
+    assert asked("住所", *words, stray) == [(5, "住所")]
+    assert asked("備考", *words, stray) == asked("住所", words[0], stray, stray, stray) == []
+
+
 def test_a_slip_in_a_loanword_or_a_heading_among_the_rows_is_asked_about():
     names = ["見本メンテナンス", "見本メンテンス", "霞ヶ関倉庫", "霞が関倉庫", "業者名", "相手方"]
     assert held("partners", ["名称", "住所"], *([name, "見本区1"] for name in names)) == [

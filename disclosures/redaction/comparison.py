@@ -11,18 +11,20 @@ from typing import NamedTuple
 
 from disclosures.models import Copy, CopyState, OriginalPage
 from disclosures.redaction import storage
-from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, pages_of, size_of
+from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, own_words, pages_of, size_of
 from disclosures.redaction.search import black_boxes
 from files.blackout.characters import PageText
 from files.blackout.copies import Compared
 from files.blackout.geometry import Box, around, turned
 from files.blackout.layout import Layout
+from files.blackout.mentions import Mentions
 from files.blackout.words import occurrences, readings, spoken
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
 LEAKS = {
     "word": "墨塗りした語句が残っています",
     "reading": "墨塗りした語句の読み仮名が残っています",
+    "mention": "墨塗りした氏名の一部、または墨塗りした語句の別の表記が残っています",
     "character": "墨塗りから、文字の一部がはみ出しています",
 }
 UNDRAWN = {
@@ -110,8 +112,9 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
     found = list(_faults(compared)) if words is None else []
     hidden = hidden_words(copy.case) if words is None else words
     wanted, kana = (sorted({one[at] for one in hidden}, key=lambda text: (-len(text), text)) for at in (0, 1))
+    mentions = Mentions(wanted, kana, own_words(copy.case))
     for page, layout in storage.layouts_of(pages[pk] for pk in compared if pk in pages):
-        left = left_legible(layout, compared[page.pk].black, wanted, kana)
+        left = left_legible(layout, compared[page.pk].black, wanted, kana, mentions)
         found += [Finding(page.pk, numbers[page.pk], *one) for one in left if words is None or one[0] != "character"]
     originals = {None, *(page.original_id for page in pages.values())}
     confirmed = [one for one in confirmations_of(copy) if one.original in originals]
@@ -144,7 +147,11 @@ def _faults(compared: Mapping[int, Compared]) -> Iterator[Finding]:
 
 
 def left_legible(
-    layout: Layout, black: Sequence[Box], words: Sequence[str], kana: Sequence[str] = ()
+    layout: Layout,
+    black: Sequence[Box],
+    words: Sequence[str],
+    kana: Sequence[str] = (),
+    mentions: Mentions | None = None,
 ) -> Iterator[tuple[str, Content]]:
     """Each legible character once, with the longest word that has it. `kana`: the readings known from elsewhere."""
     text, told = layout.page, set[int]()
@@ -152,6 +159,7 @@ def left_legible(
     hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]
     for one in (*kana, *sorted(spoken(layout, words), reverse=True)):
         hits += [("reading", hit) for hit in occurrences(layout, one, is_reading=True)]
+    hits += [("mention", hit) for hit in (mentions or Mentions(words, kana)).on(layout)]
     for kind, hit in hits:
         places = [at for at in hit.places if text.characters[at].text != "・"]  # or dust on a scan
         legible = [at for at in places if not covers(black, [text.characters[at].box])]

@@ -93,6 +93,12 @@ def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
     return {(one.text, one.reading) for one in (content_of(mark, case.key) for mark in marks)}
 
 
+def own_words(case: DisclosureRequest) -> tuple[str, ...]:
+    """The requester's names, addresses and numbers."""
+    own = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
+    return tuple(filter(None, map(case.identity.opened, own)))
+
+
 def quoted(case: DisclosureRequest, text: str) -> list[str]:
     """The hidden words that `text` gives away. What the requester has written tells them nothing."""
     written, hidden = comparable(folded(text)), hidden_words(case)

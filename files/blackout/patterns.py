@@ -66,7 +66,7 @@ def phones(text: str) -> Iterator[Span]:
     for match in _PHONE.finditer(text):
         digits = re.sub(r"\D", "", match[0].replace("+81", "0"))
         if len(digits) == 10 or (len(digits) == 11 and digits[2] == "0"):
-            yield match.start() + (match[0][0] == "(" and ")" not in match[0]), match.end()
+            yield match.start() + (match[0][0] == "(" and match[0].count("(") > match[0].count(")")), match.end()
     yield from (match.span() for match in _KANJI_PHONE.finditer(text) if re.search("[二三四五六七八九]", match[0]))
     yield from (match.span(1) for match in _LOCAL_PHONE.finditer(text) if _is_short_phone(match[1]))
 

@@ -21,7 +21,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.redaction import storage
-from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, pages_of
+from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, own_words, pages_of
 from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
 from files import issued
@@ -124,11 +124,10 @@ def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
 
 def _known(case: DisclosureRequest) -> Known:
     """The people of the request, and the municipality's own."""
-    identity, ours = case.identity, municipality.current()
-    own = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
+    ours = municipality.current()
     others: list[ThirdParty | AppealParty] = [*case.third_parties.standing(), *case.appeal_parties.standing()]
     return Known(
-        requester=tuple(filter(None, map(identity.opened, own))),
+        requester=own_words(case),
         staff=tuple(filter(None, [*User.objects.values_list("name", flat=True), ours.address, ours.telephone])),
         third_parties=tuple(filter(None, (one.opened(name) for one in others for name in ("name", "address")))),
         withheld=hidden_words(case),

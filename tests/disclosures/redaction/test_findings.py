@@ -20,7 +20,7 @@ from notices.models import Notice
 from organization.models import Role
 from tests.disclosures import letters
 from tests.disclosures.dump import whole_database
-from tests.disclosures.factories import received
+from tests.disclosures.factories import PERSON, received
 from tests.disclosures.redaction.records import (
     at,
     browser,
@@ -295,3 +295,17 @@ def test_a_name_and_its_reading_are_one_decision_which_later_originals_follow(bu
     finished(second)
     with_original(second, maker, pdf("<p>見　本　原　　幸　恵</p><p>表札にみほんばらさちえとある。</p>"))
     assert texts(2) == ["見本原幸恵", "みほんばらさちえ"]
+
+
+def test_half_a_withheld_name_stops_the_copy_unless_the_requester_has_it_too(built):
+    first, second, maker, checker = built
+    own = PERSON["name"].split()[1]
+    with_original(first, maker, pdf(f"<p>森さんが{own}さんを訪ねた。</p>豊玉北9-99-99"))
+    reject_all(first, 2)
+    check_pages(first)
+    submitted(first, maker)
+    approve(first, checker)
+    finished(with_original(second, maker, pdf(f"<p>隣人は森{own}さん。</p>本籍　練馬区豊玉北九丁目99番")))
+    assert (draft(first).copy.state, found(first)) == ("waiting", [("mention", "森")])
+    office = browser(maker)
+    assert "墨塗りしていない箇所 1か所" in press(office, office.get(url("view_copy", first)), "この語句を墨塗り").text

@@ -1,0 +1,113 @@
+"""What gives a withheld word away in other letters: half a name, its sound, another spelling of a number."""
+
+import re
+import unicodedata
+from collections.abc import Collection, Iterator
+
+import jaconv
+
+from files.blackout import addresses, names, patterns
+from files.blackout.characters import comparable, folded
+from files.blackout.layout import Layout
+from files.blackout.lexicon import NAMES, PLACE, UNVOICED, Lexicon, sounds
+from files.blackout.patterns import DATE, HIRAGANA, KANJI, KATAKANA, NUMERAL, Span, in_figures
+from files.blackout.words import Hit, hit_at
+
+_ROMAJI = r"\b(?!(?:to|re|no|date|name)\b)(?:[b-dfghjkmnprstwyz]{0,3}[aiueoōūôû]){1,8}[nh]?\b"
+_IN_ROMAJI = re.compile(f"{_ROMAJI}(?:[ .]{_ROMAJI})?", re.IGNORECASE)
+_IN_KATAKANA = re.compile(f"[{KATAKANA}]{{2,}}(?:[ ・][{KATAKANA}]{{2,}})?")
+_IN_HIRAGANA = re.compile(f"[{HIRAGANA}]{{2}} ?(?:さん|さま|ちゃん|くん|様|君)|[{HIRAGANA}] [{HIRAGANA}]")
+_NUMBER = re.compile(rf"[{NUMERAL}](?:[-ー()]?[{NUMERAL}]){{6,}}")
+
+
+class Mentions:
+    """Of the withheld `words`, whose marks know the readings `kana`. What fits the requester's `own` is none."""
+
+    def __init__(self, words: Collection[str], kana: Collection[str] = (), own: Collection[str] = ()) -> None:
+        self._lexicon = lexicon = Lexicon()
+        words, own = {*map(folded, words)}, {*map(folded, own)}
+        self._values = {value for word in words for (start, end), value in _values(word) if end - start > len(word) - 5}
+        self._homes = {home for word in words for _, home in self._addresses(word)}
+        self._own_homes = {home for one in own for _, home in self._addresses(one)}
+        self._names = {word for word in words if re.match(f"[{KANJI}]", word) and names.is_name_shaped(word)}
+        parted = (
+            (not lexicon.kinds(one) and lexicon.split(one)) or names.parts_of(one, lexicon) for one in self._names
+        )
+        people = [one for one in parted if lexicon.is_name(one[-1])]
+        shared = {half for name in own for at in range(len(name)) for half in (name[:at], name[at:])}
+        self._halves = {half for one in people for half in one} - shared
+        ways = {sounds(half).pattern for half in self._halves}
+        readings = {*map(_sound, kana)} - {*map(_sound, own)}
+        for surname, given in (map(sounds, one) for one in people if len(one) == 2):
+            rests = (one[head.end() :] for one in readings if (head := surname.match(one)))
+            rare = [re.escape(rest) for rest in rests if rest[1:] and not given.fullmatch(rest)]
+            for way in (given.pattern, *rare):
+                ways |= {surname.pattern + way, way + surname.pattern, *rare}
+        self._sound = re.compile("|".join(sorted(ways)) or "(?!)")
+        # Latin letters need not show that a vowel is long.
+        self._latin = re.compile(re.sub(f"(?<=[{KATAKANA}])[ウオ]", r"\g<0>?", self._sound.pattern))
+
+    def on(self, layout: Layout) -> list[Hit]:
+        """With or without a box over them."""
+        passages = layout.passages if self._names or self._values or self._homes else ()
+        found = {one.at(*span) for one in passages for span in (*self._respelt(one.text), *self._named(one.text))}
+        return [hit_at(layout.page, places) for places in sorted(found)]
+
+    def _respelt(self, text: str) -> Iterator[Span]:
+        yield from (span for span, value in _values(text) if value in self._values)
+        if near := [one for one in self._homes if one[0] in text]:
+            for span, home in self._addresses(text):
+                is_own = any(one[: len(home)] == home for one in self._own_homes)
+                if not is_own and any(one[: len(home)] == home[: len(one)] for one in near):  # either may lack the room
+                    yield span
+
+    def _addresses(self, text: str) -> Iterator[tuple[Span, tuple[str, ...]]]:
+        """Each with the end of its town's name and its numbers. A whole 丁目 is nobody's home."""
+        for start, end in addresses.addresses(text, self._lexicon):
+            plain = addresses.plain(text[start:end].replace(" ", ""))
+            if house := re.search(r"(\D{1,2})(\d+-\d.*|\d{3}.*)", plain):
+                yield (start, end), (house[1], *re.findall(r"\d+", house[2]))
+
+    def _named(self, text: str) -> Iterator[Span]:
+        for word in _IN_ROMAJI.finditer(re.sub(r"[^ -ſ]|\d", "/", text).replace("_", ".")):
+            if not re.fullmatch("[a-z]+|..", word[0]) and any(map(self._latin.fullmatch, _latin_sounds(word[0]))):
+                yield word.span()
+        spans = [one.span() for one in _IN_KATAKANA.finditer(text) if self._is_one(one[0])]
+        rest = text.replace(" ", "")
+        for name in self._names:
+            rest = rest.replace(name, "/")
+        halves = [half for half in self._halves if half in rest]
+        if not (spans or halves or _IN_HIRAGANA.search(text)):  # spares most passages the dictionary
+            return
+        spans += names.repeats(text, halves, self._lexicon)
+        # What is also an ordinary word, as 森 is, needs its sentence to make it a name.
+        spans = [(a, b) for a, b in spans if self._lexicon.kinds(text[a:b]) <= {*NAMES, PLACE}]
+        spans += names.names(text, self._lexicon)
+        for start, end in spans:
+            is_part = any(a <= start and end <= b and b - a > end - start for a, b in spans)  # of another's name
+            if self._is_one(text[start:end]) and not is_part and not names.is_in_title(text, start, end, self._lexicon):
+                yield start, end
+
+    def _is_one(self, word: str) -> bool:
+        return folded(word) in self._halves or bool(self._sound.fullmatch(_sound(word)))
+
+
+def _values(text: str) -> Iterator[tuple[Span, object]]:
+    """The days and the long numbers, each in one form."""
+    for date in DATE.finditer(text):
+        if not date[0].endswith("月"):
+            yield date.span(), (patterns.year_of(date), *map(int, re.findall(r"\d+", in_figures(date[0]))[-2:]))
+    for start, end in (*patterns.phones(text), *(one.span() for one in _NUMBER.finditer(text))):
+        yield (start, end), re.sub(r"\D", "", in_figures(text[start:end]))
+
+
+def _sound(kana: str) -> str:
+    return comparable(folded(kana)).replace("・", "").translate(UNVOICED)
+
+
+def _latin_sounds(romaji: str) -> Iterator[str]:
+    """Also from a passport's OHNO and HOMMA. The n of Kenichi is ン, and that of Kunio is not."""
+    plain = re.sub("(?<=o)h(?![aiueo])|[^a-z. ]", "", unicodedata.normalize("NFD", romaji.lower()))
+    plain = re.sub("m(?=[bmp])|n(?=n)", "n ", plain)
+    for one in (plain, *(f"{plain[: n.end()]} {plain[n.end() :]}" for n in re.finditer("n", plain))):
+        yield _sound("".join(map(jaconv.alphabet2kana, re.split("[. ]", one))))

@@ -5,7 +5,7 @@ from functools import reduce
 
 from PIL import Image, ImageChops, ImageFilter
 
-from files.redaction.rasters import CONTRAST, Place, at_least, below, patches, solid
+from files.redaction.rasters import CONTRAST, Place, at_least, below, narrowed, patches, solid
 
 _STEP = 3  # dots of the page to one of the comparison: at 100 dpi a scanner's noise has averaged out
 _GROUND = ImageFilter.BoxBlur(3)
@@ -29,6 +29,9 @@ def losses(original: Image.Image, copy: Image.Image) -> Iterator[tuple[str, Plac
     copy = _brightest(copy)
     black = ImageChops.darker(below(copy, _DARK), at_least(ImageChops.subtract(_brightest(original), copy), _DARKENED))
     black = solid(at_least(black.reduce(2), 255), 1).reduce(_CELL // 2)
+    # Letters on a ground that was dark already. The edge of a black area counts as ink, so only its inside is judged.
+    drowned = ImageChops.darker(narrowed(below(copy.reduce(_CELL), 1), 1), at_least(ink.reduce(_CELL), CONTRAST // 2))
+    black = ImageChops.lighter(black, drowned)
     for place, _ in patches(at_least(ImageChops.lighter(lost, black).filter(_NEAR), 255 * _SPECK), 2):
         left, top, right, bottom = (side * _CELL * _STEP for side in place)
         yield "blackened" if black.crop(place).getbbox() else "vanished", (left, top, right, bottom)

@@ -21,6 +21,7 @@ from files.redaction.marks import Kind, Mark, Piece, transformed
 Found = tuple[str, Box, str]  # the kind, the place, and the text where it can be had
 _WITH_SUBSTITUTE = re.compile(rb"(?i)mincho|gothic|meiryo|#|arial|helvetica|times|century|courier|symbol|zapf")
 _WINGDINGS = dict(zip(b"\x6c\x6e\x6f\x9f\xa8\xfb\xfc\xfd\xfe", "●■□・□✗✓☒☑", strict=True))
+_TICKED = "☑"
 _SYMBOLIC = 4  # a font descriptor's flag
 _MOST_GLYPHS = 10  # runs on a page; more are told as one
 
@@ -110,15 +111,18 @@ class Undrawn:
         def joined(kind: str, pieces: Sequence[Piece], text: str) -> list[Found]:
             return [(kind, around(placed(one.box) for one in pieces), text)] if pieces else []
 
-        def has_ink(letter: Piece) -> bool:
-            left, top, right, bottom = (round(side * picture.width / size.width) for side in placed(letter.box))
+        def has_ink(box: findings.Box, margin: float = 0) -> bool:
+            inner = (outer := placed(box)).grown(-margin * min(outer.width, outer.height))
+            left, top, right, bottom = (round(side * picture.width / size.width) for side in inner)
             return not is_blank(picture, (left, top, right, bottom), sliver=0)
 
         for annotation, marks in painting.annotations:
             rectangle = transformed(painting.matrix, annotation.get("/Rect", (0, 0, 0, 0)))
             letters = (one for mark in marks for one in mark.pieces if one.text and rectangle.shared(one.box) > 0.5)
-            drawn = iter(folded("".join(one.text for one in letters if has_ink(one))))
+            drawn = iter(folded("".join(one.text for one in letters if has_ink(one.box))))
             kind, text = _content(annotation)
+            if text == _TICKED and has_ink(rectangle, margin=0.25):  # any sign will do, but not the frame
+                continue
             # In this order, with anything between: a field may format its value.
             if kind == "attachment" or not all(letter in drawn for letter in folded(text)):
                 yield kind, placed(rectangle), text
@@ -131,7 +135,7 @@ class Undrawn:
             lost = [one for one in mark.pieces if placed(one.box).width and placed(one.box).height]
             ordering = _cid_font(font).get("/CIDSystemInfo", pikepdf.Dictionary()).get("/Ordering")
             if not _is_pictorial(font) and ordering != "Identity":
-                lost = [one for one in lost if not one.text.isascii() and (one.text == UNKNOWN or not has_ink(one))]
+                lost = [one for one in lost if not one.text.isascii() and (one.text == UNKNOWN or not has_ink(one.box))]
             runs += joined("glyph", lost, "".join(_meaning(font, one.text) for one in lost))
         if len(runs) > _MOST_GLYPHS:
             runs = [("glyph", around(box for _, box, _ in runs), "".join(text for _, _, text in runs))]
@@ -150,6 +154,8 @@ def _content(annotation: pikepdf.Object) -> tuple[str, str]:
         annotation = annotation.get("/Parent", pikepdf.Dictionary())
     labels = {str(one[0]): str(one[1]) for one in objects.children(field.get("/Opt")) if isinstance(one, pikepdf.Array)}
     value = field.get("/V")
+    if isinstance(value, pikepdf.Name):  # of a group's buttons, each has its own state
+        return "field", _TICKED * (value != "/Off" and field.get("/AS", value) == value)
     values = map(_text, objects.children(value) if isinstance(value, pikepdf.Array) else [value])
     return "field", " ".join(labels.get(one, one) for one in values)
 

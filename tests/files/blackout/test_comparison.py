@@ -34,6 +34,12 @@ def test_what_one_bit_loses_is_found_in_its_place_and_the_automatic_tone_keeps_i
     assert compared(given(name), boxes=[Box(30, 105, 400, 200)])[::2] == ("mono", [])
 
 
+@pytest.mark.parametrize(("ground", "ink", "tone"), [("#333", "#000", "grey"), ("#222", "#fff", "mono")])
+def test_letters_do_not_drown_in_a_ground_that_was_dark_already(ground, ink, tone):
+    content = pdf(f'<span style="background: {ground}; color: {ink}">継続する　　</span>')
+    assert compared(content)[::2] == (tone, [])
+
+
 def annotation(**entries):
     def change(opened):
         values = {key: value(opened) if callable(value) else value for key, value in entries.items()}
@@ -66,6 +72,7 @@ def attach(opened):
 
 
 FIELD = {"Subtype": Name.Widget, "FT": Name.Tx, "T": "a"}
+TICK = FIELD | {"FT": Name.Btn, "V": Name.Yes}
 
 
 @pytest.mark.parametrize(
@@ -81,6 +88,9 @@ FIELD = {"Subtype": Name.Widget, "FT": Name.Tx, "T": "a"}
         (annotation(**FIELD, V="13", Opt=[Array(["13", "Tokyo"])], AP=look(b"Tokyo")), []),
         (annotation(Subtype=Name.Widget, Parent=Dictionary(FT=Name.Tx, V=String("辞退"))), [("field", "辞退")]),
         (annotation(Subtype=Name.FileAttachment, FS=Dictionary(F="a.txt")), [("attachment", "a.txt")]),
+        (annotation(**TICK), [("field", "☑")]),
+        (annotation(**TICK, AS=Name.Off), []),
+        (annotation(**TICK, AS=Name.Yes, AP=look(b"X")), []),
         (attach, [("attachment", "名簿.csv")]),
         (layer("/OFF"), [("layer", "draft")]),
         (layer("/ON"), []),

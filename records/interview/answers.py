@@ -10,7 +10,7 @@ from records.proposals.progress import editor_url
 from records.review.comparing import compared, text_of
 from records.review.services.completeness import missing_fields
 from records.sheets.data_categories import FIELDS as CATEGORIES
-from records.sheets.data_categories import UNCONFIRMED, unprinted
+from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of, unprinted
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
@@ -28,16 +28,24 @@ class Answer:
     before: str | None
     url: str
     is_printed: bool = False
+    doubt: str = ""  # a word among the sheet's items that speaks against it
 
     @property
     def is_open(self) -> bool:
         return self.text == UNCONFIRMED or not (self.text or self.before)
 
 
-def answers_of(record: RecordVersion, *, may_edit: bool) -> list[Answer]:
+class Answers(list[Answer]):
+    @property
+    def unconfirmed(self) -> list[str]:
+        """Their labels. Most stand below the window, and no check warns of them."""
+        return [one.label for one in self if one.text == UNCONFIRMED]
+
+
+def answers_of(record: RecordVersion, *, may_edit: bool) -> Answers:
     """The fields in the order of the sheet, then the choices. No query."""
     if record.is_end:
-        return []
+        return Answers()
     replaced = cast(RecordVersion | None, record.replaces)
     urls, choices = dict[str, str](), []
     for page in pages_of(record):
@@ -53,6 +61,8 @@ def answers_of(record: RecordVersion, *, may_edit: bool) -> list[Answer]:
     kind, changed = kind_of(record), compared(record)
     boxes = FORMS[kind.code].boxes | dict.fromkeys(unprinted(record), "")
     always = {*changed, *missing_fields(record), *CATEGORIES, "volume"}
+    denied = {} if record.has_number_data else {"number_data": NUMBER_WORDS}
+    denied |= {} if record.sensitive_data == "yes" else {"sensitive_data": SENSITIVE_WORDS}
     fields = [
         Answer(
             kind.label_of(name),
@@ -60,8 +70,9 @@ def answers_of(record: RecordVersion, *, may_edit: bool) -> list[Answer]:
             text_of(replaced, name) if replaced and name in changed else None,
             urls.get(name) or f"{editor_url(record)}?field={name}#id_{name}",
             is_printed=bool(boxes.get(name, name)),
+            doubt=hit[0] if name in denied and (hit := denied[name].search(items_of(record))) else "",
         )
         for name in kind.editable
         if name not in _LINKS and (name in always or not is_empty(getattr(record, name)))
     ]
-    return sorted([*fields, *choices], key=lambda one: not one.is_printed)
+    return Answers(sorted([*fields, *choices], key=lambda one: not one.is_printed))

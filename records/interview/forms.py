@@ -213,10 +213,12 @@ class PageForm:
         given, other = self.form.cleaned_data, f"{question.key}_other"
         ticked = given[question.key] if question.multiple else list(filter(None, [given[question.key]]))
         own = " ".join(given[other].splitlines())
+        # A choice without a sentence says that none of the others holds.
+        alone = [one for one in ticked if one == UNCONFIRMED or question.choices.get(one) == ""]
         if OTHER in ticked and not own:
             self.form.add_error(other, "「その他」の内容を入力してください。")
-        elif UNCONFIRMED in ticked and len(ticked) > 1:
-            self.form.add_error(question.key, "「未確認」は、他の選択肢と同時には選択できません。")
+        elif alone and len(ticked) > 1:
+            self.form.add_error(question.key, f"「{alone[0]}」は、他の選択肢と同時には選択できません。")
         elif is_strict and not ticked:
             self.form.add_error(question.key, "選択してください。分からない場合は「未確認」を選択します。")
         return [own if one == OTHER else one for one in ticked]

@@ -112,6 +112,8 @@ def test_each_kind_is_filed_without_a_keyword_warning(client, code):
     assert last.request["PATH_INFO"] == reverse("request_approval", args=[proposal.pk])
     assert (last.context["obstacle"], keyword_warnings(proposal)) == (None, [])
     assert "未回答" not in last.text
+    assert "未確認 2件" in last.text
+    assert reverse("print_record", args=[KINDS[code], the_record(proposal).pk]) in last.text
     assert the_record(proposal).answers["配慮を要する項目"] if code != "out-of-purpose" else "人数" in last.text
 
 
@@ -182,6 +184,7 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
             ("connection", CONNECTION | {"line": ""}, "「未確認」を選択します。"),
             ("connection", CONNECTION | {"line": "その他"}, "「その他」の内容を入力してください。"),
             ("handling", {"terms": ["誓約書", "未確認"], "then": "pause"}, "同時には選択できません"),
+            ("handling", {"terms": ["特記事項", "契約や協定はない"], "then": "pause"}, "同時には選択できません"),
             ("connection", CONNECTION | {"lock": 0}, "保存"),
         ]:
             refused = send(client, record, slug, **given)
@@ -282,3 +285,13 @@ def test_the_head_is_told_of_a_new_file(client):
     steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
     client.force_login(person(Role.HEAD, proposal.department))
     assert "名簿やデータベースを新たに作成します" in client.get(reverse("approve_proposal", args=[proposal.pk])).text
+
+
+def test_an_answer_that_the_items_speak_against_is_pointed_out(client):
+    record = the_record(draft(LINKAGE, provided_items="氏名、マイナンバー、病歴", number_data="none"))
+    clerk_of(client, record.proposal.department)
+    url = reverse("request_approval", args=[record.proposal_id])
+    page = client.get(url).text
+    assert ("項目に「マイナンバー」" in page, "項目に「病歴」" in page) == (True, True)
+    edited(record, number_data="specific", sensitive_data="yes")
+    assert "項目に「" not in client.get(url).text

@@ -118,5 +118,5 @@ def test_of_many_lines_those_of_the_most_records_are_drawn_strongly_over_the_oth
 def test_a_name_in_the_picture_leads_to_its_own_flows_of_the_same_day(clerk):
     file = decided(LINKAGE, partner_name="ABC")
     shown = clerk.get(reverse("flow_map"), {"as_of": "R4.6.30"}).text
-    assert f'href="?as_of=R4.6.30&amp;department={file.department_id}"' in shown
-    assert 'href="?as_of=R4.6.30&amp;partner=ABC"' in shown
+    assert f'href="?as_of=R4.6.30&amp;department={file.department_id}#h-picture"' in shown
+    assert 'href="?as_of=R4.6.30&amp;partner=ABC#h-picture"' in shown

@@ -40,10 +40,11 @@ def _without(model: type[Model], **conditions: str) -> Callable[[], QuerySet]:
 
 
 _PEOPLE = ("users", "create_master", "edit_organization")
-_NO_HEAD = ApprovalPolicy.objects.filter(~Exists(Assignment.objects.filter(role=Role.HEAD)), mode=Mode.IN_APPLICATION)
+_OFFICE_HEADS = Assignment.objects.filter(role=Role.HEAD, department__assignments__role=Role.OFFICE)
+_NO_HEAD = ApprovalPolicy.objects.filter(~Exists(_OFFICE_HEADS), mode=Mode.IN_APPLICATION)
 SETTINGS = (
     Setting("担当者", "請求や事故の処理に必要です。", "", _without(Assignment, role=Role.OFFICE), *_PEOPLE),
-    Setting("決裁する課長", "登録するまで、決裁を依頼できません。", "", _NO_HEAD.all, *_PEOPLE),
+    Setting("決裁する課長", "担当課の課長を登録するまで、決裁を依頼できません。", "", _NO_HEAD.all, *_PEOPLE),
     Setting("監査の担当者", "監査の実施に必要です。", "audits", _without(Assignment, role=Role.AUDITOR), *_PEOPLE),
     Setting("開示等請求の期限", "延長の日数と根拠の条も照合します。未確認の日数は、法の上限で計算します。", "requests",
             TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).all, "term-policies", "master_rows"),

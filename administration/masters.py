@@ -4,13 +4,16 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import urlencode
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
+from administration.layouts.versions import is_on
 from administration.master_data.registry import Group, Master, register
 from organization import accounts, services
 from organization.admin import AssignmentForm, UserForm, WardForm
 from organization.models import Assignment, Department, OrganHead, Succession, User, Ward
+from organization.modules import codes_off
 from printing.models import SheetLayout
 from signin.models import SecondFactorRule
 from web.columns import Column
@@ -26,6 +29,10 @@ def _save_layout(layout: SheetLayout, values: Mapping[str, Any], actor: User, re
     """Issued papers keep the version that they went out with."""
     layout.revised_at = timezone.now()
     layout.save_as(actor, action="edit_reference", reason=reason)
+
+
+def _layouts_in_use(rows: QuerySet) -> QuerySet:
+    return rows.filter(code__in=set(filter(is_on, rows.values_list("code", flat=True)))) if codes_off() else rows
 
 
 def _assignments_of(user: User) -> list[tuple[str, str]]:
@@ -123,6 +130,7 @@ register(
         fields=["valid_from", "valid_to"],
         search=("title", "form_label"),
         save=_save_layout,
+        listed=_layouts_in_use,
         can_create=False,
         can_end=False,
     ),

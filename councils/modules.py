@@ -11,6 +11,7 @@ _OPEN = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 register(
     Module(
         "meetings", "審議会（会議の運営）", 31, {*PARTS["councils"], *_NAMES}, ("council",),
+        words="会議 審議会事務局 審議体 開催通知 条例改正 要対応事項",
         open_cases=lambda: [Meeting.objects.filter(status__in=_OPEN)],
     )
 )  # fmt: skip

@@ -11,6 +11,7 @@ register(
     Module(
         "requests", "開示等請求", 12, PARTS["disclosures"].keys() - _GO_ON | _NAMES,
         duty="請求に対して決定する義務（法第82条、第93条、第101条）",
+        words="請求 墨塗り 期限の特例",
         open_cases=lambda: [DisclosureRequest.objects.filter(status__in=[RequestStatus.OPEN, RequestStatus.DECIDED])],
     )
 )  # fmt: skip

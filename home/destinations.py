@@ -79,7 +79,7 @@ def _form(code: str, number: str, title: str, day: date) -> Destination:
         blank = Link("白紙の様式", reverse("print_blank_form", args=[code]), ("print_blank_form",))
         link = Link(label, url_of(record.list_page), (record.list_page,))
         note = f"作成済みの記録票は、「{record.short}」の一覧から印刷できます。"
-        return Destination(Kind.FORM, link, note, names, buttons=(start, blank, edit))
+        return Destination(Kind.FORM, link, note, names, (note, blank.label), (start, blank, edit))
     if (kind := code.removeprefix(FAMILY)) in blank_forms(day):
         blank = Link("白紙の様式", reverse("blank_request_form", args=[kind]), ("blank_request_form",))
         return Destination(Kind.FORM, Link(label, blank.url, blank.actions), "", names, buttons=(blank, edit))
@@ -124,5 +124,5 @@ def _settings() -> Iterator[Destination]:
 
 def _sections() -> Iterator[Destination]:
     for task in (one for one in manual.tasks().values() if one.is_on):
-        link = Link(localize(task.title), reverse("manual_task", args=[task.slug]), ("manual_task",))
-        yield Destination(Kind.MANUAL, link, lines=tuple(localize(_MARKUP.sub("", task.text)).splitlines()))
+        link = Link(localize(task.title), task.url, ("manual_task",))
+        yield Destination(Kind.MANUAL, link, lines=tuple(localize(_MARKUP.sub("", task.text_in_use)).splitlines()))

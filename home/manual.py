@@ -2,6 +2,8 @@
 
 Behind a heading of the file stands a comment with the names of the pages that the task is about; the first of them
 names the task's own page. Behind that of a role it is the role: `clerk_day`.
+
+A sentence that speaks of a module that is off is left out, so what holds for several modules names none of them.
 """
 
 import re
@@ -31,6 +33,10 @@ _IMAGE_SOURCE = re.compile(r'src="[^"]*/manual/([^"]+)"')
 _OTHER_TASK = re.compile(r"\]\(#([^)]+)\)")
 # The other files of docs/ speak to who runs the application.
 _OTHER_FILE = re.compile(r"（\[[^]]+\]\([\w-]+\.md\)）|\[([^]]+)\]\([\w-]+\.md\)")
+_LEAD = re.compile(r"^(?:- (?:\w+：)?|\d+\. )?")
+_SENTENCE = re.compile(r"(?:（[^）]*）|[^。])+(?:。(?:\*\* ?)?)?")
+_ITEM = re.compile(r"(?:\[.*?\)|（[^）]*）|[^、])+")
+_EMPTY_TABLE = re.compile(r"^\|.*\n\|[-|]+$(?!\n\|)", re.M)
 
 
 @dataclass(frozen=True)
@@ -47,6 +53,10 @@ class Task:
         return self.pages[0].replace("_", "-")
 
     @property
+    def url(self) -> str:
+        return reverse("manual_task", args=[self.slug])
+
+    @property
     def anchor(self) -> str:
         """Its heading's name in the file, as GitHub makes it: without marks."""
         return re.sub(r"[^\w-]", "", self.title.replace(" ", "-").lower())
@@ -58,19 +68,49 @@ class Task:
 
     @property
     def is_on(self) -> bool:
-        """Whether one of its pages is in use."""
-        return any(map(modules.is_on, self.pages))
+        """Whether its subject and one of its pages are in use."""
+        return any(map(modules.is_on, self.pages)) and not modules.words_off_in(self.title)
+
+    @property
+    def text_in_use(self) -> str:
+        """Without what it says of modules that are off. A task that is off, opened by its address, stays whole."""
+        if not (modules.codes_off() and self.is_on):
+            return self.text
+        lines = [kept for line in self.text.splitlines() if (kept := _line_in_use(line)) or not line]
+        return _EMPTY_TABLE.sub("", "\n".join(lines))
 
     @property
     def html(self) -> SafeString:
         """The text as a page shows it; the file is the project's own."""
         from markdown import markdown
 
-        text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text))
+        text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text_in_use))
         text = _PICTURE.sub(f"]({static('manual/')}", text)
-        text = _OTHER_TASK.sub(lambda found: f"]({_address_of(found[1])})", text)
+        text = _OTHER_TASK.sub(lambda found: f"]({_linked(found[1]).url})", text)
         html = markdown(localize(text), extensions=["tables", "sane_lists"])
         return mark_safe(_IMAGE_SOURCE.sub(lambda found: f"{found[0]} {_dimensions(found[1])}", html))  # noqa: S308
+
+
+def _line_in_use(line: str) -> str:
+    """Empty where nothing is left of it, or of one of a row's cells."""
+    if not _is_off(line):
+        return line
+    if line.startswith("|"):
+        cells = [(cell.strip(), _in_use(cell.strip())) for cell in line.split("|")]
+        return "" if any(cell and not kept for cell, kept in cells) else "|".join(kept for _, kept in cells)
+    text = _LEAD.sub("", line)
+    return line.removesuffix(text) + kept if (kept := _in_use(text)) else ""
+
+
+def _in_use(text: str) -> str:
+    """Prose by the sentence, a bare enumeration by the item."""
+    is_prose = re.search("[。「をはにでが]", re.sub(r"\[.*?\)", "", text))
+    parts, joint = (_SENTENCE, "") if is_prose else (_ITEM, "、")
+    return joint.join(part for part in parts.findall(text) if not _is_off(part))
+
+
+def _is_off(text: str) -> bool:
+    return bool(modules.words_off_in(text)) or not all(_linked(one).is_on for one in _OTHER_TASK.findall(text))
 
 
 @cache
@@ -90,9 +130,8 @@ def tasks() -> Mapping[str, Task]:
     return {task.slug: task for task in found}
 
 
-def _address_of(anchor: str) -> str:
-    slug = next(task.slug for task in tasks().values() if task.anchor == anchor)
-    return reverse("manual_task", args=[slug])
+def _linked(anchor: str) -> Task:
+    return next(task for task in tasks().values() if task.anchor == anchor)
 
 
 def task_of(page: str) -> Task | None:

@@ -9,7 +9,7 @@ from django.http import HttpRequest
 from django.shortcuts import redirect
 from django.urls import reverse
 
-from organization import rules
+from organization import modules, rules
 
 
 class WardAdminSite(admin.AdminSite):
@@ -23,6 +23,13 @@ class WardAdminSite(admin.AdminSite):
     def has_permission(self, request: HttpRequest) -> bool:
         """The table's line "admin"."""
         return request.user.is_authenticated and rules.may(request.user, "admin")
+
+    def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[dict[str, Any]]:
+        """An app that is named after a module that is off goes by the tables that are left."""
+        found = super().get_app_list(request, app_label)
+        for app in (one for one in found if modules.words_off_in(one["name"])):
+            app["name"] = "、".join(str(table["name"]) for table in app["models"])
+        return found
 
     def login(self, request: HttpRequest, extra_context: Any = None) -> Any:
         """There is one sign-in page, the application's; it leads back to where the person wanted to go."""

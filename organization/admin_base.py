@@ -12,7 +12,7 @@ from django.http import HttpRequest
 from common.formfields import WholeDateField
 from common.limits import limit_texts
 from history import changes
-from organization import rules
+from organization import modules, rules
 
 
 class _WithReason(forms.ModelForm):
@@ -44,14 +44,19 @@ class ReadOnlyAdmin(admin.ModelAdmin):
         action = f"view_{self.opts.model_name}"
         return action if action in rules.RULES else "admin"
 
+    @property
+    def module_names(self) -> list[str]:
+        """By which a module may own the table."""
+        return [self.opts.app_label, self.view_action, *modules.words_off_in(self.opts.verbose_name)]
+
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         """The rows in sight; lists, single rows, their histories and the actions all start from here."""
         rows = super().get_queryset(request)
         return rows if self.view_action == "admin" else rules.permitted(rows, request.user, self.view_action)
 
     def has_module_permission(self, request: HttpRequest) -> bool:
-        """As the site itself."""
-        return rules.may(request.user, "admin")
+        """As the site itself, while the table's module is on."""
+        return rules.may(request.user, "admin") and modules.is_on(*self.module_names)
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """Who may open the admin and has the table's line."""

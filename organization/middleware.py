@@ -35,6 +35,7 @@ class PermissionTableMiddleware:
             raise PermissionDenied(str(rules.NotPermitted(action)))
         # A route that serves several modules has the code of a master or a record kind in its URL.
         names = [action, *(str(getattr(value, "code", value)) for value in kwargs.values())]
+        names += getattr(getattr(view, "model_admin", None), "module_names", ())
         if modules.is_on(*names):
             return None
         return render(request, "organization/module_off.html", {"modules": modules.owners(names)}, status=403)

@@ -1,10 +1,12 @@
 """機能: the parts of the application that a municipality can switch off. Each app declares its own in `modules.py`.
 
-A module owns names: actions, and the codes of masters, sheets, record kinds, board columns and reported figures.
+A module owns names: actions, and the codes of masters, sheets, record kinds, board columns and reported figures;
+in a master's form, a field as `model.field` and a choice as `field=value`.
 `rules.may` denies an action that is off, which hides its menu entry, tasks, buttons and search hits. Rows, services
 and the system's own work are not affected, so disposal and the trail go on.
 """
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
@@ -22,6 +24,7 @@ class Module:
     needs       it is off unless one of these is on
     duty        what the law still requires when it is off
     also_hides  names of another module, which need this one too
+    words       by which a text speaks of it, between blanks; they are owned as its names are
     open_cases  while there are any, it cannot be switched off
     """
 
@@ -33,6 +36,11 @@ class Module:
     duty: str = ""
     open_cases: Callable[[], Iterable[QuerySet]] = tuple
     also_hides: Collection[str] = ()
+    words: str = ""
+
+    @property
+    def names(self) -> set[str]:
+        return {*self.owns, *self.words.split()}
 
 
 _MODULES: dict[str, Module] = {}
@@ -69,7 +77,7 @@ def names_off(off: frozenset[str]) -> frozenset[str]:
     """What only the modules `off` own."""
     if not off:
         return frozenset()
-    owned = {code: set(module.owns) for code, module in all_modules().items()}
+    owned = {code: module.names for code, module in all_modules().items()}
     kept = set().union(*(names for code, names in owned.items() if code not in off))
     hidden = {name for code in off & owned.keys() for name in _MODULES[code].also_hides}
     return frozenset(set().union(*owned.values()) - kept | hidden)
@@ -80,7 +88,21 @@ def is_on(*names: str) -> bool:
     return not municipality.last_read().modules_off or names_off(codes_off()).isdisjoint(names)
 
 
+def words_off_in(text: object) -> list[str]:
+    """The words of modules that are off in one of the product's own texts. Never for what a user has written."""
+    if not (off := codes_off()):
+        return []
+    return [word for word in _words().findall(str(text)) if word in names_off(off)]
+
+
+@cache
+def _words() -> re.Pattern[str]:
+    """The longest first: 重大事故 speaks of the 評価, not of 事故."""
+    words = {word for module in all_modules().values() for word in module.words.split()}
+    return re.compile("|".join(sorted(words, key=len, reverse=True)))
+
+
 def owners(names: Collection[str]) -> list[Module]:
     """The modules that own what is off among `names`."""
     off = names_off(codes_off()).intersection(names)
-    return [module for module in all_modules().values() if off.intersection(module.owns)]
+    return [module for module in all_modules().values() if off.intersection(module.names)]

@@ -27,26 +27,28 @@ def _module_of(code: str) -> Module:
     kind = KINDS[code]
     owns = {*_SHARED, *routes_of(kind.list_page) - RENEWALS.keys(), *_BESIDES[code], code, kind.sheet_code}
     return Module(
-        code, f"{kind.short}の記録票", 20, owns, ("activities",),
+        code, f"{kind.short}の記録票", 20, owns, ("activities",), words=f"{kind.short} 記録票 案件 相手方 継続の確認",
         open_cases=lambda: [kind.model.objects.filter(status__in=states.OPEN)],
     )  # fmt: skip
 
 
 register(
     *map(_module_of, KINDS),
-    Module("inspections", "委託先の実地検査", 21, {"inspection_list", "inspections"}, ("outsourcing",)),
     Module(
-        "renewals", "委託の年度更新", 22, RENEWALS, ("outsourcing",),
+        "inspections", "委託先の実地検査", 21, {"inspection_list", "inspections"}, ("outsourcing",), words="実地検査"
+    ),
+    Module(
+        "renewals", "委託の年度更新", 22, RENEWALS, ("outsourcing",), words="年度更新",
         open_cases=lambda: [RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)],
     ),
     Module(
         "surveys", "状況調査", 23, {*SURVEYS, "survey-policies", "survey-sheet", "uses"},
-        ("out-of-purpose", "provision"),
+        ("out-of-purpose", "provision"), words="状況調査",
         open_cases=lambda: [Survey.objects.filter(status=SurveyStatus.OPEN)],
     ),
     Module(
-        "council", "審議会（諮問の記録）", 30, {*_OF_THE_COUNCIL, "criteria", "council"},
+        "council", "審議会（諮問の記録）", 30, {*_OF_THE_COUNCIL, "criteria", "council", "role=secretariat"},
         open_cases=lambda: [kind.model.objects.filter(status__in=states.WAITING) for kind in KINDS.values()],
-        also_hides={"incident-report"},
+        also_hides={"incident-report"}, words="審議会 承認基準 事例 諮問番号",
     ),
 )  # fmt: skip

@@ -4,9 +4,13 @@ from organization.modules import Module, register
 from registry.models import ActivityStatus, ActivityVersion
 from web.menu import routes_of
 
+_RELATED = {"view_impact", "print_impact"}  # a file and a department have these too
+_NAMES = {"view_activityversion", "activity", "activities", "ward.number_format", "publicpolicy.activity_fields"}
+
 register(
     Module(
-        "activities", "業務登録", 10, {*routes_of("activity_list"), "view_activityversion", "activity", "activities"},
+        "activities", "業務登録", 10, routes_of("activity_list") - _RELATED | _NAMES,
+        words="業務登録 業務の移管 帳票",
         open_cases=lambda: [ActivityVersion.objects.filter(status=ActivityStatus.SUBMITTED)],
     )
 )  # fmt: skip

@@ -12,6 +12,7 @@ register(
         "safeguards", "自己点検・研修", 41,
         {*PARTS["safeguards"], *routes_of("training_list"), "safeguards", "training-kinds", *_DUTIES},
         duty="安全管理措置を講じる義務（法第66条）",
+        words="自己点検 研修",
         open_cases=lambda: [SelfCheck.objects.filter(plan__closed_on=None).exclude(status=CheckStatus.SUBMITTED)],
     )
 )  # fmt: skip

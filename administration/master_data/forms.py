@@ -12,6 +12,7 @@ from administration.master_data.registry import Master
 from administration.master_data.services import lock_of
 from common.formfields import WholeDateField
 from common.forms import WardFormMixin
+from organization.modules import is_on
 from web.forms import ECHO, area
 
 REASON = "change_reason"  # as in the admin, whose forms ask for it under this name
@@ -37,7 +38,9 @@ class MasterForm(WardFormMixin, forms.ModelForm):
         if self.instance.pk is not None:
             self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
         for name, field in self.fields.items():
-            if isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
+            if not is_on(f"{self.instance._meta.model_name}.{name}"):
+                field.widget = field.hidden_widget()  # not dropped: a copy of the row keeps its value
+            elif isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
                 self._prepare_select(name, field)
         self.order_fields([*(name for name in self.fields if name not in _LAST), *_LAST])
 
@@ -63,7 +66,8 @@ class MasterForm(WardFormMixin, forms.ModelForm):
             field.label_from_instance = _choice_label
             offered = list(field.queryset.values_list("pk", flat=True)[:2]) if field.required else []
         else:
-            field.choices = [(key, empty if set(str(label)) == {"-"} else label) for key, label in field.choices]
+            in_use = [one for one in field.choices if is_on(f"{name}={one[0]}") or one[0] == self.initial.get(name)]
+            field.choices = [(key, empty if set(str(label)) == {"-"} else label) for key, label in in_use]
             offered = [key for key, _ in field.choices if key != ""]
         if field.required and len(offered) == 1 and not self.initial.get(name):
             self.initial[name] = offered[0]

@@ -7,6 +7,7 @@ from functools import cache
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
@@ -53,6 +54,7 @@ class Master:
     can_end      False where another procedure ends a row
     create_page  a route that creates more than the bare row, for those who may open it
     after_create where a new row leads, in place of the list
+    listed       narrows the rows of its list
     links        labels and URLs on a row's page
     """
 
@@ -77,6 +79,7 @@ class Master:
     can_end: bool = True
     create_page: str = ""
     after_create: Callable[[Any], str] | None = None
+    listed: Callable[[QuerySet], QuerySet] = QuerySet.all
     links: Callable[[Any], Sequence[tuple[str, str]]] | None = None
 
     @property

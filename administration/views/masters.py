@@ -87,7 +87,7 @@ class MasterRowsView(MasterMixin, ListView):
         return [*search, *(ParameterFilter(field.name, str(field.verbose_name), field.choices) for field in fields)]
 
     def get_queryset(self) -> QuerySet:
-        return presenting.visible_rows(self.master, self.user)
+        return self.master.listed(presenting.visible_rows(self.master, self.user))
 
     def get_columns(self) -> list[Column]:
         return presenting.columns_of(self.master, self.today, may_edit=self.may_edit)

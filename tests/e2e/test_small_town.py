@@ -92,6 +92,6 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
     page.goto("/")
     for entry in page.locator("#menu .entry").evaluate_all("links => links.map((link) => link.pathname)"):
         open_each(page, page.locator("#menu .pages"), at=entry)
-    told = [(place, text) for place, text in town.texts if place not in (reverse("choose_modules"), "/admin/")]
+    told = [(place, text) for place, text in town.texts if place != reverse("choose_modules")]
     said = {(words, place) for place, text in told for one in (OFF, FOREIGN) for words in one.findall(text)}
     assert sorted(said) == []

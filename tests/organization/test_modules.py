@@ -1,5 +1,7 @@
 """Modules that are switched off: they vanish from what staff see, their data stays, and all comes back."""
 
+import re
+
 import pytest
 from django.urls import resolve, reverse
 from django.utils import timezone
@@ -189,10 +191,35 @@ def test_the_answers_to_the_commission_name_no_module_that_is_off(client, code, 
     assert [word for word in words if word in shown()] == []
 
 
-@pytest.mark.parametrize(("code", "slug"), [("assessments", "assessed-work-list"), ("audits", "audit-list")])
-def test_a_section_of_the_manual_goes_with_its_module(code, slug):
+def test_the_manual_drops_what_it_says_of_a_module_and_keeps_the_rest():
     services.name_ward("見本町", actor=SYSTEM)
-    assert manual.tasks()[slug].is_on
-    switch_off(code)
-    municipality.current()
-    assert not manual.tasks()[slug].is_on
+    for code, (page, word) in SIGNS.items():
+        switch_off(code)
+        municipality.current()
+        shown = {task.slug: task.title + task.html for task in manual.tasks().values() if task.is_on}
+        text = "".join(shown.values())
+        assert [slug for slug in shown if word in shown[slug]] == [], code
+        assert set(re.findall(r'href="/manual/([\w-]+)/"', text)) <= shown.keys(), code
+        assert ("|" in text, "**" in text, "<tbody>\n<tr>\n<td></td>" in text) == (False, False, False), code
+        assert "送付を登録するまで" in shown["dispatch-list"]
+        assert "復元できなくなります" in shown["disposal-list"]
+        assert "/manual/print-activities/" in shown["office-day"]
+        if code in ("assessments", "audits"):
+            assert manual.task_of(page).slug not in shown
+
+
+def test_a_town_reads_of_no_module_that_is_off_in_manual_search_settings_and_admin(client):
+    services.name_ward("見本町", actor=SYSTEM)
+    seed_layouts(SYSTEM)
+    services.choose_modules(used=["files", "requests", "incidents"], actor=SYSTEM)
+    client.force_login(admin := person(Role.ADMIN))
+    urls = ["/admin/", "/admin/records/", "/search/?q=取消し", "/masters/layout-periods/", "/masters/assignments/new/"]
+    urls += ["/masters/public-policies/new/", reverse("edit_master", args=["municipality", Ward.objects.get().pk])]
+    urls += html.fromstring(client.get("/manual/").text).xpath("//main//a/@href")
+    off = "審議会|会議|記録票|案件|業務登録|電算結合|状況調査|保護評価|研修|監査項目|苦情|運用状況"
+    said = {url: re.findall(off, html.fromstring(client.get(url).text).xpath("string(//main)")) for url in urls}
+    assert {url: words for url, words in said.items() if words} == {}
+    assert "使用していない機能です" in client.get("/admin/councils/body/").text
+    assert 'type="hidden" name="publishes_reports"' in client.get("/masters/public-policies/new/").text
+    assert "/admin/records/retentionperiod/" in client.get("/admin/").text
+    assert rules.may(admin, "view_impact")  # the pages of a file and of a department lead there

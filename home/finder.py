@@ -1,9 +1,11 @@
 """Matching a query against the product's own pages, forms, settings and manual (`home.destinations`), in memory."""
 
 import re
+import unicodedata
 from dataclasses import dataclass
 from datetime import date
 from functools import cache, lru_cache
+from itertools import chain, zip_longest
 
 from django.conf import settings
 
@@ -18,12 +20,15 @@ from search.words import LONGEST_QUERY, Query, understand
 from web.menu import PAGES
 
 MOST = 30
+_MOST_WORDS, _PER_WORD = 4, 3
 _ORDER = list(Kind)
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 # 第5号様式, 様式第5号, 5号様式 and 第五号 are one name.
 _NUMBER = re.compile(r"様式 ?第?(\d+|[一二三四五六七八九](?=号))号?|第?(\d+|(?<=第)[一二三四五六七八九])号(?:様式)?")
 # Folded の, を, する and したい: 事故報告 finds 事故の報告 and 事故を報告する.
 _PARTICLES = re.compile(r"[ノヲ]|(?:スル|シタイ)\b")
+# Japanese has no blanks, but a word mostly ends where the script changes; hiragana are particles and endings.
+_WORD = re.compile(r"漏えい|[一-鿿]{2,}[りみ]?|[ァ-ー]{2,}|[A-Za-z]{3,}")
 
 
 @dataclass(frozen=True)
@@ -53,6 +58,14 @@ def find(text: str, user: User, day: date) -> list[Match]:
             ranked.append((min(ranks), one))
     ranked.sort(key=lambda pair: (pair[0], len(pair[1].link.label)))
     return [_match(one, asked[rank[2]][0], user) for rank, one in ranked[:MOST]]
+
+
+def find_by_words(text: str, user: User, day: date) -> list[Match]:
+    """For a text that finds nothing whole: what has all its words, then the best of each word in turn."""
+    words = _WORD.findall(unicodedata.normalize("NFKC", text[:LONGEST_QUERY]))[:_MOST_WORDS]
+    each = zip_longest(*(find(word, user, day)[:_PER_WORD] for word in words))
+    found = [*find(" ".join(words), user, day), *filter(None, chain.from_iterable(each))]
+    return list({one.link: one for one in found}.values())[:MOST]
 
 
 def _closeness(phrases: tuple[str, ...], names: tuple[str, ...]) -> int:

@@ -41,9 +41,12 @@ def search(request: HttpRequest) -> HttpResponse:
     kinds = [kind.code for kind in seen if kind.code == chosen] or [kind.code for kind in seen]
     found = queries.find(text, actor=request.user, kinds=kinds, start=(page - 1) * PER_PAGE, size=PER_PAGE)
     matches = finder.find(text, request.user, timezone.localdate()) if page == 1 and not chosen else []
+    if is_loose := page == 1 and not (chosen or matches or found.total):
+        matches = finder.find_by_words(text, request.user, timezone.localdate())
     best = matches[0] if matches and matches[0].buttons else None
     context = {
         "matches": matches,
+        "is_loose": is_loose,
         "best": best,
         "others": matches[1:] if best else matches,
         "text": text,

@@ -118,7 +118,21 @@ def test_each_page_is_found_by_its_label_by_those_who_may_open_it_and_by_nobody_
                 assert url not in [match.link.url for match in found(label, user)], (label, user.roles_today)
 
 
+def test_a_sentence_that_finds_nothing_is_tried_word_by_word(client):
+    client.force_login(user_of(Role.OFFICE))
+    for typed, route in [
+        ("USB 紛失", "report_incident"),
+        ("メール誤送信", "report_incident"),
+        ("パスワードを変えたい", "password_change"),
+        ("開示請求の延長", "request_list"),
+    ]:
+        page = client.get(SEARCH, {"q": typed})
+        assert reverse(route) in [match.link.url for match in page.context["matches"][:IN_SIGHT]], typed
+        assert "一部の語" in page.text
+
+
 def test_everyday_words_lead_to_the_page():
+    number("out-of-purpose-record", "第３号様式")
     office, clerk = user_of(Role.OFFICE), user_of(Role.CLERK)
     for typed, user, url in [
         ("黒塗り", office, reverse("check_redaction")),
@@ -131,6 +145,9 @@ def test_everyday_words_lead_to_the_page():
         ("委任状", clerk, reverse("blank_request_form", args=["proxy"])),
         ("祝日", office, reverse("closed_day_list")),
         ("研修の種別", office, reverse("master_rows", args=["training-kinds"])),
+        ("第3号様式 印刷", clerk, reverse("out_of_purpose_list")),
+        ("年報", office, reverse("annual_report")),
+        ("事務登録簿", clerk, reverse("activity_list")),
         ("延長", office, reverse("request_list")),
         # The whole trail is the auditor's; the office reads that of each record, and the checks.
         ("変更履歴", office, reverse("trail_check_list")),

@@ -42,10 +42,6 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
             charge.save_as(actor, action="edit_organization", reason=_REASON)
     for role in answers.roles:
         services.assign(actor, office, role, valid_from=ward.started_on, actor=actor, reason=_REASON)
-    if answers.officers == "one" and not answers.has_one_officer:  # see `User.assignments_today`
-        services.assign(
-            actor, office.parent or office, Role.CLERK, valid_from=ward.started_on, actor=actor, reason=_REASON
-        )
     policy = ApprovalPolicy.objects.first() or ApprovalPolicy()
     policy.mode = answers.approval
     policy.save_as(actor, action=ACTION)

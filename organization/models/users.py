@@ -109,17 +109,13 @@ class User(AbstractBaseUser, TrackedWrites):
 
         The municipality's facts come along, so that no page needs a query for its words. Whoever heads the office, or
         stands in for its head, has that charge a second time, unsaved, as Post.OFFICE_HEAD. The only officer has
-        theirs a second time as the head of every department. An officer who is also a clerk of the organ above the
-        office enters for every department, and approves nothing.
+        theirs a second time as the head of every department.
         """
         if self.pk is None or not self.is_active:
             return []
         found = sorted(_charges_on(timezone.localdate()).filter(user=self.pk), key=lambda charge: charge.pk)
-        above = {one.department.parent_id for one in found if one.role == Role.OFFICE}
         for charge in found:
             charge.user = self
-            if charge.role == Role.CLERK and charge.department_id in above:
-                charge.is_proxy = charge.department.parent_id is None
         derived = [_derived(one, Post.OFFICE_HEAD) for one in found if one.role == Role.HEAD and one.is_of_office]
         if found and municipality.remember(facts_from(found[0].facts)).has_one_officer:
             derived += [_derived(one, Role.HEAD, is_proxy=True) for one in found if one.role == Role.OFFICE]
@@ -213,7 +209,7 @@ class Assignment(Cancellable):
         User, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="代理する相手"
     )
 
-    is_proxy = False  # of one of `assignments_today`, by which the only officer acts for every department
+    is_proxy = False  # of an unsaved copy, by which the only officer acts for every department
 
     objects = StandingManager.from_queryset(PeriodQuerySet)()
 

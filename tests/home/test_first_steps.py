@@ -8,7 +8,6 @@ from django.urls import reverse
 from disclosures.models import Ground, TermPolicy
 from dispatches.models import ApprovalPolicy
 from incidents.models import CauseCode, IncidentKind
-from organization import rules
 from organization.models import Assignment, Department, DepartmentKind, Role, Ward
 from tests.home.dashboards import listed
 from tests.incidents.factories import IncidentKindFactory
@@ -61,14 +60,6 @@ def test_an_unanswered_legal_choice_counts_by_the_act_and_is_a_task_until_it_is_
     fees = {"request_fee": 0, "sheet_cost": 10, "payment": "窓口", "position": 1, "lock": 0}
     assert client.post(reverse("create_master", args=["fee-schedules"]), fees).status_code == 303
     assert unconfirmed(client) == ["開示等請求の期限"]
-
-
-def test_the_only_officer_enters_for_every_department_and_leaves_approving_to_the_head(answer):
-    answer(approval="in_application", duties=["requests", "activities", "records"])
-    other, officer = section("住民課"), Assignment.objects.get(role=Role.OFFICE).user
-    assert other.pk in officer.departments_of(officer.assignments_for("answer_referral"))
-    assert not any(rules.may(officer, action) for action in ("approve_dispatch", "approve_proposal"))
-    assert other.pk not in person(Role.CLERK, Department.objects.get(name="町長")).department_ids_today
 
 
 def test_only_the_head_of_the_office_settles_the_task_to_register_one(client, answer):

@@ -6,8 +6,10 @@ from datetime import date
 from django.db.models import Exists
 
 from common import municipality
+from councils.minutes import editions
 from file_register.models import FilePolicy
 from incidents.models import PublicationPolicy
+from organization import modules
 from organization.models import Ward
 from public.models import PublicPolicy
 
@@ -31,6 +33,11 @@ class Setting:
     def keeps_names(self) -> bool:
         """Whether the name of a removed entry may still be read."""
         return self.policy is not None and self.policy.keeps_names
+
+    @property
+    def has_minutes(self) -> bool:
+        """What was published stays within reach after the meetings are switched off."""
+        return modules.is_on("meeting_list") or editions.online().exists()
 
     @property
     def publishes_reports(self) -> bool:

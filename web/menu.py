@@ -170,7 +170,9 @@ def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[E
         if not pages or len(others) == 1:  # a fold would save no line
             pages, others = pages + others, ()
         if pages:
-            menu.append(replace(entry, pages=pages, others=others))
+            label = "・".join(word for word in entry.label.split("・") if word not in names_off(off)) or entry.label
+            short = label if entry.short in names_off(off) else entry.short
+            menu.append(replace(entry, label=label, short=short, pages=pages, others=others))
     return tuple(menu)
 
 

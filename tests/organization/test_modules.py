@@ -223,3 +223,6 @@ def test_a_town_reads_of_no_module_that_is_off_in_manual_search_settings_and_adm
     assert 'type="hidden" name="publishes_reports"' in client.get("/masters/public-policies/new/").text
     assert "/admin/records/retentionperiod/" in client.get("/admin/").text
     assert rules.may(admin, "view_impact")  # the pages of a file and of a department lead there
+    assert re.findall(off, client.get("/public/").text) == []
+    client.force_login(person(Role.OFFICE))
+    assert re.findall(off, html.fromstring(client.get("/").text).xpath("string(//nav)")) == []

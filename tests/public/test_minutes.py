@@ -16,6 +16,7 @@ from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes
 from history.writing import SYSTEM
 from organization.models import Role
+from organization.services import choose_modules, name_ward
 from search import writing
 from tests.councils.sittings import adjourned, sitting, told
 from tests.organization.factories import person
@@ -121,3 +122,12 @@ def test_the_staff_finds_what_was_said_between_the_items(client, meeting):
     client.force_login(person(Role.CLERK))
     results = client.get(reverse("search"), {"q": "住所の話", "kind": "minutes"}).context["results"]
     assert [result.shown.url for result in results] == [minutes.get_absolute_url()]
+
+
+def test_published_minutes_stay_linked_after_the_meetings_are_switched_off(client, meeting):
+    minutes = settled(meeting)
+    name_ward("見本町", actor=SYSTEM)
+    choose_modules(used=["files"], actor=SYSTEM)
+    assert reverse("public_minutes_list") not in client.get("/public/").text
+    publish_minutes(minutes, actor=SYSTEM)
+    assert reverse("public_minutes_list") in client.get("/public/").text

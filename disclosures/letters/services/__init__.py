@@ -1,0 +1,55 @@
+"""通知書等: drafted from what is registered, edited, issued or dropped; what was issued never changes again.
+
+The words stand sealed with the request's key. So does the PDF of an issued letter, which is kept as it went out;
+whoever opens one is written down, since it bears name and address.
+"""
+
+from disclosures.letters.services.deliveries import follow_return, follow_sending
+from disclosures.letters.services.drafts import (
+    HEAD,
+    draft_correction,
+    draft_first_notice,
+    draft_letter,
+    drop_letter,
+    edit_letter,
+    redraft_letter,
+)
+from disclosures.letters.services.errors import (
+    AuthorityLost,
+    Incomplete,
+    NoLongerDraft,
+    NothingToTell,
+    OtherDay,
+    Outdated,
+    TellsWhoAsks,
+)
+from disclosures.letters.services.issues import SHEET, issue_letter, require_ready, set_day, why_wrong_day
+from disclosures.letters.services.texts import check_letter, gaps, open_letter, words_of
+
+__all__ = [
+    "HEAD",
+    "SHEET",
+    "AuthorityLost",
+    "Incomplete",
+    "NoLongerDraft",
+    "NothingToTell",
+    "OtherDay",
+    "Outdated",
+    "TellsWhoAsks",
+    "check_letter",
+    "draft_correction",
+    "draft_first_notice",
+    "draft_letter",
+    "drop_letter",
+    "edit_letter",
+    "follow_return",
+    "follow_sending",
+    "gaps",
+    "issue_letter",
+    "open_letter",
+    "redraft_letter",
+    "require_ready",
+    "set_day",
+    "why_wrong_day",
+    "words_of",
+]

@@ -1,0 +1,108 @@
+"""The request follows a letter's sending and its return."""
+
+from contextlib import suppress
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from disclosures.appeals.services.course import consult_appeal
+from disclosures.appeals.services.parties import notify_party
+from disclosures.cases.services.closing import reopen_request
+from disclosures.cases.services.entries import write
+from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term
+from disclosures.deadlines.services.notices import set_left_on
+from disclosures.deadlines.terms import WrongTerm
+from disclosures.decisions.services.deciding import follow_notice, notify_outcome
+from disclosures.execution.services.third_parties import tell_third_party
+from disclosures.letters import sendings
+from disclosures.letters.services.errors import NothingToTell, refuse_barred
+from disclosures.letters.services.texts import words_of
+from disclosures.letters.subjects import ABOUT
+from disclosures.models import Appeal, AppealParty, Letter, LetterKind, Outcome, RequestStatus, ThirdParty
+from history.writing import Actor
+
+
+def follow_sending(letter: Letter, before: date | None, now: date | None, on: date, actor: Actor) -> None:
+    """The letter counted as sent on `before`, and does on `now`: so does what it tells, unless a person entered that.
+
+    Raises NothingToTell, ValidationError, and what the told step raises.
+    """
+    if is_of_earlier_term(letter.case, letter) or any(
+        row.is_removed for name in ABOUT if (row := getattr(letter, name))
+    ):
+        if before is None:
+            raise NothingToTell
+        return
+    _require_sendable(letter, before, now)
+    if not (sendings.sets_day(letter) or letter.follows_ruling):
+        return
+    was, day = sendings.told_days(letter, before, now)
+    registered = was if letter.follows_ruling else sendings.registered_day(letter)
+    if day == registered or registered not in (None, was):
+        return
+    if registered is not None:
+        _require_unused(letter, registered, day)
+    if letter.follows_ruling:  # disclosures.appeals.decisions reads the letters themselves
+        return
+    row, name = sendings.told_field(letter)
+    if letter.kind in ACTS:
+        set_left_on(letter, day, actor)
+    elif registered is None and day is not None:
+        take_step(letter, day, on, actor)
+    else:
+        write(row, actor, "record_sending", {name: day}, {})
+        follow_notice(letter.case, actor, "record_sending")
+
+
+def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None:
+    """It came back, and its request is not over. Its day stays only where a later step rests on it."""
+    if letter.case.status == RequestStatus.CLOSED:
+        letter.case = reopen_request(letter.case, reason="通知書等の返戻のため", actor=actor)
+    if letter.kind in TERMS and letter.case.status == RequestStatus.DECIDED:
+        return  # the decision was made within that term
+    with suppress(ValidationError, WrongTerm), transaction.atomic():
+        follow_sending(letter, sent_on, None, on, actor)
+
+
+def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
+    """Register in the request that what the letter tells was told on `day`."""
+    row, name = sendings.told_field(letter)
+    if isinstance(row, ThirdParty):
+        tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
+    elif isinstance(row, Outcome):
+        notify_outcome(row, notified_on=day, on=on, actor=actor)
+    elif isinstance(row, Appeal):
+        consult_appeal(row, consulted_on=day, number=row.consultation_number, on=on, actor=actor)
+    elif isinstance(row, AppealParty):
+        notify_party(row, days={name: day}, on=on, actor=actor)
+
+
+def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
+    if before is None:
+        refuse_barred(letter.case, letter.kind)
+    if now is not None and now > (before or date.min) and not letter.case.key.erased_at:
+        sendings.require_timely(letter, words_of(letter), now)
+
+
+def _require_unused(letter: Letter, was: date, day: date | None) -> None:
+    """Raise ValidationError where a later step rests on the day `was`, and cannot on `day`."""
+    later: list[tuple[str, date | None]] = []
+    if letter.kind == LetterKind.DECISION and letter.outcome:
+        later += [("開示の実施", one.executed_on) for one in letter.outcome.executions.standing()]
+        appeals = letter.outcome.appeals.standing().filter(is_by_third_party=False).exclude(pk=letter.appeal_id or 0)
+        later += [("審査請求", one.filed_on) for one in appeals]
+        later += [("見直しによる決定", one.decided_on) for one in letter.outcome.further.standing()]
+    elif letter.kind == LetterKind.CONSULTATION and letter.appeal:
+        later.append(("答申", letter.appeal.reported_on))
+    elif letter.kind == LetterKind.THIRD_PARTY and letter.third_party:
+        later.append(("意見書", letter.third_party.answered_on))
+    for label, when in later:
+        if when and was <= when < (day or date.max):
+            raise ValidationError(
+                f"この通知の後の{label}（{format_date(when)}）が登録されています。"
+                f"送付日をその日までの日にするか、先に{label}の登録を取り消してください。"
+            )
+    if day is None and letter.case.status == RequestStatus.CLOSED:
+        raise ValidationError("終了した請求の通知です。先に請求の終了を取り消してください。")

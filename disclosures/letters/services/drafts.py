@@ -1,0 +1,212 @@
+"""A letter until its issue: drafted from what is registered, drafted again, edited or dropped."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from django.db import transaction
+
+from common.wareki import format_date
+from disclosures.cases.services.rows import locked, require_day
+from disclosures.deadlines.notices import is_of_earlier_term
+from disclosures.letters import carrying, drafting, offer, sendings, sources, waiting
+from disclosures.letters.days import EXECUTE_ON
+from disclosures.letters.drafting import Words, counted_from
+from disclosures.letters.facts import apply_by
+from disclosures.letters.services.errors import NoLongerDraft, NothingToTell, refuse_barred
+from disclosures.letters.services.texts import seal_words, words_of
+from disclosures.letters.subjects import ABOUT, Subject, subjects_of
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.requesters.services.people import look_at_requester
+from dispatches.models import UNDELIVERED, Dispatch
+from dispatches.services import approvals, issues
+from dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
+from history.errors import DomainError
+from history.writing import Actor
+from organization.municipality import signature
+
+# What one may rewrite in a letter besides the texts of its sections.
+HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")
+
+
+@transaction.atomic
+def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor: Actor) -> Letter:
+    """通知書等の下書き of the Subject with the key `about`; where one stands already, that one is given back.
+
+    After a return it replaces the letter that came back.
+    Raises NothingToTell, AuthorityLost, WrongDay, NoLayout, NoTermPolicy, ValidationError.
+    """
+    case = locked(case, actor, "draft_letter")
+    subject = next((one for one in subjects_of(case) if one.key == about), None)
+    if subject is None:
+        raise NothingToTell
+    if (there := _standing_draft(case, subject)) is not None:
+        return there
+    if paper_day < case.received_on:
+        require_day(case, "書類の日付", paper_day, paper_day)
+    for old in case.letters.unsent().with_dispatch().filter(organ=subject.organ):
+        if old.stage == UNDELIVERED and subject.is_told_by(old) and not is_of_earlier_term(case, old):
+            dispatch = Dispatch.objects.of(Letter.PAPER_KIND, old.pk)[0]
+            return correct_dispatch(dispatch, on=max(paper_day, dispatch.returned_days[-1][1]), actor=actor)
+    letter, words = _new_letter(case, subject, paper_day, actor)
+    seal_words(letter, words)
+    return letter.store_as(actor, action="draft_letter")
+
+
+def draft_first_notice(outcome: Outcome, *, on: date, actor: Actor) -> Letter:
+    """The first letter that a new decision needs: the 移送書 of a 移送, else its notice. Raises as `draft_letter`."""
+    kind = LetterKind.TRANSFER if outcome.kind == OutcomeKind.TRANSFERRED else LetterKind.DECISION
+    about = next((one.key for one in subjects_of(outcome.case) if (one.kind, one.outcome) == (kind, outcome)), "")
+    return draft_letter(outcome.case, about=about, paper_day=on, actor=actor)
+
+
+@transaction.atomic
+def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
+    """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
+
+    Number, day and what was typed are taken over (disclosures.letters.carrying). Raises NoLongerDraft, NothingToTell,
+    AuthorityLost, NoLayout.
+    """
+    old = locked_draft(letter, actor, "redraft_letter")
+    subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
+    if not subjects:
+        raise NothingToTell
+    subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
+    replaced = sendings.replaced_by(old)
+    approvals.void(Letter.PAPER_KIND, old, actor=actor, action="redraft_letter")
+    issues.drop(old, actor=actor, action="redraft_letter")
+    if (there := _standing_draft(old.case, subject)) is not None:
+        return there
+    typed = words_of(old)
+    if keeps_periods := replaced is not None and not replaced.is_returned:
+        sources.keep_periods(typed, replaced.paper_day)
+    new, words = _new_letter(old.case, subject, counted_from(old, typed), actor)
+    if keeps_periods:
+        sources.keep_periods(words, new.paper_day)
+        move_day(new, words, old.paper_day)
+    carrying.carry_over(typed, words)
+    if replaced is not None and replaced.citation not in words["lead"]:
+        words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
+    new.number = old.number
+    seal_words(new, words)
+    new.store_as(actor, action="redraft_letter")
+    if replaced is not None:
+        note_correction(Letter.PAPER_KIND, new, replaced, actor)
+    return new
+
+
+def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Letter:
+    """For `correct_dispatch`: a letter of today with what was typed into `old`.
+
+    The periods run from `old`, unless that came back.
+    """
+    case = locked(old.case, actor, "draft_letter")
+    subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
+    if subject is None:
+        raise NothingToTell
+    if _standing_draft(case, subject) is not None:
+        raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
+    typed, is_resent = words_of(old), old.stage == UNDELIVERED
+    new, words = _new_letter(case, subject, on if is_resent else counted_from(old, typed), actor)
+    if earlier := sendings.replaced_by(old):
+        typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
+    carrying.carry_over(typed, words)
+    if not is_resent:
+        sources.keep_periods(words, new.paper_day)
+    move_day(new, words, on)
+    open_offer(words, old.paper_day if is_resent else on, on)
+    words["lead"] = f"{sentence}\n{words['lead']}"
+    seal_words(new, words)
+    return new.store_as(actor, action="draft_letter")
+
+
+@transaction.atomic
+def edit_letter(
+    letter: Letter,
+    *,
+    number: str,
+    paper_day: date,
+    head: Mapping[str, str],
+    texts: Mapping[str, str],
+    lock: int,
+    actor: Actor,
+) -> Letter:
+    """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
+
+    `head` may hold a `title` where the layout gave none.
+    The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
+    Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
+    """
+    row = locked_draft(letter, actor, "edit_letter")
+    row.check_lock(lock)
+    if paper_day < row.case.received_on:
+        require_day(row.case, "書類の日付", paper_day, paper_day)
+    words = words_of(row)
+    words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
+    if "title" in head and carrying.has_own_title(words):
+        words["title"] = head["title"]
+    for section in words["sections"]:
+        section["text"] = texts.get(section["key"], section["text"])
+    if paper_day != row.paper_day:
+        move_day(row, words, paper_day)
+    row.number = number
+    drafting.layout_of(row)  # a day without a layout could not be printed
+    seal_words(row, words)
+    row.full_clean()
+    approvals.void(Letter.PAPER_KIND, row, actor=actor, action="edit_letter")
+    return row.save_as(actor, action="edit_letter")
+
+
+@transaction.atomic
+def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
+    """通知書等の取りやめ: the draft stays, marked so. Raises NoLongerDraft."""
+    return issues.drop(locked_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
+
+
+def locked_draft(letter: Letter, actor: Actor, action: str) -> Letter:
+    """The draft as it stands, its request under lock."""
+    case = locked(letter.case, actor, action)
+    row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
+    issues.require_draft(row, NoLongerDraft)
+    row.case = case
+    return row
+
+
+def move_day(letter: Letter, words: Words, day: date) -> None:
+    """Give an unsaved draft another date; its signer and the days that are counted from it follow."""
+    before, signed = _counted_days(letter, words), signature(letter.organ, letter.paper_day)
+    letter.paper_day = day
+    after, signs = _counted_days(letter, words), signature(letter.organ, day)
+    if words["issuer"] == signed:
+        words["issuer"] = signs
+    if (stored := words.get(carrying.FACTS)) and stored["signature"][1] == signed:
+        stored["signature"][1] = signs
+    for section in words["sections"]:
+        if old := before.get(section["key"]):
+            section["text"] = section["text"].replace(old, after[section["key"]])
+
+
+def open_offer(words: Words, since: date, day: date) -> None:
+    for section in words["sections"]:
+        if section["key"] == waiting.EXECUTION:
+            section["text"] = offer.opening_on(section["text"], since, day)
+
+
+def _new_letter(case: DisclosureRequest, subject: Subject, paper_day: date, actor: Actor) -> tuple[Letter, Words]:
+    refuse_barred(case, subject.kind)
+    letter = subject.letter(case)
+    letter.paper_day, letter.layout_code = paper_day, drafting.choose_code(letter)
+    person = look_at_requester(case, purpose=f"{letter.get_kind_display()}の作成", actor=actor)
+    return letter, sources.with_snapshot(letter, carrying.with_digests(drafting.draft(letter, person)), person)
+
+
+def _counted_days(letter: Letter, words: Words) -> dict[str, str]:
+    """By the key of the section that prints each."""
+    first = waiting.execution_day(letter, waiting.waits_since(letter)) if letter.is_to_third_party else None
+    application = apply_by(letter.case, counted_from(letter, words))
+    return {"application": application, EXECUTE_ON: format_date(first) if first else ""}
+
+
+def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
+    """The draft about the same, so that two clicks make one letter."""
+    drafts = case.letters.filter(status=LetterStatus.DRAFT, organ=subject.organ)
+    return next(filter(subject.is_told_by, drafts), None)

@@ -1,0 +1,70 @@
+"""Why a letter is not drafted, issued or sent."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from common.wareki import format_date
+from disclosures.letters.gaps import why_barred
+from disclosures.letters.naming import Telling
+from disclosures.models import DisclosureRequest, Letter
+from dispatches import errors
+from history.errors import DomainError
+from history.facts import FactsChanged
+
+
+class NothingToTell(DomainError):
+    """もとになる事実なし: what the letter would tell is not registered, or was taken back."""
+
+    default_message = "この通知書の基になる決定などが、登録されていないか、取り消されています。"
+
+
+class NoLongerDraft(errors.NoLongerDraft):
+    """Under its released name and parameter."""
+
+    def __init__(self, letter: Letter) -> None:
+        super().__init__(letter)
+
+
+class Incomplete(DomainError):
+    """書かれていない項目: what the letter must say, or words to be filled in."""
+
+    def __init__(self, headings: list[str]) -> None:
+        super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(headings)}")
+
+
+class Outdated(FactsChanged):
+    """A draft that no longer fits its request or today's layouts."""
+
+    def __init__(self, why: str) -> None:
+        DomainError.__init__(self, f"{why}通知書のページで、下書きを最新の内容にしてください。")
+
+
+class AuthorityLost(DomainError):
+    """代理人の資格喪失: the request counts as withdrawn."""
+
+    def __init__(self, why: str) -> None:
+        super().__init__(f"{why}下書きは取りやめてください。その登録が誤りのときは、先に取り消してください。")
+
+
+class OtherDay(DomainError):
+    """登録とちがう日: the request says that this was told on another day."""
+
+    def __init__(self, day: date) -> None:
+        told = format_date(day)
+        super().__init__(f"{told}に通知したと登録されています。書類の日付を{told}にするか、登録を修正してください。")
+
+
+class TellsWhoAsks(DomainError):
+    """請求者を示す言葉: a third party would read it; the page names the words, the refusal only where they stand."""
+
+    def __init__(self, found: Sequence[Telling]) -> None:
+        places = "、".join(dict.fromkeys(one.place for one in found))
+        super().__init__(
+            f"第三者への通知に、請求者の氏名または住所と同じ語句があります：{places}。"
+            "編集して削除するか、請求者を示す語句でないことを確認してください。"
+        )
+
+
+def refuse_barred(case: DisclosureRequest, kind: str) -> None:
+    if why := why_barred(case, kind):
+        raise AuthorityLost(why)

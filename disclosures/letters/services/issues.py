@@ -1,0 +1,204 @@
+"""The issue of a letter, and the day that it may bear."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import QuerySet
+
+from common.wareki import format_date
+from disclosures.appeals.decisions import is_revoked
+from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
+from disclosures.cases.services.rows import WrongDay, require_day
+from disclosures.deadlines.notices import ACTS, is_of_earlier_term
+from disclosures.decisions.services.transfers import require_transferred
+from disclosures.letters import drafting, sendings, sources
+from disclosures.letters.gaps import gaps_of, why_outdated
+from disclosures.letters.naming import telling
+from disclosures.letters.services.deliveries import take_step
+from disclosures.letters.services.drafts import locked_draft, move_day, open_offer
+from disclosures.letters.services.errors import (
+    Incomplete,
+    NothingToTell,
+    OtherDay,
+    Outdated,
+    TellsWhoAsks,
+    refuse_barred,
+)
+from disclosures.letters.services.texts import seal_words, texts_of, words_of
+from disclosures.letters.subjects import ABOUT
+from disclosures.models import Appeal, Letter, LetterKind, LetterStatus
+from disclosures.requesters.services.people import look_at_requester
+from dispatches.services import issues
+from dispatches.services.issues import NO_PARTICULARS, Particulars
+from files import issued
+from history.errors import DomainError
+from history.writing import Actor
+
+SHEET = "letter"
+
+
+@transaction.atomic
+def issue_letter(
+    letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: Particulars = NO_PARTICULARS
+) -> Letter:
+    """通知書等の発出 on the day that the paper bears, which an approval moves (`set_day`); `on` is today.
+
+    What it tells counts as told once it is sent.
+    `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
+    AuthorityLost, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, TellsWhoAsks, NotApproved, ValidationError, and
+    what the told step raises.
+    """
+    row = locked_draft(letter, actor, "issue_letter")
+    refuse_barred(row.case, row.kind)
+    row.check_lock(lock)
+    is_sent_as_dated = not particulars.sends_later and particulars.sent_on in (None, row.paper_day)
+    _require_fit(row, on)
+    reason = _checked(row, harmless, actor)
+    _require_tellable(row, on, actor, tries_step=not is_sent_as_dated)
+    with issues.issue(Letter.PAPER_KIND, row, issued_on=row.paper_day, on=on, actor=actor, particulars=particulars):
+        row.store_as(actor, action="issue_letter", reason=reason, status=LetterStatus.ISSUED, issued_on=row.paper_day)
+    issued.keep(SHEET, row, actor=actor, key=row.case.key)
+    return row
+
+
+def require_ready(letter: Letter, on: date, actor: Actor) -> None:
+    """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
+    row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
+    refuse_barred(row.case, row.kind)
+    _require_fit(row, day)
+    _require_tellable(row, day, actor, tries_step=True)
+    if row.kind in ACTS:
+        sendings.require_timely(row, words_of(row), day)
+
+
+def set_day(letter: Letter, day: date) -> None:
+    """For `issues.issue`: date an approved draft, unsaved. Raises DomainError where its text does not fit `day`."""
+    words, drafted_on = words_of(letter), letter.paper_day
+    letter.paper_day = day
+    try:
+        _check_day(letter)
+    except (OtherDay, ValidationError):  # the request has it as told on the draft's day
+        sources.keep_periods(words, drafted_on)
+    letter.paper_day = drafted_on
+    move_day(letter, words, day)
+    open_offer(words, drafted_on, day)
+    drafting.layout_of(letter)
+    if letter.kind in ACTS:  # their days are mended in the request, not in the editor
+        sendings.require_timely(letter, words, day)
+    if unfit := [one.label for one in gaps_of(letter, words) or sources.changes_of(letter, words)]:
+        raise DomainError(
+            f"{format_date(day)}付けでは、「{'」「'.join(dict.fromkeys(unfit))}」の記載が合わなくなります。"
+            "書類の日付とその項目を編集して、改めて決裁を受けてください。"
+        )
+    seal_words(letter, words)
+    vars(letter)["opened_words"] = words  # the PDF is printed from these
+
+
+def why_wrong_day(letter: Letter, on: date) -> str:
+    """What `issue_letter` would refuse about the day of a draft, as a sentence; else empty."""
+    try:
+        require_day(letter.case, "書類の日付", letter.paper_day, on)
+        _check_day(letter)
+    except (WrongDay, OtherDay) as refusal:
+        return str(refusal)
+    except ValidationError as refusal:
+        return "".join(refusal.messages)
+    except NothingToTell:  # no other day would mend it
+        pass
+    return ""
+
+
+def _require_fit(row: Letter, on: date) -> None:
+    require_day(row.case, "書類の日付", row.paper_day, on)
+    words = words_of(row)
+    if why := why_outdated(row, words):
+        raise Outdated(why)
+    if missing := gaps_of(row, words):
+        raise Incomplete(list(dict.fromkeys(gap.label for gap in missing)))
+
+
+def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
+    """The reason for the trail: why what was found in a letter to a third party does not tell who asks.
+
+    Raises TellsWhoAsks, ValidationError (the reason itself does).
+    """
+    if not letter.is_to_third_party:
+        return ""
+    person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の発出", actor=actor)
+    found = telling(texts_of(words_of(letter)), person)
+    if found and not harmless.strip():
+        raise TellsWhoAsks(found)
+    if telling([("理由", harmless)], person):
+        raise ValidationError({"harmless": "履歴に残るため、請求者の氏名や住所と同じ語句は、理由に入力できません。"})
+    return harmless if found else ""
+
+
+def _check_day(letter: Letter) -> None:
+    """The day of a letter fits what it tells of. Raises NothingToTell, OtherDay, ValidationError."""
+    if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
+        raise NothingToTell
+    require_transferred(letter)
+    is_correction = sendings.replaced_by(letter) is not None  # it bears its own day
+    if letter.kind == LetterKind.TRANSFER:
+        _require_after_decision(letter)
+    elif letter.follows_ruling and letter.appeal:
+        _require_after_ruling(letter, letter.appeal, is_correction=is_correction)
+    elif letter.kind == LetterKind.DECISION and letter.outcome and is_revoked(letter.outcome):
+        raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
+    elif is_correction:
+        return
+    elif sendings.shared_writers(letter):
+        _require_after_decision(letter)
+        _require_day_of_first(letter)
+        if letter.outcome and (told := letter.outcome.notified_on) and letter.paper_day > told:
+            raise OtherDay(told)
+    elif letter.kind != LetterKind.OWN and (day := sendings.registered_day(letter)) not in (None, letter.paper_day):
+        raise OtherDay(day)
+    elif is_of_earlier_term(letter.case, letter) and (entered := letter.case.term_entered_on):
+        raise ValidationError(f"書類の日付が、延長または期限の特例を登録した日（{format_date(entered)}）より前です。")
+
+
+def _require_tellable(letter: Letter, on: date, actor: Actor, *, tries_step: bool) -> None:
+    """`tries_step`: refuse also what the page of the told step would refuse about the letter's own day."""
+    _check_day(letter)
+    if is_of_earlier_term(letter.case, letter):
+        raise NothingToTell
+    if tries_step and letter.kind not in ACTS and sendings.sets_day(letter) and sendings.registered_day(letter) is None:
+        with transaction.atomic():
+            take_step(letter, letter.paper_day, on, actor)
+            transaction.set_rollback(True)
+
+
+def _issued(letter: Letter) -> QuerySet[Letter]:
+    """The issued notices of the same decision, whoever wrote them."""
+    same = {"kind": letter.kind, "outcome": letter.outcome, "appeal": letter.appeal}
+    return Letter.objects.issued().filter(**same)
+
+
+def _require_day_of_first(letter: Letter) -> None:
+    """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
+    first = _issued(letter).filter(organ=letter.organ).first()
+    if first is not None and first.paper_day != letter.paper_day:
+        told = format_date(first.paper_day)
+        raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
+
+
+def _require_after_ruling(letter: Letter, appeal: Appeal, *, is_correction: bool) -> None:
+    if letter.layout_code not in map(drafting.decision_code, results_after(appeal)):
+        why = "" if appeal.reported_on else FULL_GRANT_ONLY
+        raise ValidationError(f"この通知書は、裁決に基づく決定と異なります。{why}下書きは取りやめてください。")
+    if appeal.ruled_on and letter.paper_day < appeal.ruled_on:
+        raise ValidationError(f"書類の日付が、裁決した日（{format_date(appeal.ruled_on)}）より前です。")
+    if appeal.new_decided_on and letter.paper_day < appeal.new_decided_on:
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(appeal.new_decided_on)}）より前です。")
+    if is_correction:
+        return
+    if appeal.new_notified_on not in (None, letter.paper_day):
+        raise OtherDay(appeal.new_notified_on)
+    _require_day_of_first(letter)
+
+
+def _require_after_decision(letter: Letter) -> None:
+    if letter.outcome and letter.paper_day < letter.outcome.decided_on:
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(letter.outcome.decided_on)}）より前です。")

@@ -1,0 +1,49 @@
+"""The encrypted words of a letter, and the logged look at them."""
+
+import json
+
+from common import municipality
+from disclosures.letters import carrying
+from disclosures.letters.drafting import Words
+from disclosures.letters.gaps import unfilled
+from disclosures.letters.naming import Telling, telling
+from disclosures.models import Letter
+from disclosures.requesters.services.people import look_at_requester, note_look
+from history.writing import Actor
+
+
+def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
+    """通知書等の閲覧: its words; who read them and for what (印刷, 編集) is written down. Raises CaseKeyErased."""
+    words = words_of(letter)
+    note_look(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
+    return words
+
+
+def check_letter(letter: Letter, *, purpose: str, actor: Actor) -> tuple[Words, list[Telling]]:
+    """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased."""
+    person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
+    words = words_of(letter)
+    return words, telling(texts_of(words), person) if letter.is_to_third_party else []
+
+
+def words_of(letter: Letter) -> Words:
+    """The words of a letter whose reader has been written down. Raises CaseKeyErased."""
+    words: Words = json.loads(letter.opened("words"))
+    return words
+
+
+def seal_words(letter: Letter, words: Words) -> None:
+    letter.seal(words=json.dumps(words, ensure_ascii=False))
+
+
+def gaps(words: Words) -> list[str]:
+    """The headings under which an answer is missing or words are left to be filled in."""
+    return [gap.label for gap in unfilled(words)]
+
+
+def texts_of(words: Words) -> list[tuple[str, str]]:
+    """What whoever gets the letter learns from it, by its headings; who they are they know."""
+    ours = municipality.current().address  # the requester may live in the same street as the office
+    title = [("標題", words["title"])] if carrying.has_own_title(words) else []
+    sections = [(one["heading"], one["text"].replace(ours, "")) for one in words["sections"]]
+    return [*title, ("前文", words["lead"]), *sections]

@@ -20,6 +20,6 @@ class DispatchesConfig(AppConfig):
         actions.register(upgrade.ACTION, "発出簿への登載")
         actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
         hourly.register(approvals.lapse_changed, "決裁済みの書類の確認")
-        auth.ANNOTATIONS["has_papers_to_issue"] = Exists(Dispatch.objects.to_issue())
+        auth.ANNOTATIONS["has_submitted_papers"] = Exists(Dispatch.objects.submitted())
         register_shares()
         post_migrate.connect(upgrade.after_migrate, sender=self)

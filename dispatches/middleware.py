@@ -19,13 +19,13 @@ _VOID: Memo[bool] = Memo(ignoring=[CaseKey._meta.db_table])
 
 
 class LapsedApprovalsMiddleware(MiddlewareMixin):
-    """Whether any approved draft exists is read with the user, so most requests cost no query."""
+    """Whether any submitted draft exists is read with the user, so most requests cost no query."""
 
     def process_response(self, request: HttpRequest, response: HttpResponse) -> HttpResponse:
         """A failure leaves the paper to the hourly chore; the user's own step is saved already."""
         is_write = request.method == "POST" and response.status_code < 400
-        if is_write and getattr(request.user, "has_papers_to_issue", False):
-            for one in Dispatch.objects.to_issue():
+        if is_write and getattr(request.user, "has_submitted_papers", False):
+            for one in Dispatch.objects.submitted():
                 try:
                     if _VOID.get((one.pk, timezone.localdate()), partial(is_void, one)):
                         with request_id(""):  # no part of the user's step

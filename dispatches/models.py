@@ -92,7 +92,8 @@ OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
 # The stage of a paper that came back (返戻). Its status is ISSUED again, so it counts as unsent everywhere.
 UNDELIVERED = "undelivered"
 IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
-# The stage of a draft whose approval has ended because its addressee or content changed, until it is submitted again.
+SUBMITTED = (Approval.REQUESTED, Approval.APPROVED)
+# The stage of a submitted draft whose addressee or content has changed, until it is submitted again.
 LAPSED = "lapsed"
 HAS_LAPSED = Q(status=Status.DRAFT, approval="") & ~Q(digest="")
 
@@ -104,9 +105,9 @@ class DispatchQuerySet(TrackedQuerySet):
         """The newest first: a 開催通知 and minutes can go out several times."""
         return self.filter(kind=kind, row=row).order_by("-pk")
 
-    def to_issue(self) -> Self:
-        """The approved drafts, but those of erased cases."""
-        return self.filter(status=Status.DRAFT, approval=Approval.APPROVED, key__erased_at=None)
+    def submitted(self) -> Self:
+        """The drafts that await or have their approval, but those of erased cases."""
+        return self.filter(status=Status.DRAFT, approval__in=SUBMITTED, key__erased_at=None)
 
     def to_approve(self) -> Self:
         """What waits for its approver, also a 速報 that went first."""

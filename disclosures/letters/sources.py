@@ -39,7 +39,7 @@ _REASONS = ("reason", "special_reason", "extension_reason", "mass_reason")
 _VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
 _DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
 _SLIP_SHARE, _SLIP_LENGTH = 0.25, 5  # a text that differs in no more characters is the same one, mistyped
-_SENSE, _WORD = re.compile(r"\d+|な[いくか]|ません|ず|[不非未無]"), re.compile("[一-龠]{2}")
+_SENSE, _KANJI = re.compile(r"[\d〇一二三四五六七八九十百千万]+|な[いくか]|ません|ず|[不非未無]"), re.compile("[一-龠]")
 _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
 
 
@@ -175,11 +175,14 @@ def _says(letter: Letter, name: str, known: str, text: str) -> bool:
 
 
 def _is_same(letter: Letter, known: str, typed: str) -> bool:
-    """A slip is a few characters, and no figure or negation. A word is mended in the request until it was told."""
+    """A slip is a few characters, and no figure or negation.
+
+    One kanji can make another fact (父, 母), so it is mended in the request until that was told.
+    """
     steps = SequenceMatcher(None, known, typed, autojunk=False).get_opcodes()
     edits = [(known[a:b], typed[c:d]) for tag, a, b, c, d in steps if tag != "equal"]
     is_short = sum(max(map(len, one)) for one in edits) <= min(_SLIP_LENGTH, len(known) * _SLIP_SHARE)
-    has_new_word = any(_WORD.search(" ".join(one)) for one in edits) and replaced_by(letter) is None
+    has_new_word = any(_KANJI.search(" ".join(one)) for one in edits) and replaced_by(letter) is None
     is_slip = is_short and not has_new_word and _SENSE.findall(known) == _SENSE.findall(typed)
     return is_slip or bool(known and quoted(letter.case, known))
 

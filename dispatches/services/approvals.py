@@ -17,7 +17,7 @@ from common.wareki import format_date
 from dispatches import kinds
 from dispatches.errors import NotApprover, OtherStage
 from dispatches.kinds import Options, PaperKind
-from dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.services.rows import describe, locked, of_draft, save
 from history.errors import DomainError, ReasonRequired
 from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
@@ -32,7 +32,7 @@ from printing.prose.filling import letters
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
 LAPSE = "lapse_approval"
 _LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
-_RETURN_IT = "差し戻して、改めて依頼を受けてください。"
+_ASKED_AGAIN = "起案者が最新の内容で改めて依頼するまで、決裁できません。"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
 
 
@@ -188,14 +188,14 @@ def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
 
 def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
     """A sentence where nobody can approve it now; else empty."""
-    if dispatch.approval != Approval.REQUESTED or not (dispatch.status == Status.DRAFT or dispatch.is_in_force):
-        return "この書類は、決裁待ちではありません。決裁が済んでいるか、依頼の後に編集または取下げがありました。"
-    if dispatch.status != Status.DRAFT:
+    if dispatch.is_in_force and dispatch.approval == Approval.REQUESTED:
         return ""
+    if dispatch.stage not in (Approval.REQUESTED, LAPSED):
+        return "この書類は、決裁待ちではありません。決裁が済んでいるか、依頼の後に編集または取下げがありました。"
     if found := dispatch.paper_kind.changes(row, dispatch):
-        return f"{summary(found)}{_RETURN_IT}"
-    if dispatch.digest != digest_of(dispatch, page):
-        return f"{CHANGED}{_RETURN_IT}"
+        return f"{summary(found)}{_ASKED_AGAIN}"
+    if dispatch.stage == LAPSED or dispatch.digest != digest_of(dispatch, page):
+        return f"{CHANGED}{_ASKED_AGAIN}"
     return ""
 
 
@@ -209,8 +209,8 @@ def approve_dispatch(
         raise NotApprover(why)
     page = dispatch.paper_kind.page(row, dispatch.options)
     if why := why_not_approvable(dispatch, row, page):
-        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage == Approval.REQUESTED else []
-        raise FactsChanged(found, _RETURN_IT) if found else OtherStage(why)
+        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
+        raise FactsChanged(found, _ASKED_AGAIN) if found else OtherStage(why)
     if seen not in (None, digest_of(dispatch, page)):
         raise OtherStage(
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
@@ -273,10 +273,10 @@ def _notify_of_lapse(dispatch: Dispatch) -> None:
 
 @transaction.atomic
 def lapse_if_changed(dispatch: Dispatch) -> None:
-    """End an approval that no longer holds, and notify approver and drafter. Nothing is issued on it even before."""
+    """End an approval, or a request for one, that no longer holds, with notices. Nothing rests on it even before."""
     kind = dispatch.paper_kind
     standing = Standing.of(kind, kind.lock(dispatch.row))
-    if (dispatch := standing.dispatch).approval == Approval.APPROVED and standing.is_void:
+    if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
         _tell_drafter(dispatch, _LAPSED)
         reset(dispatch, keeps_digest=True)
@@ -285,7 +285,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
 
 def present_stage(stage: str, dispatch: int | None) -> str:
     """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
-    one = dispatch and stage == Approval.APPROVED and Dispatch.objects.to_issue().filter(pk=dispatch).first()
+    one = dispatch and stage in SUBMITTED and Dispatch.objects.submitted().filter(pk=dispatch).first()
     return LAPSED if one and is_void(one) else stage
 
 
@@ -296,7 +296,7 @@ def is_void(dispatch: Dispatch) -> bool:
 
 def lapse_changed(now: datetime) -> None:
     """Each hour, for what no request has changed: a job, a command, or the passing of a day."""
-    failures.each(list(Dispatch.objects.to_issue()), lapse_if_changed)
+    failures.each(list(Dispatch.objects.submitted()), lapse_if_changed)
 
 
 def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:

@@ -35,6 +35,7 @@ from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
+from tests.disclosures.pages import desk_form
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
 from tests.ending import end_transaction
 from tests.incidents.pages import boxes
@@ -214,6 +215,21 @@ def test_the_request_that_changes_a_fact_ends_the_approval_on_the_home_and_in_th
     assert shown() == ("決裁無効", True, 1)
 
 
+def test_a_letter_that_goes_stale_before_its_approval_returns_to_its_drafter(desk):
+    clerk, head, case = browser(desk.clerk), browser(desk.head), desk.letter.case
+    approval = reverse("approve_dispatch", args=[submitted(desk.letter, desk).pk])
+    end_transaction()
+    _, form = desk_form(head.get(approval))
+    moved(case)
+    page = clerk.get(case.get_absolute_url()).text
+    assert ("決裁待ち" in page, url("redraft_letter", desk.letter) in page) == (False, True)
+    clerk.post(reverse("read_all_notices"))  # any write stores the lapse
+    assert ("papers_to_approve" in groups(desk.head), lapses(desk.clerk)) == (False, 1)
+    assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "決裁無効"
+    late = head.post(approval, form)
+    assert (late.status_code, NEW in late.text, "差し戻して" in late.text) == (409, True, False)
+
+
 def test_only_a_write_to_what_an_approved_paper_is_made_from_has_it_compared_again(desk):
     approved(desk.letter, desk)
     clerk, counts = browser(desk.clerk), []
@@ -243,15 +259,18 @@ def test_a_reason_is_changed_in_the_request_and_only_mended_in_the_letter(desk, 
 
 def test_a_few_characters_that_change_what_a_reason_says_are_no_slip(desk):
     choose(Mode.NONE)
-    said = "保存期間の5年が満了し、令和3年に廃棄したので、保有していないため。"
+    said = "父の第二期の記録は、保存期間の5年が満了し、令和3年に廃棄したので、保有していないため。"
     letter = edited(drafted(steps.decided(received(), OutcomeKind.ABSENT, reason=said).case))
-    for old, new in [("いない", "いる"), ("5年", "3年"), ("廃棄", "移管"), ("満了", "未了")]:
+    for old, new in [("いない", "いる"), ("5年", "3年"), ("廃棄", "移管"), ("満了", "未了"), ("父", "母")]:
         with rolled_back(new):
             edited(letter, reason=said.replace(old, new))
             with refused(Incomplete, "保有していない理由"):
                 issue(letter)
-    first = issue(edited(letter, reason=said.replace("廃棄", "破棄")))
+    first = issue(edited(letter, reason=said.replace("満了し", "満了して")))
     correction = correct_dispatch(dispatch_of(first), on=first.paper_day, actor=desk.clerk)
+    correction = edited(correction, number="6総第2号", reason=said.replace("二期", "三期"))
+    with refused(Incomplete, "保有していない理由"):
+        issue(correction)
     assert issue(edited(correction, number="6総第2号", reason=said.replace("期間", "年限"))).stage == "sent"
 
 

@@ -32,7 +32,7 @@ class Progress:
     """How far a request has come."""
 
     def __init__(self, case: DisclosureRequest, may: Collection[str], today: date, compares: bool = True) -> None:
-        """`compares`: approved drafts with the present facts, which takes queries that a list cannot afford."""
+        """`compares`: submitted drafts with the present facts, which takes queries that a list cannot afford."""
         self.case, self.may, self.today, self.compares = case, may, today, compares
         self.is_open = case.status == RequestStatus.OPEN
         self.is_closed = case.status == RequestStatus.CLOSED

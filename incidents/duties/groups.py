@@ -10,6 +10,7 @@ from incidents.models import Reach
 from incidents.models.quantities import PERSONS
 
 EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
+_ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"
 
 
 @dataclass(frozen=True)
@@ -17,6 +18,7 @@ class Groups:
     """`told`, `returned`, `excused` and `owed` add up to `total`, which is None while no 名分 is known.
 
     `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
+    `is_assumed`: the count fell while some were owed, and these are taken to have left it.
     """
 
     total: int | None = None
@@ -27,11 +29,13 @@ class Groups:
     reached: int = 0
     is_met: bool = False
     gap: str = ""
+    is_assumed: bool = False
 
     def __str__(self) -> str:
         parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, "未通知": self.owed}
         words = "、".join(f"{label}{number:,}人" for label, number in parts.items() if number)
-        return f"本人{self.total:,}人のうち、{words}。" if self.total else "本人の数（名分）は未確定です。"
+        doubt = _ASSUMED if self.is_assumed else ""
+        return f"本人{self.total:,}人のうち、{words}。{doubt}" if self.total else "本人の数（名分）は未確定です。"
 
     def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
         """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
@@ -55,10 +59,13 @@ def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law],
         whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
         groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
     if total:  # after the count fell, nobody knows who left it: those whose letter came back are taken to remain
+        most = max((one.counts.get(PERSONS, 0) for one in entries if one.reach != EXCUSED), default=0)
+        is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
         returned = min(groups.returned, total)
         told = min(groups.told, total - returned)
         excused = min(groups.excused, total - returned - told)
-        groups = Groups(total, told, returned, excused, total - returned - told - excused, min(groups.reached, total))
+        owed = total - returned - told - excused
+        groups = Groups(total, told, returned, excused, owed, min(groups.reached, total), is_assumed=is_assumed)
     entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
     current = [one for one in entries if not unnamed(one, now, laws)]
     named = {unit: max(one.counts.get(unit, 0) for one in current) for each in current for unit in each.counts}

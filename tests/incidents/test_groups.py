@@ -210,3 +210,15 @@ def test_while_the_count_is_open_only_an_entry_for_everybody_meets_the_duty(entr
 def test_only_more_persons_or_items_leave_a_gap(counts, items, words):
     notice = Coverage({"名分": 300}, ["氏名", "住所"])
     assert groups_of([notice], Coverage(counts, items_in(items)), [], is_bounded="名分" in counts).gap == words
+
+
+def test_the_page_says_whom_it_has_not_counted_and_what_it_assumes_after_the_count_fell(office):
+    incident = leak("150名分")
+    url = reverse("edit_tellings", args=[incident.pk])
+    for persons in ("", "120"):
+        post(office, url, audience="persons", told_on=str(KNOWN), means="phone", persons=persons)
+        assert ("数えていません" in office.get(url).text) == (not persons)
+    assert "減る前" not in duties(incident).notice.remainder
+    assert "減る前" in listed(office, changed(incident, "110名分"))["本人への通知"].note
+    told(changed(incident, "150名分"), 30)
+    assert "減る前" not in duties(changed(incident, "110名分")).notice.remainder

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.http import HttpRequest
 
 from common.views import as_of
@@ -9,7 +10,7 @@ from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
 from incidents.duties.standing import duties_of
-from incidents.models import Incident
+from incidents.models import Audience, Incident, Telling
 from web.forms import ReasonForm
 
 
@@ -34,6 +35,14 @@ class EditTellingsView(IncidentFormView):
     def get_explanation(self) -> str:
         notice = duties_of(self.object, self.today).notice
         return f"本人への通知：{notice.remainder}" if notice.articles else ""
+
+    def perform(self, form: TellingForm) -> Telling:
+        row: Telling = super().perform(form)
+        if row.audience == Audience.PERSONS and form.cleaned_data["reach"] and not row.persons:
+            messages.warning(
+                self.request, "人数が空欄のため、通知済みには数えていません。「編集」で人数を入力できます。"
+            )
+        return row
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return tellings_panel(self.request, self.object)

@@ -10,7 +10,7 @@ from common.formfields import WholeDateField
 from common.validators import reason_text
 from dispatches.models import Dispatch, Way
 from dispatches.services.issues import Particulars
-from web.forms import ECHO, StepForm, area
+from web.forms import ECHO, ReasonForm, StepForm, area
 
 LATER = "later"
 
@@ -77,6 +77,16 @@ class ReturnForm(StepForm):
     """返戻の登録."""
 
     returned_on = _day("返戻日")
+
+
+class CancelSentForm(ReasonForm):
+    """取消し of a paper that is recorded as sent."""
+
+    is_false_entry = forms.BooleanField(
+        label="この書類は、実際には送付していない（誤って登録した）",
+        required=False,
+        help_text="選択しないときは、送付した記録が残ります。漏えい等報告は、取り消した後も確報または取下げが必要です。",
+    )
 
 
 class RecordApprovalForm(StepForm):

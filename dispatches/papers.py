@@ -47,6 +47,11 @@ class PaperQuerySet(TrackedQuerySet):
         untold = self._dispatches().filter(Q(sent_on=None) | Q(status=Status.CANCELLED), row=OuterRef("pk"))
         return self.filter(~models.Exists(untold), status=PaperStatus.ISSUED)
 
+    def left(self) -> Self:
+        """Those that their addressee holds, also if they were cancelled since."""
+        unsent = self._dispatches().filter(sent_on=None, row=OuterRef("pk"))
+        return self.filter(~models.Exists(unsent), status=PaperStatus.ISSUED)
+
     def unsent(self) -> Self:
         """Those that wait to be sent."""
         return self.filter(pk__in=self._dispatches().filter(status=Status.ISSUED).values("row"))
@@ -61,9 +66,10 @@ class PaperQuerySet(TrackedQuerySet):
             dispatch_is_unsent=models.Exists(own.filter(sent_on=None)),
         )
 
-    def as_of(self, day: date) -> Self:
+    def as_of(self, day: date, *, with_cancelled: bool = False) -> Self:
         """基準日: what had been sent by `day`, in that order."""
-        return self.sent().with_dispatch().filter(Q(sending_day__lte=day)).order_by(F("sending_day"), "pk")
+        rows = self.left() if with_cancelled else self.sent()
+        return rows.with_dispatch().filter(Q(sending_day__lte=day)).order_by(F("sending_day"), "pk")
 
 
 class Dispatched:
@@ -88,6 +94,11 @@ class Dispatched:
         """As `Dispatch.stage`."""
         status = vars(self)["status"]
         return self._progress()[1] or (Status.SENT if status == PaperStatus.ISSUED else status)
+
+    @property
+    def left_on(self) -> date | None:
+        """`sent_on`, also of a cancelled paper."""
+        return self._progress()[2]
 
     @property
     def sent_on(self) -> date | None:

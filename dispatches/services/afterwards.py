@@ -86,11 +86,15 @@ def revoke_return(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) ->
 
 
 @transaction.atomic
-def cancel_dispatch(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
+def cancel_dispatch(
+    dispatch: Dispatch, *, reason: str, on: date, actor: Actor, is_false_entry: bool = False
+) -> Dispatch:
     """取消し: paper and PDF stay, and tell nothing any more; a paper that it replaced holds again.
 
-    Raises OtherStage, ReasonRequired, and what its case refuses.
+    `is_false_entry`: it had not left, as was recorded. Raises OtherStage, ReasonRequired, and what its case refuses.
     """
+    if is_false_entry:
+        revoke_sending(dispatch, reason=reason, on=on, actor=actor)
     dispatch, row = _with_reason(dispatch, reason, actor, "cancel_dispatch")
     dispatch.status, dispatch.cancelled_on = Status.CANCELLED, on
     save(dispatch, actor, "cancel_dispatch", reason)

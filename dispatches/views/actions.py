@@ -12,7 +12,7 @@ from django.utils.safestring import SafeString
 from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
-from dispatches.forms import DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
+from dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
 from dispatches.services import afterwards, approvals
@@ -177,6 +177,9 @@ class CancelDispatchView(DispatchFormView):
         "{object}　この書類による通知・報告は、済んでいないものとして扱います。"
         "決定そのものは取り消されず、相手にも通知されません。記載の誤りは、「訂正の書類を作成」で改めます。"
     )
+
+    def get_form_class(self) -> type[ReasonForm]:
+        return CancelSentForm if self.object.sent_on else ReasonForm
 
 
 class CorrectDispatchView(ActionView):

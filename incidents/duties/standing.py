@@ -253,7 +253,8 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     told = [one for one in numbers if (figures[one][0].is_told if one in figures else one in answers)]
     tellings = list(counted.filter(incident__in=told))
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
-    papers = list(Statement.objects.filter(incident__in=numbers).as_of(day).annotate(options=Subquery(options)))
+    left = Statement.objects.filter(incident__in=numbers).as_of(day, with_cancelled=True)
+    papers = list(left.annotate(options=Subquery(options)))
     excused = [one.pk for one in incidents if one.notice_exemption or one.exemption_decided_on]
     issued, contacts, past = _by_case(papers), _by_case(tellings), PastFacts(papers, excused, tellings)
     holders = holders_of(numbers)
@@ -333,20 +334,23 @@ def _follow_ups(
     """Under each law that was reported under, the last word is a 確報 of the present facts.
 
     Under the guideline any report may be the last. A case that an earlier release ended owes only what has grown.
+    The Commission still holds a report that was cancelled here, but that is never the last word.
     """
     is_legacy = incident.status in (IncidentStatus.CLOSED, IncidentStatus.CANCELLED) and not incident.ended_on
     for law in Law:
-        sent = [(StatementKind(paper.kind), named) for paper, named in covered if paper.law == law]
+        sent = [(paper, named) for paper, named in covered if paper.law == law]
         is_guideline = by_guideline and law == Law.MY_NUMBER
-        finals = [pair for pair in sent if pair[0] == StatementKind.FINAL or is_guideline]
-        if not sent or (law in owed and not finals) or (is_legacy and law not in owed and not is_guideline):
+        finals = [
+            (one, named) for one, named in sent if one.sent_on and (one.kind == StatementKind.FINAL or is_guideline)
+        ]
+        if not sent or (not finals if law in owed or is_guideline else is_legacy):
             continue  # an owed 確報 is among the deadlines
-        kind, last = (finals or sent)[-1]
+        paper, last = (finals or sent)[-1]
         words = report_changes(last, now, law) or report_changes(sent[-1][1], now, law)
         if not finals:
             yield FollowUp(law, StatementKind.FINAL, words or "調査の結果", "取下げ" if now.is_cancelled else "確報")
         elif words := report_gap(last, now, law) if is_legacy else words:
-            yield FollowUp(law, kind, words, "取下げ" if now.is_cancelled else "続報")
+            yield FollowUp(law, StatementKind(paper.kind), words, "取下げ" if now.is_cancelled else "続報")
 
 
 def _guideline_report(

@@ -196,7 +196,7 @@ def section_of(statement: Statement, one: composition.Drafted) -> StatementSecti
 
 def require_owed(incident: Incident, kind: str, law: str, *, is_voluntary: bool = False) -> bool:
     """Whether it is a voluntary report. Raises NotOwed for one that is neither that, nor owed, nor follows another."""
-    earlier = list(incident.statements.sent().filter(kind__in=LEAK_REPORTS, law=law)) if kind in LEAK_REPORTS else []
+    earlier = list(incident.statements.left().filter(kind__in=LEAK_REPORTS, law=law)) if kind in LEAK_REPORTS else []
     if incident.status == IncidentStatus.CANCELLED and not earlier:
         raise DomainError(
             "取り消した事故で作成できる書類は、送付済みの漏えい等報告の取下げのみです。他の書類は、事故を復元してから作成してください。"

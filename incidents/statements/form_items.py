@@ -108,7 +108,7 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     notices = [row.sent_on for row in before if row.kind == StatementKind.NOTICE and row.sent_on]
     if notices and not facts.told(Audience.PERSONS):
         found["person_response"] = "\n".join(f"{format_date(day)}　本人に文書で通知" for day in dict.fromkeys(notices))
-    reports = earlier or [row for row in before if row.kind in LEAK_REPORTS]
+    reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
     for section in reports[-1].sections.filter(key__in=_CARRIED, is_removed=False) if reports else ():
         if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:
             found[section.key] = section.text
@@ -127,7 +127,7 @@ def _facilities(statement: Statement) -> str:
 
 def _issued_before(statement: Statement) -> list[Statement]:
     """The other papers of the incident that had been sent by the day of this one, oldest first."""
-    rows = statement.incident.statements.as_of(statement.paper_day)
+    rows = statement.incident.statements.as_of(statement.paper_day, with_cancelled=True)
     others = rows.exclude(pk=statement.pk or 0)
     if statement.issued_on:  # the order within its own day
         others = others.exclude(issued_on=statement.issued_on, pk__gt=statement.pk)
@@ -135,7 +135,7 @@ def _issued_before(statement: Statement) -> list[Statement]:
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
-    if earlier and (day := earlier[-1].sent_on):
+    if earlier and (day := earlier[-1].left_on):
         return f"続報・{_NAMES[kind]}（前回の報告：{format_date(day)}の{_NAMES[earlier[-1].kind]}）"
     return "新規・確報（速報を兼ねる）" if kind == StatementKind.FINAL else "新規・速報"
 

@@ -257,7 +257,7 @@ class IncidentSteps(Sending, Course):
         return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
 
     def last_reports(self):
-        return {one.law: one for one in self.sent() if one.law}
+        return {one.law: one for one in self.papers() if one.law and one.left_on}
 
     def unwithdrawn(self):
         last = self.last_reports().items()

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from dispatches.services.afterwards import correct_dispatch
+from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
 from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, cancel_incident, close_incident, reopen_incident
@@ -111,6 +111,22 @@ def test_a_prompt_report_is_corrected_also_when_no_head_is_left():
     correction = edited(correct_dispatch(dispatch_of(prompt), on=TODAY, actor=SYSTEM))
     assert texts(issued(correction, TODAY, facts_checked=True))["persons"] == "80名分"
     assert owed(incident) == [("確報", "調査の結果")]
+
+
+def test_a_cancelled_report_has_still_left_unless_its_sending_was_a_false_entry(office):
+    prompt = issued(complete(drafted(leak("120名分"), PROMPT, "act")))
+    incident, url = without_a_head(prompt.incident), reverse("cancel_dispatch", args=[dispatch_of(prompt).pk])
+    with rolled_back():
+        office.post(url, {"reason": "誤り", "is_false_entry": "on"})
+        assert (dispatch_of(prompt).status, owed(incident)) == ("cancelled", [])
+    office.post(url, {"reason": "誤り"})
+    assert [label for label, _ in owed(incident)] == ["確報"]
+    incident = cancel_incident(incident, reason="庁内で見つかったため", actor=SYSTEM)
+    press(office, incident, "確報を作成")
+    final = issued(complete(Statement.objects.get(kind=FINAL)), TODAY)
+    assert (texts(final)["report_type"][:5], owed(incident)) == ("続報・確報", [])
+    cancel_dispatch(dispatch_of(final), reason="誤り", on=TODAY, actor=SYSTEM)
+    assert [label for label, _ in owed(incident)] == ["取下げ"]
 
 
 def test_an_office_reports_of_its_own_accord_and_then_owes_the_outcome(office):

@@ -78,7 +78,7 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     )
     if papers:
         tabs["statements"] += f" {len(papers)}"
-    is_over = incident.status == IncidentStatus.CANCELLED and not any(row.law and row.sent_on for row in papers)
+    is_over = incident.status == IncidentStatus.CANCELLED and not any(row.law and row.left_on for row in papers)
     if is_over:  # there is no report to withdraw
         may.discard("draft_statement")
     occurred = incident.occurred_on

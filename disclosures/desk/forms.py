@@ -85,6 +85,8 @@ class RowsForm(LetterForm):
     def __init__(self, sent: Mapping[str, object], letter: Letter, *, is_new: bool) -> None:
         words, self.is_new = words_of(letter), is_new
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
+        if self.drafted.get(_PURPOSE) == "":
+            self.drafted[_PURPOSE] = defaults.earlier_purpose(letter)
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)

@@ -22,6 +22,7 @@ from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter
 from disclosures.requesters.services.people import note_look
 from dispatches.models import Mode, approval_mode
+from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, submit_paper
 from dispatches.steps import SUBMIT
 from organization.http import SignedInRequest
@@ -111,6 +112,7 @@ class LetterStep:
         left, self.paper = gaps_to_mend(letter, words), LETTERS.page(letter, {})
         self.context = {
             "rows_form": rows,
+            "twin": with_same_number(LETTERS, letter, {}),
             "rows": rows.rows([*gaps, *left]),
             "gaps": [one for one in left if not one.words.startswith("未記入")],
             "warnings": list(cautions.warnings_of(letter, words)),

@@ -10,9 +10,11 @@ from disclosures.cases.holders import Holders
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.letters import waiting
 from disclosures.letters.blanks import Blank
-from disclosures.models import ExecutionPolicy, Letter
+from disclosures.letters.services import words_of
+from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
 from file_register.models import PersonalFileVersion
 from organization.models import Department
+from printing.prose.filling import letters
 from registry.models import ActivityVersion
 
 # By the words before and after a blank, the field of ExecutionPolicy that fills it.
@@ -78,6 +80,25 @@ def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
         for row in rows.select_related("department").order_by("name"):
             found.setdefault(row.department, {})[f"{register}「{row.name}」"] = row.purpose
     return found
+
+
+def earlier_purpose(letter: Letter) -> str:
+    """What the notice of the decision that this one replaces named. A supplement is about other documents."""
+    outcome = letter.outcome
+    if outcome is None or outcome.earlier is None or outcome.revision == Revision.SUPPLEMENT:
+        return ""
+    return _notified(outcome.earlier, "purpose", organ=letter.organ)
+
+
+def notified_postage(outcome: Outcome) -> int:
+    """What its notice named, which may differ from the setting; 0 where that is no plain amount."""
+    found = re.search(r"送付に要する費用(\d+)円", letters(_notified(outcome, waiting.EXECUTION)))
+    return int(found[1]) if found else 0
+
+
+def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
+    last = Letter.objects.issued().filter(outcome=outcome, kind=LetterKind.DECISION, **writer).order_by("pk").last()
+    return "".join(one["text"] for one in words_of(last)["sections"] if one["key"] == key) if last else ""
 
 
 def likely_purpose(found: Mapping[str, str], about: str) -> str:

@@ -194,6 +194,33 @@ def sent(desk):
     return desk.case.outcomes.get()
 
 
+def test_the_proposed_cost_of_a_posted_copy_has_the_postage_that_its_letter_named(desk):
+    choose(Mode.NONE)
+    case = answered_request(values={"wished_method": "sending"})
+    press(desk.clerk, case, number="8総第1号", **BLANKS)
+    press(desk.clerk, case)
+    page = desk.clerk.get(case.get_absolute_url())
+    assert desk_form(page)[1]["fee"] == "140"
+    for method, fee in (("reading", ""), ("sending", "140"), ("copy", "30")):
+        page = press(desk.clerk, page, method=method, closes="")
+        assert (page.status_code, desk_form(page)[1].get("fee", "")) == (422, fee)
+    press(desk.clerk, page, method="sending", fee="210")
+    assert case.executions.get().fee == 210
+
+
+def test_a_changed_decision_keeps_the_purpose_and_warns_of_a_used_number_before_the_approval(desk):
+    choose(Mode.NONE)
+    case = answered_request(Found(TITLE, 4, [name_withheld()]))
+    page = desk.clerk.get(case.get_absolute_url())
+    press(desk.clerk, page, number="8総第1号", **BLANKS, **{named(page, "text_purpose"): "別の目的"})
+    press(desk.clerk, case)
+    choose()
+    revise_outcome(case.outcomes.get(), revision="change", revision_reason="理由の誤り", on=TODAY, actor=SYSTEM)
+    page = press(desk.clerk, case, number="8総第1号", preview="1")
+    has_way_out = "対象文書の「編集」" in press(desk.clerk, page, kind="full").text
+    assert ("別の目的" in page.context["paper"], "同じ文書番号" in page.text, has_way_out) == (True, True, True)
+
+
 def test_the_head_reads_the_documents_that_the_decision_is_about(desk):
     case = answered_request(Found(TITLE, 4, [name_withheld()]))
     summary = desk.head.get(case.get_absolute_url()).context["steps"][0].body

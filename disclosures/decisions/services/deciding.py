@@ -418,7 +418,8 @@ def _check_documents(kind: OutcomeKind, documents: Sequence[Document]) -> None:
     if kind == OutcomeKind.ABSENT and documents:
         raise ValidationError({"kind": "対象の文書があります。対象の部分を入力するか、対象文書を削除してください。"})
     if kind == OutcomeKind.FULL and withheld:
-        raise ValidationError({"kind": "開示しない部分のある文書は、全部開示にできません。"})
+        words = "開示しない部分のある文書は、全部開示にできません。先に対象文書の「編集」で、その部分を削除します。"
+        raise ValidationError({"kind": words})
     if kind == OutcomeKind.PARTIAL and not withheld:
         raise ValidationError({"kind": PARTIAL_NEEDS_PARTS})
 

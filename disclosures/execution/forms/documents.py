@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 
 from disclosures.execution.handovers import Disclosed, disclosed_by
 from disclosures.execution.services.fees import schedule_on
+from disclosures.letters.defaults import notified_postage
 from disclosures.models import Method, Outcome
 from disclosures.redaction.forms import PreparedCopyMixin
 
@@ -15,9 +16,10 @@ _WITHOUT_PAPER = (Method.READING, Method.ONLINE)
 
 
 class DocumentsMixin(PreparedCopyMixin):
-    """`counted` carries the sheets that the page proposed. A POST without it names no documents."""
+    """`counted` and `postage` carry what the page proposed. A POST without `counted` names no documents."""
 
     counted = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
+    postage = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
     leaves_some = False  # whether a document that is due is not preselected
 
     def offer_documents(self, outcome: Outcome, on: date) -> None:
@@ -46,11 +48,17 @@ class DocumentsMixin(PreparedCopyMixin):
         self.sheet_cost = schedule.sheet_cost if (schedule := schedule_on(on)) else 0
         total = 0 if outcome.case.wished_method == Method.READING else self._total(chosen)
         self.fields["counted"].initial, self.fields["sheets"].initial = total, total or None
+        self.told_postage = notified_postage(outcome) if schedule else 0
+        self.fields["postage"].initial = postage = self._postage(outcome.case.wished_method, total)
         if outcome.case.wished_method not in _WITHOUT_PAPER:
-            self.fields["fee"].initial = total * self.sheet_cost or None
+            self.fields["fee"].initial = total * self.sheet_cost + postage or None
         self.fields["sheets"].help_text = "選択した文書の合計。"
         if self.sheet_cost:
-            self.fields["fee"].help_text = f"1枚{self.sheet_cost:,}円。送付に要する費用は加算します。"
+            told = f"（通知書では{self.told_postage:,}円）" if self.told_postage else ""
+            self.fields["fee"].help_text = f"1枚{self.sheet_cost:,}円。送付に要する費用{told}を含む合計です。"
+
+    def _postage(self, method: str, sheets: int) -> int:
+        return self.told_postage if method == Method.SENDING and sheets else 0
 
     def _label(self, key: str, one: Disclosed) -> str:
         state = "交付済み" if one.is_copied else "閲覧済み" if one.methods else ""
@@ -63,7 +71,7 @@ class DocumentsMixin(PreparedCopyMixin):
         return sum(counts) if all(counts) else 0
 
     def clean(self) -> dict[str, object]:
-        """Proposed figures follow other documents or a reading, and are shown before any money is recorded."""
+        """Proposed figures follow other documents or another method, and are shown before any money is recorded."""
         given = self.cleaned_data
         if self.errors or not given.get("documents"):
             return given
@@ -71,13 +79,19 @@ class DocumentsMixin(PreparedCopyMixin):
         counted, total = given["counted"], 0 if is_reading else self._total(given["documents"])
         if (offer := self.offers.get(given.get("prepared", ""))) and offer.copy.is_approved:
             self.offers[offer.copy.digest] = offer._replace(sheets=total)  # for an empty field
-        if (given["sheets"] or 0) != counted or counted == total:
+        if (given["sheets"] or 0) != counted:
             return given
-        fee = given["fee"] or 0
+        fee, postage = given["fee"] or 0, self._postage(given["method"], total)
+        is_as_proposed = given["postage"] == fee - counted * self.sheet_cost  # a typed fee has its own postage
+        more = postage - given["postage"] if is_as_proposed else 0
+        if counted == total and not more:
+            return given
+        fee += more
         if given["method"] != Method.ONLINE:
             fee = max(fee + (total - counted) * self.sheet_cost, 0)
         self.data = data = self.data.copy()  # type: ignore[attr-defined]
         data["counted"], data["sheets"], data["fee"] = str(total), str(total or ""), str(fee or "")
+        data["postage"] = str(postage)
         data["paid_on"] = data.get("paid_on", "") if fee else ""
         told = "枚数と費用を計算し直しました。確認して" if total or is_reading else "枚数と費用を入力して"
         raise ValidationError({"sheets": f"選択した文書と方法に合わせて{told}、もう一度登録してください。"})

@@ -97,6 +97,7 @@ def test_a_short_name_that_was_misread_is_doubted(encoding):
 
 def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
     stand_ins = ["NULL", "別紙のとおり", "1,200,000円", "見本区本町2-2", "info@example.jp", "No.2"]
+    stand_ins += ["○○株式会社", "株式会社△△", "（例）見本商事", "記入例：見本商事"]
     totals = ["合計二社", "委託先数：2", "小計（区内）", "区内業者 計", "税務課 12名"]
     spoilt = [
         "見本組 御中",
@@ -109,6 +110,7 @@ def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
         "見本株式会杜",
     ]
     sound = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "黒澤ｼｽﾃﾑ", "合計システム", "見本時計", "第一テスト", "見本市本町1丁目町会", "収納課、税務課"]
+    sound += ["見本二〇〇〇"]
     assert [text for text in stand_ins + totals + spoilt + sound if not doubt(text, Kind.ORGANISATION)] == sound
 
 

@@ -92,14 +92,14 @@ register(
         "counting-policies",
         CountingPolicy,
         Group.DISCLOSURES,
-        "運用状況で請求の件数を集計する単位です。",
+        "請求の件数を集計する単位です。",
         ["counted_by"],
     ),
     Master(
         "day-bands",
         DayBand,
         Group.DISCLOSURES,
-        "運用状況で決定までの日数を集計する区分です。",
+        "決定までの日数を集計する区分です。",
         ["label", "kind", "up_to"],
     ),
 )

@@ -14,6 +14,7 @@ from file_register.services.drafting import EDITABLE
 from file_register.services.steps import required_on
 from organization import rules
 from organization.models import Department, Role, User
+from organization.module_fields import hide_links
 from registry.models import Activity
 from registry.procedure.forms import answer_field
 from web.forms import ECHO, area, token_field
@@ -116,6 +117,7 @@ class PersonalFileForm(WardModelForm):
             self.fields[name].widget.attrs["data-box"] = box
         if self.instance.pk:
             self.fields["activities"].initial = "\n".join(as_lines(self.instance.activities))
+        hide_links(self, "activities")
 
     def clean(self) -> dict[str, Any]:
         """A reason wherever something is kept out of the register, and the items that are published instead."""
@@ -137,7 +139,8 @@ class PersonalFileForm(WardModelForm):
 
     def sections(self) -> list[tuple[str, list[BoundField]]]:
         """The fields under their headings, in the order of the 単票."""
-        return [(title, [self[name] for name in names if name in self.fields]) for title, names in SECTIONS]
+        shown = {field.name for field in self.visible_fields()}
+        return [(title, [self[name] for name in names if name in shown]) for title, names in SECTIONS]
 
 
 class EditPersonalFileForm(PersonalFileForm):

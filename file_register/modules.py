@@ -7,7 +7,8 @@ from registry.models import ActivityStatus
 
 register(
     Module(
-        "files", "個人情報ファイル簿", 11, {*PARTS["file_register"], "file_register", "file-entry", "files"},
+        "files", "個人情報ファイル簿", 11,
+        {*PARTS["file_register"], "file_register", "file-entry", "files", "personal_file"},
         duty="ファイル簿を作成し、公表する義務（法第75条）",
         words="個人情報ファイル ファイル簿 単票",
         open_cases=lambda: [PersonalFileVersion.objects.filter(status=ActivityStatus.SUBMITTED)],

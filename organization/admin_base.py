@@ -13,6 +13,7 @@ from common.formfields import WholeDateField
 from common.limits import limit_texts
 from history import changes
 from organization import modules, rules
+from organization.module_fields import hide_settings
 
 
 class _WithReason(forms.ModelForm):
@@ -24,7 +25,11 @@ class _WithReason(forms.ModelForm):
 
 
 class _WithLimits(forms.ModelForm):
-    """Every text has a limit, as on the application's own pages."""
+    """Every text has a limit, and what is off is hidden, as on the application's own pages."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        hide_settings(self)
 
     def full_clean(self) -> None:
         limit_texts(self)

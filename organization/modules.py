@@ -1,7 +1,7 @@
 """機能: the parts of the application that a municipality can switch off. Each app declares its own in `modules.py`.
 
 A module owns names: actions, and the codes of masters, sheets, record kinds, board columns and reported figures;
-in a master's form, a field as `model.field` and a choice as `field=value`.
+in a master's form, a field as `model.field` and a choice as `field=value`; elsewhere, a linking field's name.
 `rules.may` denies an action that is off, which hides its menu entry, tasks, buttons and search hits. Rows, services
 and the system's own work are not affected, so disposal and the trail go on.
 """

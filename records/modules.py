@@ -13,7 +13,7 @@ _BY_KIND = routes_of(*(kind.list_page for kind in KINDS.values()))
 _SUPERVISION = routes_of("supervision_list", "inspection_list")
 _OF_THE_COUNCIL = {"criterion_list", "decide_proposal", "reject_proposal", "report_proposal", "report_instead"}
 _SHARED = PARTS["records"].keys() - _BY_KIND - _SUPERVISION - _OF_THE_COUNCIL - RENEWALS.keys() - SURVEYS.keys()
-_SHARED |= {"paper", "checklist", "lead-times", "reminder-days"}
+_SHARED |= {"paper", "partner", "checklist", "lead-times", "reminder-days"}
 _SUPERVISED = _SUPERVISION - {"inspection_list"}
 _BESIDES = {
     "outsourcing": {*_SUPERVISED, "outsourcings"},

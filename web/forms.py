@@ -91,7 +91,7 @@ class CaseForm(StepForm):
         """What is folded away; open where something is wrong."""
         found = []
         for heading, names in self.SECTIONS:
-            fields = [self[name] for name in names if name in self.fields]
+            fields = [self[name] for name in names if name in self.fields and not self[name].is_hidden]
             if fields:
                 found.append(Section(heading, fields, self.opens_all or any(field.errors for field in fields)))
         return found

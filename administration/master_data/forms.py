@@ -12,6 +12,7 @@ from administration.master_data.registry import Master
 from administration.master_data.services import lock_of
 from common.formfields import WholeDateField
 from common.forms import WardFormMixin
+from organization.module_fields import hide_settings
 from organization.modules import is_on
 from web.forms import ECHO, area
 
@@ -37,10 +38,9 @@ class MasterForm(WardFormMixin, forms.ModelForm):
             self.initial["lock"] = lock_of(self.instance)
         if self.instance.pk is not None:
             self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
+        hide_settings(self)
         for name, field in self.fields.items():
-            if not is_on(f"{self.instance._meta.model_name}.{name}"):
-                field.widget = field.hidden_widget()  # not dropped: a copy of the row keeps its value
-            elif isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
+            if isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
                 self._prepare_select(name, field)
         self.order_fields([*(name for name in self.fields if name not in _LAST), *_LAST])
 

@@ -17,6 +17,7 @@ from file_register.models import PersonalFile
 from incidents.cases.forms.registered import OneActivityField, RegisteredField
 from organization import rules
 from organization.models import Department, User
+from organization.module_fields import hide_links
 from web.forms import CaseForm, LockedForm, area, day_box, text_box, token_field
 
 MOST_PERSONS = 999_999_999
@@ -70,6 +71,10 @@ class AssessedWorkForm(CaseForm):
     legal_basis = forms.CharField(label="法令上の根拠", required=False, max_length=300)
     systems = forms.CharField(label="システムの名称", required=False, max_length=300)
     network_use = forms.ChoiceField(label="情報連携", required=False, choices=[("", "未入力"), *NetworkUse.choices])
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        hide_links(self, "activity", "files")
 
     def clean_number(self) -> str:
         """「第１２号」 and 「No.12」 are 12."""

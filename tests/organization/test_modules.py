@@ -215,14 +215,39 @@ def test_a_town_reads_of_no_module_that_is_off_in_manual_search_settings_and_adm
     client.force_login(admin := person(Role.ADMIN))
     urls = ["/admin/", "/admin/records/", "/search/?q=取消し", "/masters/layout-periods/", "/masters/assignments/new/"]
     urls += ["/masters/public-policies/new/", reverse("edit_master", args=["municipality", Ward.objects.get().pk])]
+    urls += ["/masters/", "/masters/approval-policy/new/"]
     urls += html.fromstring(client.get("/manual/").text).xpath("//main//a/@href")
     off = "審議会|会議|記録票|案件|業務登録|電算結合|状況調査|保護評価|研修|監査項目|苦情|運用状況"
     said = {url: re.findall(off, html.fromstring(client.get(url).text).xpath("string(//main)")) for url in urls}
     assert {url: words for url, words in said.items() if words} == {}
     assert "使用していない機能です" in client.get("/admin/councils/body/").text
-    assert 'type="hidden" name="publishes_reports"' in client.get("/masters/public-policies/new/").text
+    for url in ("/masters/public-policies/new/", "/admin/public/publicpolicy/add/"):
+        assert 'type="hidden" name="publishes_reports"' in client.get(url).text
     assert "/admin/records/retentionperiod/" in client.get("/admin/").text
     assert rules.may(admin, "view_impact")  # the pages of a file and of a department lead there
     assert re.findall(off, client.get("/public/").text) == []
     client.force_login(person(Role.OFFICE))
     assert re.findall(off, html.fromstring(client.get("/").text).xpath("string(//nav)")) == []
+
+
+@pytest.mark.parametrize(
+    ("page", "code", "names"),
+    [
+        ("report_incident", "activities", {"activity", "outsourcing", "provision", "partner"}),
+        ("report_incident", "files", {"personal_file"}),
+        ("create_personal_file", "activities", {"activities"}),
+        ("register_assessed_work", "activities", {"activity"}),
+        ("register_assessed_work", "files", {"files"}),
+    ],
+)
+def test_a_form_asks_for_no_entry_of_a_register_that_is_off_unless_it_holds_one(client, page, code, names):
+    services.name_ward("見本町", actor=SYSTEM)
+    client.force_login(person(Role.OFFICE))
+
+    def asked(response):
+        return {one.removeprefix("id_") for one in html.fromstring(response.text).xpath("//main//label/@for")}
+
+    before = asked(client.get(reverse(page)))
+    switch_off(code)
+    assert before - asked(client.get(reverse(page))) == names
+    assert asked(client.post(reverse(page), dict.fromkeys(names, "見本"))) >= names

@@ -28,6 +28,7 @@ from incidents.models import (
     SecondaryDamage,
 )
 from incidents.publication import told
+from organization.module_fields import hide_links
 from web.forms import ECHO, CaseForm, text_box
 
 NOT_KNOWN = ("", "（未確認）")
@@ -153,7 +154,8 @@ class IncidentForm(CaseForm):
             self.fields[name] = forms.ChoiceField(
                 label=label, choices=answers, required=False, help_text=_EXAMPLES.get(name, "")
             )
-        self.fields |= registered_fields()
+        self.fields |= (links := registered_fields())
+        hide_links(self, *links)
         today = timezone.localdate()
         # What the case bears already stays a choice when the ward no longer distinguishes it.
         for name, model in (("kind", IncidentKind), ("cause_code", CauseCode)):

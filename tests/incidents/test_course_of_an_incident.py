@@ -53,7 +53,7 @@ class IncidentCourse(IncidentSteps):
         " edit_tellings:reach=told edit_tellings:reach=returned close_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties follow_the_page follow_the_page close_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties decide_publication:way=withheld revoke_sending"
-        " close_incident record_sending",
+        " close_incident record_sending cancel_dispatch",
         f"{PROMPT_SENT} cancel_incident follow_the_page follow_the_page",
     )
     ENDS = (
@@ -95,7 +95,8 @@ class IncidentCourse(IncidentSteps):
         self.new_papers_tell_the_present_facts()
         self.issued_papers_stay()
         self.issued_papers_were_approved()
-        sent = {one.pk for one in self.sent()}
+        # A report that is cancelled after its sending has still left.
+        sent = {(one.pk, bool(one.sent_on)) for one in (*self.sent(), *self.last_reports().values())}
         if self.case.status == IncidentStatus.CANCELLED and self.unwithdrawn():
             assert "取下げ" in leading_step(self.office.browser, self.case).title
         if self.case.status != IncidentStatus.CLOSED:

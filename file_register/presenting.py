@@ -17,7 +17,7 @@ from file_register.scans import SCANS
 from file_register.services.corrections import FILES
 from files.scanning import Panel
 from history.conflicts import Difference
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
 from registry.presenting import Button, label_of
@@ -115,6 +115,7 @@ class FilePage:
     old_lines: list[Line]
     beside: list[Line]
     businesses: list[tuple[int, str]]
+    takes_businesses: bool
     undecided: PersonalFileVersion | None
     differences: list[Difference]
     registered: list[PersonalFileVersion]
@@ -152,6 +153,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         old_lines=old_lines(version),
         beside=lines_beside(version),
         businesses=_business_links(version),
+        takes_businesses=modules.is_on("activities"),
         undecided=changing,
         differences=differences(replaced, changing) if changing else [],
         registered=registered,

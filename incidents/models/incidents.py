@@ -134,6 +134,10 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     identifiability = models.CharField("本人の識別", max_length=20, choices=Identifiability, blank=True)
     loss_record_kept = models.BooleanField("持出し・使用の記録", null=True, blank=True)
     recovery = models.CharField("回収の状況", max_length=16, choices=Recovery, blank=True)
+    recovery_note = models.TextField("回収・削除の経過", blank=True, validators=[reason_text])
+    finder = models.TextField("発見者", blank=True, validators=[reason_text])
+    media = models.TextField("媒体", blank=True, validators=[reason_text])  # empty: that of `channel`
+    remarks = models.TextField("その他参考となる事項", blank=True, validators=[long_text])
     secondary_damage = models.CharField("二次被害", max_length=12, choices=SecondaryDamage, blank=True)
     secondary_damage_note = models.TextField("二次被害の内容", blank=True, validators=[reason_text])
     activity = models.ForeignKey(
@@ -168,8 +172,12 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     serious_ground = models.CharField("重大事故の判定の対象", max_length=40, blank=True, editable=False)
     publication = models.CharField("公表方法", max_length=8, choices=Publication, blank=True)
     publication_ground = models.TextField("公表方法の理由", blank=True, validators=[reason_text])
-    # Whom the public list names in the words of the ward; empty: `summary`.
+    # What the persons and the public read in place of `title` and `summary` (incidents.publication.wording).
+    public_title = models.CharField("対外的な件名", max_length=150, blank=True)
     public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
+    contact = models.TextField("問合せ先", blank=True, validators=[reason_text])
+    # False: `summary` came from a published table, or from a release that published it.
+    has_private_note = models.BooleanField("報告の内容は内部用", default=False, editable=False)
     cancel_reason = models.TextField("取消の理由", blank=True, validators=[reason_text])
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)

@@ -46,6 +46,7 @@ class Municipality:
     modules_off: str = ""  # the codes of `organization.modules`, separated by spaces
     has_one_officer: bool = False
     started_on: date | None = None  # of the eight questions; None where it was set up without them
+    head_approves_filings: bool = False
 
     def began_after(self, day: date) -> bool:
         """Whether nothing was recorded here yet on `day`, so that an empty register says nothing of it."""

@@ -5,16 +5,18 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from common.business_number import BusinessNumberError, parse, with_example_lazy
-from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
 
 
 def names_of(activities: Iterable[Activity]) -> dict[int, str]:
-    """The newest registered name of each business; one statement. A business that has none is left out."""
-    registered = ActivityVersion.objects.filter(activity__in=list(activities), status=ActivityStatus.REGISTERED)
-    return dict(registered.order_by("valid_from").values_list("activity", "name"))
+    """The newest registered name of each business, else that of its first draft; one statement."""
+    named = Q(status=ActivityStatus.REGISTERED) | Q(replaces=None)
+    versions = ActivityVersion.objects.filter(named, activity__in=list(activities))
+    return dict(versions.order_by(F("valid_from").asc(nulls_first=True)).values_list("activity", "name"))
 
 
 def as_lines(activities: Iterable[Activity]) -> list[str]:
@@ -25,7 +27,10 @@ def as_lines(activities: Iterable[Activity]) -> list[str]:
 
 
 class ActivityLinesField(forms.CharField):
-    """利用する業務: cleans to a list of Activity in the order typed, each once; registered businesses only."""
+    """利用する業務: cleans to a list of Activity in the order typed, each once.
+
+    Registered businesses, and those of `unregistered`.
+    """
 
     widget = forms.Textarea(attrs={"rows": 3, "class": "in-t"})
 
@@ -36,6 +41,7 @@ class ActivityLinesField(forms.CharField):
             "help_text": with_example_lazy("業務登録番号または業務の名称を、1行に1件入力します。例：1309-14"),
         }
         super().__init__(**words | kwargs)
+        self.unregistered = ActivityVersion.objects.none()
 
     def to_python(self, value: Any) -> list[Activity]:
         """One business a line. ValidationError names every line that is none."""
@@ -43,7 +49,7 @@ class ActivityLinesField(forms.CharField):
         found: dict[int, Activity] = {}
         faults = []
         for line in dict.fromkeys(filter(None, lines)):
-            activity = _find(line)
+            activity = _find(line) or _find_unregistered(line, self.unregistered)
             if activity is None:
                 faults.append(f"「{line[:40]}」という業務は登録されていません。")
             else:
@@ -67,6 +73,13 @@ def _find(line: str) -> Activity | None:
         named = ActivityVersion.objects.as_of(timezone.localdate()).filter(name=line)
         matches = list(_registered().filter(pk__in=named.values("activity"))[:2])
         return matches[0] if len(matches) == 1 else None
+
+
+def _find_unregistered(line: str, versions: QuerySet) -> Activity | None:
+    """By the name or the number that one first version, still undecided, bears."""
+    named = Q(name=line) | Q(number_as_printed=line) | Q(activity__number=line)
+    matches = list(versions.filter(named, status__in=UNDECIDED, replaces=None)[:2])
+    return matches[0].activity if len(matches) == 1 else None
 
 
 def _registered() -> Any:

@@ -15,7 +15,7 @@ from file_register.services.steps import required_on
 from organization import rules
 from organization.models import Department, Role, User
 from organization.module_fields import hide_links
-from registry.models import Activity
+from registry.models import Activity, ActivityVersion
 from registry.procedure.forms import answer_field
 from web.forms import ECHO, area, token_field
 
@@ -116,6 +116,7 @@ class PersonalFileForm(WardModelForm):
         for name, box in BOXES.items():
             self.fields[name].widget.attrs["data-box"] = box
         if self.instance.pk:
+            self.fields["activities"].unregistered = self.instance.department.activity_versions.all()
             self.fields["activities"].initial = "\n".join(as_lines(self.instance.activities))
         hide_links(self, "activities")
 
@@ -165,6 +166,9 @@ class CreatePersonalFileForm(PersonalFileForm):
         super().__init__(*args, **kwargs)
         for name in set(self.fields) - {*self.field_order, "token"}:
             del self.fields[name]
+        self.fields["activities"].unregistered = rules.permitted(
+            ActivityVersion.objects.all(), actor, "view_activityversion"
+        )
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         self.fields["department"].queryset = rules.permitted(sections, actor, "create_personal_file")
         self.fields["department"].empty_label = "選択してください" if Role.OFFICE in actor.roles_today else None

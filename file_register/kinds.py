@@ -9,12 +9,13 @@ class FileStatus(models.TextChoices):
     """個人情報ファイルの状態."""
 
     DRAFT = "draft", "下書き"
+    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
     SUBMITTED = "submitted", "提出済"
     REGISTERED = "registered", "登録済"
     WITHDRAWN = "withdrawn", "取下げ"
 
 
-UNDECIDED = [FileStatus.DRAFT, FileStatus.SUBMITTED]
+UNDECIDED = [FileStatus.DRAFT, FileStatus.AWAITING_HEAD, FileStatus.SUBMITTED]
 
 
 class FileKind(models.TextChoices):

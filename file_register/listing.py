@@ -18,6 +18,7 @@ STATES: dict[str, str] = {
     USUAL_STATE: "有効",
     "coming": "効力発生前",
     "submitted": "提出済",
+    "awaiting_head": "課長承認待ち",
     "draft": "下書き",
     "abolished": "廃止",
     "withdrawn": "取下げ",
@@ -39,7 +40,11 @@ def state_condition(state: str, day: date) -> Q:
     if state == "abolished":
         return registered & Q(file__abolished_on__lte=day, has_newer=False)
     # Nobody withdrew what an undone transfer or a correction has left behind.
-    return Q(status=state, moved=False, is_published_copy=False) if state == FileStatus.WITHDRAWN else Q(status=state)
+    return (
+        Q(status=state, moved=False, is_published_copy=False, ends_on=None)
+        if state == FileStatus.WITHDRAWN
+        else Q(status=state)
+    )
 
 
 @dataclass(frozen=True)

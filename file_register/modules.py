@@ -3,7 +3,7 @@
 from file_register.models import PersonalFileVersion
 from organization.modules import Module, register
 from organization.permissions import PARTS
-from registry.models import ActivityStatus
+from registry.models import HANDED_ON
 
 register(
     Module(
@@ -11,6 +11,6 @@ register(
         {*PARTS["file_register"], "file_register", "file-entry", "files", "personal_file"},
         duty="ファイル簿を作成し、公表する義務（法第75条）",
         words="個人情報ファイル ファイル簿 単票",
-        open_cases=lambda: [PersonalFileVersion.objects.filter(status=ActivityStatus.SUBMITTED)],
+        open_cases=lambda: [PersonalFileVersion.objects.filter(status__in=HANDED_ON)],
     )
 )  # fmt: skip

@@ -29,6 +29,8 @@ _VERSION_BUTTONS = {
     "withdraw_personal_file": ("取下げ", "btn-n", "dash"),
     "return_personal_file": ("差戻し", "btn-d", "back"),
     "submit_personal_file": ("情報公開課へ提出", "btn-p", "chev"),
+    "approve_personal_file": ("確認して承認", "btn-p", "check"),
+    "request_file_abolition": ("廃止を申請", "btn-n", "x"),
     "register_personal_file": ("登録", "btn-p", "check"),
     "rename_file_section": ("名称を変更", "btn-n", "pen"),
     "abolish_personal_file": ("廃止", "btn-d", "x"),
@@ -36,7 +38,7 @@ _VERSION_BUTTONS = {
 }
 _UNDECIDED_STEPS = [
     "edit_personal_file", "withdraw_personal_file", "return_personal_file", "submit_personal_file",
-    "register_personal_file",
+    "approve_personal_file", "register_personal_file",
 ]  # fmt: skip
 _PUBLIC_BUTTONS = {
     "publish_file_entry": "公表を記録",
@@ -187,8 +189,10 @@ def _prints(version: PersonalFileVersion, day: date) -> bool:
 
 def _business_links(version: PersonalFileVersion) -> list[tuple[int, str]]:
     """The businesses of a version: number and newest name, and where their pages are."""
-    registered = ActivityVersion.objects.filter(activity=OuterRef("activity"), status=ActivityStatus.REGISTERED)
-    newest = registered.order_by("-valid_from").values("name")[:1]
+    named = ActivityVersion.objects.filter(
+        Q(status=ActivityStatus.REGISTERED) | Q(replaces=None), activity=OuterRef("activity")
+    )
+    newest = named.order_by(F("valid_from").desc(nulls_last=True)).values("name")[:1]
     links = version.activity_links.filter(is_linked=True).select_related("activity").annotate(name=Subquery(newest))
     ordered = links.order_by(F("activity__number").asc(nulls_last=True), "activity")
     return [(row.activity_id, f"{row.activity.number or ''}　{row.name or row.activity}".strip()) for row in ordered]
@@ -202,11 +206,12 @@ def _open_buttons(
     open_now: set[str],
 ) -> list[Button]:
     if undecided is not None:
-        return version_buttons(undecided, _UNDECIDED_STEPS, open_now)
+        return version_buttons(undecided, _UNDECIDED_STEPS[1:] if undecided.ends_on else _UNDECIDED_STEPS, open_now)
     # A change that this person may not see is under way all the same.
     if not registered or file.abolished_on is not None or registered[0].under_way:
         return []
-    newest, actions = registered[0], ["abolish_personal_file", "revise_personal_file"]
+    ending = "abolish_personal_file" if "abolish_personal_file" in open_now else "request_file_abolition"
+    newest, actions = registered[0], [ending, "revise_personal_file"]
     if not newest.department.exists_on(today):
         actions.insert(0, "rename_file_section")
     return version_buttons(newest, actions, open_now)

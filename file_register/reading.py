@@ -1,23 +1,14 @@
 """項目の読みかた: the fields of a registration as a person reads them, and what differs between two."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from file_register.activity_lines import as_lines
-from file_register.forms import EditPersonalFileForm
 from file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
 from file_register.models import PersonalFileVersion
+from file_register.services.drafting import EDITABLE
 from history.conflicts import Difference
 from history.conflicts import conflicts as fields_in_conflict
-
-
-@dataclass(frozen=True)
-class Line:
-    """One line of the registration as a person reads it."""
-
-    label: str
-    text: str
-
+from registry.reading import Line
 
 # What the register holds beside the 単票.
 _BESIDE = ["held_from", "exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason"]
@@ -72,13 +63,12 @@ def withheld_lines(version: PersonalFileVersion) -> list[Line]:
 
 def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list[Difference]:
     """What a change changes, in the order of the form; the businesses of the file last."""
-    names = EditPersonalFileForm._meta.fields
-    pairs = [(str(_field(name).verbose_name), *_both(name, before, after)) for name in names]
+    pairs = [(str(_field(name).verbose_name), *_both(name, before, after)) for name in EDITABLE]
     pairs.append(("ファイルを利用する業務", _businesses(before), _businesses(after)))
     return [Difference(*pair) for pair in pairs if pair[1] != pair[2]]
 
 
-def conflicts(form: EditPersonalFileForm, current: PersonalFileVersion) -> list[Difference]:
+def conflicts(form: Any, current: PersonalFileVersion) -> list[Difference]:
     """編集の競合: the fields in which the valid `form` (after) differs from the row as it stands saved (before)."""
     found = fields_in_conflict(form, current, form._meta.fields, shown)
     typed_businesses = "、".join(as_lines(form.chosen_activities()))
@@ -103,3 +93,10 @@ def step_lines(version: PersonalFileVersion) -> list[Line]:
     """What stands beside a step: the four items that identify a file, and what is kept out of the register."""
     department = Line("所管課", version.department.full_name)
     return [department, *old_lines(version), *lines_beside(version)]
+
+
+def filing_lines(version: PersonalFileVersion) -> list[Line]:
+    """For whoever approves or registers a row of `duties.with_facts`: all that is filled in."""
+    found = [Line(str(_field(name).verbose_name), shown(name, getattr(version, name))) for name in EDITABLE]
+    first = [Line("ファイルを利用する業務", _businesses(version)), Line("本人の数", version.count_text or "")]
+    return [Line("所管課", version.department.full_name), *first, *(line for line in found if line.text)]

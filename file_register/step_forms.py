@@ -11,12 +11,9 @@ from file_register.kinds import PublicRegister
 from file_register.models import PersonalFileVersion, PublicEntry
 from file_register.services.renaming import names_of, successors
 from organization.models import Department
-from registry.procedure.forms import AbolitionForm, ReasonForm, RegistrationForm, day_field
+from registry.models import Activity, ActivityVersion
+from registry.procedure.forms import AbolitionForm, ReasonForm, day_field
 from web.forms import StepForm, area
-
-
-class RegisterPersonalFileForm(RegistrationForm):
-    """個人情報ファイルの登録: from when it holds."""
 
 
 class AbolishPersonalFileForm(AbolitionForm):
@@ -132,3 +129,18 @@ class CorrectEntryDaysForm(ReasonForm):
         self.fields["removed_on"].required = False
         if entry.corrected_on is None:
             del self.fields["corrected_on"]
+
+
+class LinkActivityForm(StepForm):
+    """個人情報ファイルと業務の関連付け: those of the file's own department stand first."""
+
+    activity = forms.TypedChoiceField(label="ファイルを利用する業務", coerce=lambda key: Activity.objects.get(pk=key))
+
+    def __init__(self, *args: Any, version: PersonalFileVersion, today: date, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        own, others = [], []
+        rows = ActivityVersion.objects.as_of(today).order_by("activity__number", "name")
+        for key, number, name, department in rows.values_list("activity", "activity__number", "name", "department"):
+            (own if department == version.department_id else others).append((key, f"{number or ''}　{name}".strip()))
+        groups = [(version.department.full_name, own), ("他の課", others)]
+        self.fields["activity"].choices = [("", "選択してください"), *(group for group in groups if group[1])]

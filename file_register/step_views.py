@@ -20,8 +20,8 @@ from file_register.step_forms import (
     CorrectEntryDaysForm,
     CorrectEntryForm,
     CountPersonsForm,
+    LinkActivityForm,
     PublishEntryForm,
-    RegisterPersonalFileForm,
     RemoveEntryForm,
     RenameSectionForm,
 )
@@ -64,21 +64,32 @@ class FileStepView(VersionStepView):
 
 
 class SubmitPersonalFileView(steps.SubmitView, VersionStepView):
-    service = services.submit_personal_file
-    register_route = "register_personal_file"
+    pass
+
+
+class ApprovePersonalFileView(steps.ApproveView, VersionStepView):
+    pass
 
 
 class ReturnPersonalFileView(steps.ReturnView, VersionStepView):
-    service = services.return_personal_file
+    pass
 
 
 class WithdrawPersonalFileView(steps.WithdrawView, VersionStepView):
-    service = services.withdraw_personal_file
+    pass
 
 
 class RegisterPersonalFileView(steps.RegisterView, VersionStepView):
-    form_class = RegisterPersonalFileForm
-    service = services.register_personal_file
+    pass
+
+
+class LinkFileActivityView(VersionStepView):
+    form_class = LinkActivityForm
+    form_takes = {"version": "object", "today": "today"}
+    service = services.link_file_activity
+    submit_label = "業務に関連付け"
+    explanation = "このファイルを利用する業務を選択します。その業務登録票の「個人情報ファイル」が「有」になります。"
+    success_message = "業務に関連付けました。"
 
 
 class RevisePersonalFileView(steps.ReviseView, VersionStepView):
@@ -107,6 +118,11 @@ class AbolishPersonalFileView(steps.AbolishView, VersionStepView):
         "誤って廃止した場合は、取り消せます。"
     )
     success_message = "廃止しました。"
+
+
+class RequestFileAbolitionView(steps.RequestAbolitionView, AbolishPersonalFileView):
+    service = services.request_file_abolition
+    explanation = "このファイルを保有しなくなるときに申請します。業務の登録は、そのまま残ります。"
 
 
 class CountPersonalFileView(FileStepView):

@@ -3,16 +3,16 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from common.municipality import localize
 from file_register import duties
 from file_register.duties import Duty
 from file_register.kinds import FileStatus
-from file_register.models import PersonalFileVersion
+from file_register.models import FileActivity, PersonalFileVersion
 from file_register.publication import Outcome
-from organization import rules
+from organization import modules, rules
 from organization.models import Role
 from web.tasks import Drafts, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
@@ -28,7 +28,7 @@ class Files(TaskSource):
     queryset = PersonalFileVersion.objects.all()
 
     def task(self, row: Any) -> Task:
-        return self.line(row, detail=f"{'変更' if row.replaces_id else '新規'}　{row.department.full_name}")
+        return self.line(row, detail=f"{row.filing_kind}　{row.department.full_name}")
 
 
 @register
@@ -91,15 +91,48 @@ class FilesToCount(Files):
 
 
 @register
-class FilesToRegister(Files):
+class FilesWithoutActivity(Files):
+    """No 業務登録票 tells of them."""
+
+    code, title, order = "unlinked_files", "業務のない個人情報ファイル", 91
+    verb, button, form = "ファイルを業務に関連付ける", "関連付け", "link_file_activity"
+    actions = ("link_file_activity",)
+
+    def is_offered(self) -> bool:
+        return modules.is_on("activities") and super().is_offered()
+
+    def rows(self) -> QuerySet:
+        links = FileActivity.objects.filter(version=OuterRef("pk"), is_linked=True)
+        return PersonalFileVersion.objects.as_of(self.day).filter(~Exists(links), file__abolished_on=None)
+
+    def task(self, row: PersonalFileVersion) -> Task:
+        return self.line(row, detail=f"{row.department.full_name}　利用する業務が登録されていません。")
+
+
+class FiledFiles(Files):
+    """One that takes its step with its business has no task of its own."""
+
+    queryset = PersonalFileVersion.objects.filter(Q(filed_with=None) | ~Q(filed_with__status=F("status")))
+
+
+@register
+class FilesToApprove(FiledFiles):
+    code, title, order = "files_to_approve", "承認待ちの個人情報ファイル", 92
+    verb, button, form, assumed_days = "ファイルを承認する", "確認", "approve_personal_file", 7
+    actions, can_return = ("approve_personal_file",), True
+    list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.AWAITING_HEAD})
+
+
+@register
+class FilesToRegister(FiledFiles):
     code, title, order = "files_to_register", "審査待ちの個人情報ファイル", 92
-    verb, button, assumed_days = "ファイルを審査する", "審査", 14
+    verb, button, form, assumed_days = "ファイルを審査する", "審査", "register_personal_file", 14
     actions, can_return = ("register_personal_file",), True
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.SUBMITTED})
 
 
 @register
-class FileDrafts(Files, Drafts):
+class FileDrafts(FiledFiles, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
     verb, button, form = "ファイルを作成して提出する", "編集", "edit_personal_file"
     actions = ("submit_personal_file",)

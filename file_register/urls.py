@@ -29,6 +29,13 @@ urlpatterns = in_menu(
     path("scans/<int:pk>/remove/", scan_views.RemoveFileScanView.as_view(), name="remove_file_scan"),
     path("versions/<int:pk>/edit/", views.EditPersonalFileView.as_view(), name="edit_personal_file"),
     path("versions/<int:pk>/submit/", step_views.SubmitPersonalFileView.as_view(), name="submit_personal_file"),
+    path("versions/<int:pk>/approve/", step_views.ApprovePersonalFileView.as_view(), name="approve_personal_file"),
+    path("versions/<int:pk>/link/", step_views.LinkFileActivityView.as_view(), name="link_file_activity"),
+    path(
+        "versions/<int:pk>/request-abolition/",
+        step_views.RequestFileAbolitionView.as_view(),
+        name="request_file_abolition",
+    ),
     path("versions/<int:pk>/return/", step_views.ReturnPersonalFileView.as_view(), name="return_personal_file"),
     path("versions/<int:pk>/withdraw/", step_views.WithdrawPersonalFileView.as_view(), name="withdraw_personal_file"),
     path("versions/<int:pk>/register/", step_views.RegisterPersonalFileView.as_view(), name="register_personal_file"),

@@ -181,7 +181,7 @@ class CreatePersonalFileView(ServiceFormView):
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("department", "token")}
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), **given)
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), together=True, **given)
 
     def get_next_url(self, result: Any) -> Any:
         return reverse("edit_personal_file", args=[result.pk])
@@ -203,7 +203,7 @@ class EditPersonalFileView(ServiceFormView):
 
     def perform(self, form: Any) -> Any:
         lock = form.cleaned_data["lock"]
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), together=True, lock=lock)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

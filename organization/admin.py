@@ -44,6 +44,7 @@ class WardForm(forms.ModelForm):
             self.fields[name].initial = None
             if self.instance.pk is None:
                 self.initial[name] = NEUTRAL[name]
+        self.initial["head_approves_filings"] = self.instance.pk is None or self.instance.head_approves_filings
         if field := self.fields.get("number_format"):
             field.help_text = field.help_text.replace("9999-99", "99999")
 

@@ -13,7 +13,7 @@ from organization.models import Assignment, Department, DepartmentKind, Role, Su
 
 
 @transaction.atomic
-def name_ward(name: str, *, actor: Actor, words: Mapping[str, str] | None = None) -> Ward:
+def name_ward(name: str, *, actor: Actor, words: Mapping[str, object] | None = None) -> Ward:
     """区: set the one ward of this database. `words`: other fields, with which a new one begins."""
     ward = Ward.objects.first() or Ward(**(words or {}))
     ward.name = name

@@ -20,7 +20,7 @@ class RecordsConfig(AppConfig):
         from records.planning.offers import register_offers
         from records.planning.services.activity_transfers import follow_transfer
         from records.planning.services.activity_undos import register_effects
-        from records.planning.services.linking import link_registered
+        from records.planning.services.linking import link_registered, number_sheets
         from records.proposals.services.notifications import notify_of_business_name
         from records.register.impact import register_impact
         from records.register.links import register_links
@@ -31,7 +31,7 @@ class RecordsConfig(AppConfig):
         from records.sheets.registration import register_sheets
         from records.surveys.sheets import register_survey_sheet
         from records.upgrading import after_migrate
-        from registry.signals import activity_moved, activity_registered
+        from registry.signals import activity_moved, activity_numbered, activity_registered
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
@@ -49,6 +49,7 @@ class RecordsConfig(AppConfig):
         register_effects()
         activity_registered.connect(link_registered)
         activity_registered.connect(notify_of_business_name)
+        activity_numbered.connect(number_sheets)
         activity_moved.connect(follow_transfer)
         actions.register(moves.ACTION, "移管・組織改正の反映")
         work_moved.connect(moves.follow_move)

@@ -137,8 +137,8 @@ class SheetsToLink(Proposals):
 @register
 class ActivitiesToNumber(Activities):
     code, title, order = "activities_to_number", "業務登録番号のない業務", 69
-    verb, button, form = "業務登録番号を付ける", "入力", "correct_activity"
-    actions = ("correct_activity",)
+    verb, button, form = "業務登録番号を付ける", "入力", "number_activity"
+    actions = ("number_activity",)
 
     def rows(self) -> QuerySet:
         return unnumbered_activities(self.day)

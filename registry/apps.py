@@ -21,7 +21,7 @@ class RegistryConfig(AppConfig):
         from registry.models import ActivityTransfer
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
-        from registry.procedure import effects
+        from registry.procedure import effects, filings
         from registry.reorganizations import move_back
         from registry.resources import register_resource
         from registry.scans import SCANS
@@ -30,6 +30,7 @@ class RegistryConfig(AppConfig):
         from registry.signals import activity_revived
         from registry.transfers.services import complete_due_transfers, complete_passed_transfers
 
+        filings.REGISTERS[ACTIVITIES.model] = ACTIVITIES
         register_shares()
         cancellations.register(move_back)
         register_sheets()

@@ -11,7 +11,7 @@ from django.utils import timezone
 from common.business_number import validate_business_number
 from history.writing import Actor, Write
 from organization.models import Department
-from registry import collecting, departments, services
+from registry import collecting, departments, reading, services
 from registry.collecting import FormEntry
 from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
@@ -25,13 +25,23 @@ from registry.signals import activity_revived
 class Activities(Register):
     model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
     editable = services.EDITABLE
+    incomplete = services.ActivityIncomplete
+    submit, approve = "submit_activity", "approve_activity"
+    send_back, register = "return_activity", "register_activity"
     correct, correct_day = "correct_activity", "correct_activity_day"
     undo_registration = "undo_activity_registration"
     correct_abolition, undo_abolition = "correct_activity_abolition", "undo_activity_abolition"
     withdraw, undo_withdrawal = "withdraw_activity", "undo_activity_withdrawal"
 
-    def required(self) -> Sequence[str]:
+    def required(self, day: date | None = None) -> Sequence[str]:
         return services.REQUIRED_TO_SUBMIT
+
+    def enact(self, version: Any, **arguments: Any) -> Any:
+        return services.register_activity(version, **arguments)
+
+    def summary(self, version: Any) -> dict[str, Any]:
+        changed = reading.differences(version.replaces, version) if version.replaces else []
+        return {"lines": reading.contents(version), "differences": changed}
 
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
         if str(values.get("number_as_printed", "")).strip():
@@ -61,6 +71,8 @@ class Activities(Register):
     def before_new_start(self, version: Any, on: date) -> None:
         """A change that began with a transfer or a reorganisation starts earlier under the department before."""
         before, old = version.replaces, version.valid_from
+        if file := version.companions.filter(valid_from__lt=on).first():
+            raise ValidationError({"on": f"先に、個人情報ファイル「{file.name}」の効力発生日を訂正してください。"})
         if before is None or on >= old:
             return
         if ActivityTransfer.objects.standing().filter(activity=version.activity_id, on=old).exists():

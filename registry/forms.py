@@ -1,7 +1,7 @@
 """業務登録の入力らん, in the order of domain §1.4."""
 
 import uuid
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django import forms
@@ -16,12 +16,14 @@ from organization.models.departments import successors_on
 from registry.collecting import FormEntry
 from registry.coming import course_of
 from registry.kinds import ItemKind
-from registry.models import ActivityVersion, Collection
+from registry.models import ActivityStatus, ActivityVersion, Collection
+from registry.numbering import next_number
+from registry.procedure import filings
 from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, answer_field, day_field
 from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
 from registry.purpose_notices.forms import NoticeFields
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
-from web.forms import ECHO, area
+from web.forms import ECHO, StepForm, area
 
 NUMBER = {"class": "num-in"}
 NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構いません。")
@@ -131,8 +133,8 @@ class _InCourse(DatedForm):
         return course_of(ending, today=timezone.localdate()).first.valid_from
 
 
-class RegisterActivityForm(_InCourse, RegistrationForm):
-    """業務の登録: from when it holds, and the number where the department has given none."""
+class FilingRegistrationForm(RegistrationForm):
+    """登録 of a whole filing: from when it holds, the number where it has none, and the publication of its files."""
 
     number = forms.CharField(
         label="業務登録番号",
@@ -143,23 +145,68 @@ class RegisterActivityForm(_InCourse, RegistrationForm):
         strip=False,
     )
     heir = forms.ModelChoiceField(None, label="引き継ぐ課", help_text="起案した課は、組織改正による分割の対象です。")
+    publish = forms.BooleanField(
+        label="個人情報ファイル簿に、本日付けで反映する",
+        required=False,
+        initial=True,
+        help_text="掲載の要否に従い、公表、修正または消除を記録します。公表した事実は取り消せません。"
+        "効力発生日が明日以後の場合は、その日に要対応に表示します。",
+    )
     reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
     field_order = ["number"]
     optional_notes = {"number": "未定の場合は空欄"}
 
-    def __init__(self, *args: Any, version: ActivityVersion, **kwargs: Any) -> None:
-        super().__init__(*args, version=version, **kwargs)
-        if version.number_as_printed or version.activity.number:
+    def __init__(self, *args: Any, version: Any, **kwargs: Any) -> None:
+        self.parts = filings.parts_of(version)
+        if version.status == ActivityStatus.SUBMITTED and self.parts[0].status != version.status:
+            self.parts = [version]
+        lead, today = self.parts[0], timezone.localdate()
+        super().__init__(*args, version=lead, **kwargs)
+        is_activity = isinstance(lead, ActivityVersion)
+        after = [
+            day + timedelta(days=1) for one in self.parts if one.replaces and (day := self.first_day(one.replaces))
+        ]
+        self.initial["on"] = lead.ends_on or max([today, *after])
+        if not is_activity or lead.ends_on or lead.number_as_printed or lead.activity.number:
             del self.fields["number"]
-        heirs = [] if version.replaces_id else successors_on(version.department, date.max)
+        elif proposed := next_number(lead.department):
+            self.initial["number"] = proposed
+            self.fields["number"].help_text = "つぎの空き番号を表示しています。別の番号や空欄にもできます。"
+        heirs = successors_on(lead.department, date.max) if is_activity and not lead.replaces_id else []
         self.fields["heir"].queryset = Department.objects.filter(pk__in=[one.pk for one in heirs])
         if len(heirs) < 2:
             del self.fields["heir"]
+        if is_activity and len(self.parts) == 1:
+            del self.fields["publish"]
+        if lead.ends_on:
+            self.fields["on"].label, self.fields["on"].help_text = "廃止の日", "この日から効力を失います。"
+            del self.fields["registered_on"]
+
+    def first_day(self, ending: Any) -> date | None:
+        """Versions of reorganisations to come do not hold a business back."""
+        is_activity = isinstance(ending, ActivityVersion)
+        return (course_of(ending, today=timezone.localdate()).first if is_activity else ending).valid_from
 
     def clean_number(self) -> str:
         """Any of the four spellings."""
         return _number_as_typed(self.cleaned_data["number"])
+
+
+class NumberForm(StepForm):
+    """業務登録番号の付番."""
+
+    number = forms.CharField(
+        label="業務登録番号",
+        max_length=40,
+        widget=forms.TextInput(attrs=NUMBER),
+        validators=[validate_business_number],
+    )
+
+    @staticmethod
+    def of(version: ActivityVersion) -> dict[str, str]:
+        """The next one."""
+        return {"number": next_number(version.department)}
 
 
 class AbolishActivityForm(_InCourse, AbolitionForm):

@@ -38,6 +38,7 @@ _STATES = {
     _USUAL_STATE: "有効",
     "coming": "効力発生前",
     "submitted": "提出済",
+    "awaiting_head": "課長承認待ち",
     "draft": "下書き",
     "abolished": "廃止",
     "withdrawn": "取下げ",
@@ -60,7 +61,7 @@ def _in_state(state: str, day: date) -> Q:
     if state == "coming":
         return registered & Q(valid_from__gt=day)
     if state == "withdrawn":  # nobody withdrew the version of a reorganisation or a transfer that did not come about
-        return Q(status=state, moved=False)
+        return Q(status=state, moved=False, ends_on=None)
     return registered & Q(abolished_on__lte=day) if state == "abolished" else Q(status=state)
 
 

@@ -16,7 +16,7 @@ from common.validators import reason_text
 from files.models import Scan
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
-from history.versions import VersionModel, VersionQuerySet
+from history.versions import VersionModel, VersionQuerySet, in_force_on
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from registry.kinds import ItemKind
@@ -26,13 +26,30 @@ class ActivityStatus(models.TextChoices):
     """業務登録の状態."""
 
     DRAFT = "draft", "下書き"
+    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
     SUBMITTED = "submitted", "提出済"
     REGISTERED = "registered", "登録済"
     WITHDRAWN = "withdrawn", "取下げ"
 
 
 OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
-UNDECIDED = [ActivityStatus.DRAFT, ActivityStatus.SUBMITTED]
+HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
+UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]
+
+
+class FiledVersion(VersionModel):
+    """A version of either register. With `ends_on` it asks for 廃止: it takes the same steps, and is never in force."""
+
+    ends_on = models.DateField("廃止の希望日", null=True, blank=True, editable=False)
+    end_reason = models.TextField("廃止を申請する理由", blank=True, default="", editable=False)
+
+    class Meta(VersionModel.Meta):
+        abstract = True
+
+    @property
+    def filing_kind(self) -> str:
+        """What it asks for."""
+        return "廃止" if self.ends_on else "変更" if self.replaces_id else "新規"
 
 
 class Activity(DepartmentScoped, TrackedModel):
@@ -84,6 +101,10 @@ class ActivityVersionQuerySet(VersionQuerySet):
         )
         return self.filter(pk=models.Subquery(newer.values("pk")[:1]))
 
+    def nameable(self, day: date) -> Self:
+        """What a new sheet may name: those in force on `day`, and businesses on their way to registration."""
+        return self.filter(in_force_on(day) | Q(status__in=UNDECIDED, replaces=None))
+
     def with_first_registered_on(self) -> Self:
         """登録年月日: each knows as `first_registered_on` the day on which its business was first registered.
 
@@ -102,7 +123,7 @@ class Collection(models.TextChoices):
     OTHERS = "others", "本人以外から"
 
 
-class ActivityVersion(DepartmentScoped, VersionModel):
+class ActivityVersion(DepartmentScoped, FiledVersion):
     """業務登録: one state of a 業務, in force for a period."""
 
     first_registered_on: date | None  # with_first_registered_on
@@ -113,7 +134,7 @@ class ActivityVersion(DepartmentScoped, VersionModel):
     }
 
     activity = models.ForeignKey(Activity, models.PROTECT, related_name="versions", verbose_name="業務")
-    status = models.CharField("状態", max_length=12, choices=ActivityStatus, default=ActivityStatus.DRAFT)
+    status = models.CharField("状態", max_length=16, choices=ActivityStatus, default=ActivityStatus.DRAFT)
     number_as_printed = models.CharField(
         "業務登録番号（表記のまま）", max_length=40, blank=True, help_text="登録前は空欄で構いません。"
     )
@@ -142,6 +163,8 @@ class ActivityVersion(DepartmentScoped, VersionModel):
     has_sensitive = models.BooleanField("要配慮個人情報", null=True, blank=True)
     # Outside 個人情報 since 2023-04-01 (common.regime): kept apart, warned of, and named wherever it is counted.
     has_deceased = models.BooleanField("死者に関する情報", null=True, blank=True)
+    # The answer to whether it has a 個人情報ファイル; null until asked.
+    is_searchable = models.BooleanField("個人を検索できる形での保有", null=True, blank=True, editable=False)
     started_on = PartialDateField("業務の開始年月日", blank=True)
     # 組織改正: only the department changed with the ward's organisation; no 変更 of the business (登録状況).
     moved = models.BooleanField("組織改正による", default=False, editable=False)

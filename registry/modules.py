@@ -1,7 +1,7 @@
 """The module 業務登録."""
 
 from organization.modules import Module, register
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import HANDED_ON, ActivityVersion
 from web.menu import routes_of
 
 _RELATED = {"view_impact", "print_impact"}  # a file and a department have these too
@@ -11,6 +11,6 @@ register(
     Module(
         "activities", "業務登録", 10, routes_of("activity_list") - _RELATED | _NAMES,
         words="業務登録 業務の移管 帳票",
-        open_cases=lambda: [ActivityVersion.objects.filter(status=ActivityStatus.SUBMITTED)],
+        open_cases=lambda: [ActivityVersion.objects.filter(status__in=HANDED_ON)],
     )
 )  # fmt: skip

@@ -2,13 +2,11 @@
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 
 from django.db.models import Exists, F, QuerySet
 from django.urls import reverse
 
 from common import municipality, regime
-from common.wareki import format_date
 from files.scanning import Panel
 from history.conflicts import Difference
 from organization import modules, rules
@@ -19,66 +17,8 @@ from registry.corrections import ACTIVITIES
 from registry.events import Event, events
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.procedure import menu
+from registry.reading import Line, differences, lines
 from registry.scans import SCANS
-
-_YES_NO = {None: "", True: "あり", False: "なし"}
-
-
-@dataclass(frozen=True)
-class Line:
-    """One line of the form as a person reads it."""
-
-    label: str
-    text: str
-
-
-def lines(version: ActivityVersion) -> list[Line]:
-    """The fields of a version in the order of the form (domain §1.4); an empty text where nothing was filled in.
-
-    `version` comes with its `first_registered_on`.
-    """
-    first, changed = version.first_registered_on, version.changed_on
-    days = [Line("登録年月日", format_date(first) if first else "")]
-    if changed:
-        days.append(Line("変更年月日", format_date(changed)))
-    return [*contents(version), *days]
-
-
-def contents(version: ActivityVersion) -> list[Line]:
-    """The lines without the days that the registration itself sets."""
-    collected = "、".join(version.collected_from_labels)
-    note = version.collection_note
-    return [
-        Line("業務登録番号", version.number_as_printed or version.activity.number or ""),
-        Line("業務の名称", version.name),
-        Line("業務の目的", version.purpose),
-        Line("所管課", version.department.full_name),
-        Line("個人情報保護管理責任者", version.responsible),
-        Line("対象者（個人の範囲）", version.subjects),
-        Line("対象者の人数", version.persons),
-        Line("記録項目の種別", "、".join(version.item_kind_labels)),
-        Line("記録項目", version.items),
-        Line("収集の方法", f"{collected}（{note}）" if collected and note else collected or note),
-        Line("収集に用いる帳票", "\n".join(form.line for form in version.forms_in_use)),
-        Line("利用目的の明示", "\n".join(form.notice_line for form in version.forms_in_use)),
-        Line("記録の媒体", version.media),
-        Line(version.sensitive_label, _YES_NO[version.has_sensitive]),
-        Line("死者に関する情報", _YES_NO[version.has_deceased]),
-        Line("業務の開始年月日", version.started_on.told()),
-    ]
-
-
-def differences(before: ActivityVersion, after: ActivityVersion) -> list[Difference]:
-    """What a change changes; the days that the registration itself sets are left out."""
-    pairs = zip(contents(before), contents(after), strict=True)
-    return [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
-
-
-def shown(name: str, value: Any) -> str:
-    """The value of a field as a person reads it."""
-    if words := ActivityVersion.CODE_LISTS.get(name):
-        return "、".join(words[code] for code in value)
-    return _YES_NO[value] if name.startswith("has_") else str(value)
 
 
 @dataclass(frozen=True)
@@ -93,14 +33,19 @@ class Button:
 
 def label_of(label: str) -> str:
     """A button's words in this municipality; an only officer hands nothing to their own office."""
-    is_own = label == "情報公開課へ提出" and municipality.last_read().has_one_officer
-    return "内容を確定" if is_own else municipality.localize(label)
+    town, is_submission = municipality.last_read(), label == "情報公開課へ提出"
+    if is_submission and town.has_one_officer:
+        return "内容を確定"
+    return "確認して提出" if is_submission and town.head_approves_filings else municipality.localize(label)
 
 
 _BUTTONS = {
     "edit_activity": ("編集", "btn-n", "pen"),
     "withdraw_activity": ("取下げ", "btn-n", "dash"),
     "submit_activity": ("情報公開課へ提出", "btn-p", "chev"),
+    "approve_activity": ("確認して承認", "btn-p", "check"),
+    "request_activity_abolition": ("廃止を申請", "btn-n", "x"),
+    "number_activity": ("業務登録番号を付ける", "btn-n", "pen"),
     "return_activity": ("差戻し", "btn-d", "back"),
     "register_activity": ("登録", "btn-p", "check"),
     "revise_activity": ("変更を起案", "btn-n", "pen"),
@@ -111,7 +56,7 @@ _BUTTONS = {
 
 _UNDECIDED_STEPS = [
     "edit_activity", "edit_collecting_forms", "withdraw_activity", "return_activity", "submit_activity",
-    "register_activity",
+    "approve_activity", "register_activity",
 ]  # fmt: skip
 
 
@@ -200,7 +145,7 @@ def _open_buttons(
     user: User, undecided: ActivityVersion | None, registered: list[ActivityVersion], today: date
 ) -> list[Button]:
     if undecided is not None:
-        return buttons(user, undecided, _UNDECIDED_STEPS)
+        return buttons(user, undecided, _UNDECIDED_STEPS[2:] if undecided.ends_on else _UNDECIDED_STEPS)
     if not registered:
         return []
     # A change starts from the newest version, also when that one is registered but not yet in force; only those of
@@ -211,7 +156,9 @@ def _open_buttons(
     # A change that this person may not see is under way all the same.
     if is_over or course.last.abolished_on or current.under_way:
         return []
-    return buttons(user, current, ["revise_activity", "abolish_activity"])
+    ending = "abolish_activity" if rules.may(user, "abolish_activity") else "request_activity_abolition"
+    numbering = [] if current.activity.number else ["number_activity"]
+    return buttons(user, current, [*numbering, "revise_activity", ending])
 
 
 def visible_versions(user: User, activity: Activity) -> QuerySet:

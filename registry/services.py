@@ -21,10 +21,10 @@ from organization.services import one_at_a_time
 from registry import collecting, coming, departments
 from registry.coming import Course, course_of
 from registry.misfits import leftovers
-from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityVersion
-from registry.procedure import steps
+from registry.models import OTHER_NUMBER, UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.procedure import filings, steps
 from registry.procedure.registers import notify_departments
-from registry.signals import activity_registered
+from registry.signals import activity_numbered, activity_registered
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
 EDITABLE = [
@@ -86,32 +86,28 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     """業務登録の編集: save what was typed into a draft. Raises StaleEdit when somebody saved in between."""
     version = locked(version, actor, "edit_activity", ["activity"])
     version.check_lock(lock)
+    if version.ends_on:
+        raise steps.AsksForEnd
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
 
 
-@transaction.atomic
 def submit_activity(version: ActivityVersion, *, actor: Actor) -> ActivityVersion:
-    """業務登録の提出: to the disclosure office. Raises ActivityIncomplete."""
-    version = locked(version, actor, "submit_activity", ["activity"])
-    return steps.submit(version, Write(actor, "submit_activity", ""), REQUIRED_TO_SUBMIT, ActivityIncomplete)
+    """業務登録の提出: to the disclosure office, with the files that are filed with it. Raises Incomplete."""
+    return filings.submit(version, actor=actor)
 
 
-@transaction.atomic
 def return_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
     """業務登録の差戻し: back to a draft, with the reason for the department."""
-    version = locked(version, actor, "return_activity", ["activity"])
-    return steps.send_back(version, Write(actor, "return_activity", reason))
+    return filings.send_back(version, reason=reason, actor=actor)
 
 
-@transaction.atomic
 def withdraw_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
     """業務登録の取下げ: an undecided version ends without effect; what is in force stays so, and may change anew.
 
     A first draft leaves a business that never was. Raises NotPermitted, ReasonRequired.
     """
-    version = locked(version, actor, "withdraw_activity", ["activity"])
-    return steps.withdraw(version, Write(actor, "withdraw_activity", reason))
+    return filings.withdraw(version, reason=reason, actor=actor)
 
 
 @transaction.atomic
@@ -132,9 +128,15 @@ def register_activity(
 
     `number` is the 業務登録番号 that the office gives, in any spelling, where the department left it empty. Gives the
     business its number when the version carries one. A first draft follows the reorganisations of its department;
-    `heir` says where it goes after a split. Raises NumberTaken, DomainError, ValidationError.
+    `heir` says where it goes after a split. The files that are filed with it are registered from the same day, and a
+    request for 廃止 abolishes. Raises NumberTaken, DomainError, ValidationError.
     """
     version = locked(version, actor, "register_activity", ["activity"])
+    if version.ends_on:
+        steps.close_request(version, Write(actor, "register_activity", reason))
+        abolish_activity(version.replaces, on=on, reason=version.end_reason, actor=actor)
+        filings.register_companions(version, on=on, actor=actor, reason=reason)
+        return version
     later: list[ActivityVersion] = []
     if version.replaces is not None:
         course = course_of(version.replaces, today=timezone.localdate(), locking=True)
@@ -153,6 +155,7 @@ def register_activity(
         version.refresh_from_db()
     coming.carry_over(version, later, actor=actor)
     activity_registered.send(ActivityVersion, version=version, actor=actor)
+    filings.register_companions(version, on=on, actor=actor, reason=reason, registered_on=registered_on)
     return version
 
 
@@ -169,12 +172,50 @@ def revise_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> A
         if steps.is_second_click(under_way, version, actor=actor, action="revise_activity", reason=reason):
             return under_way
         raise ChangeUnderWay
-    _require_newest(version)
+    return _draft_after(version, Write(actor, "revise_activity", reason))
+
+
+@transaction.atomic
+def request_activity_abolition(version: ActivityVersion, *, on: date, reason: str, actor: Actor) -> ActivityVersion:
+    """業務の廃止の申請: from `on`, with the files that serve nothing else; it is taken off the others. Handed on.
+
+    Raises as `revise_activity`, and ValidationError for a day that is not after the version's first.
+    """
+    version = locked(version, actor, "request_activity_abolition", ["activity"])
+    if version.activity.versions.filter(status__in=UNDECIDED).exists():
+        raise ChangeUnderWay
+    request = _draft_after(version, Write(actor, "request_activity_abolition", reason), ends_on=on)
+    for register in filings.REGISTERS.values():
+        register.follow_abolition(request, actor)
+    return filings.hand_on(request, actor=actor)
+
+
+def _draft_after(version: ActivityVersion, write: Write, ends_on: date | None = None) -> ActivityVersion:
+    first = _require_newest(version).first
     draft = ActivityVersion(activity=version.activity, replaces=version, department=version.department)
+    steps.ask_for_end(draft, ends_on, write, since=first.valid_from)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
-    draft.save_as(actor, action="revise_activity", reason=reason)
-    collecting.copy_forms(version, draft, actor=actor)
+    draft.save_as(write.actor, action=write.action, reason=write.reason)
+    collecting.copy_forms(version, draft, actor=write.actor)
     return draft
+
+
+@transaction.atomic
+def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> ActivityVersion:
+    """業務登録番号の付番: on all its versions and sheets at once. Raises NumberTaken, DomainError, ValidationError."""
+    version = locked(version, actor, "number_activity")
+    version.activity = Activity.objects.select_for_update().get(pk=version.activity_id)
+    if version.activity.number:
+        raise DomainError(OTHER_NUMBER % version.activity.number)
+    business_number.validate_business_number(number)
+    version.number_as_printed, write = number, Write(actor, "number_activity", "")
+    give_number(version, write)
+    for one in version.activity.versions.exclude(status=ActivityStatus.WITHDRAWN):
+        steps.store(one, write, number_as_printed=number, lock=one.lock + 1)
+    version.refresh_from_db()
+    text = f"業務「{version.name}」の業務登録番号が、{version.activity.number}になりました。記録票にも記入しています。"
+    notify_departments([version.department], text, filings.page_of(version), actor)
+    return version
 
 
 @transaction.atomic
@@ -240,6 +281,7 @@ def give_number(version: ActivityVersion, write: Write) -> None:
     if Activity.objects.filter(number=number).exclude(pk=version.activity_id).exists():
         raise NumberTaken(number)
     steps.store(version.activity, write, number=number)
+    activity_numbered.send(Activity, activity=version.activity, write=write)
 
 
 def fill(version: ActivityVersion, values: dict[str, Any]) -> None:

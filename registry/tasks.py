@@ -15,14 +15,22 @@ class Activities(TaskSource):
     queryset = ActivityVersion.objects.all()
 
     def task(self, row: Any) -> Task:
-        kind, number = "変更" if row.replaces_id else "新規", row.activity.number or row.number_as_printed
-        return self.line(row, detail="　".join(filter(None, (kind, row.department.full_name, number))))
+        number = row.activity.number or row.number_as_printed
+        return self.line(row, detail="　".join(filter(None, (row.filing_kind, row.department.full_name, number))))
+
+
+@register
+class ActivitiesToApprove(Activities):
+    code, title, order = "activities_to_approve", "承認待ちの業務登録", 65
+    verb, button, form, assumed_days = "業務登録を承認する", "確認", "approve_activity", 7
+    actions = ("approve_activity",)
+    list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.AWAITING_HEAD})
 
 
 @register
 class ActivitiesToRegister(Activities):
     code, title, order = "to_register", "審査待ちの業務登録", 66
-    verb, button, assumed_days = "業務登録を審査する", "審査", 14
+    verb, button, form, assumed_days = "業務登録を審査する", "審査", "register_activity", 14
     actions = ("register_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.SUBMITTED})
 

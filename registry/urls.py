@@ -19,6 +19,13 @@ urlpatterns = in_menu(
     path("<int:pk>/history/", views.activity_history, name="activity_history"),
     path("versions/<int:pk>/edit/", views.EditActivityView.as_view(), name="edit_activity"),
     path("versions/<int:pk>/submit/", views.SubmitActivityView.as_view(), name="submit_activity"),
+    path("versions/<int:pk>/approve/", views.ApproveActivityView.as_view(), name="approve_activity"),
+    path("versions/<int:pk>/number/", views.NumberActivityView.as_view(), name="number_activity"),
+    path(
+        "versions/<int:pk>/request-abolition/",
+        views.RequestActivityAbolitionView.as_view(),
+        name="request_activity_abolition",
+    ),
     path("versions/<int:pk>/return/", views.ReturnActivityView.as_view(), name="return_activity"),
     path("versions/<int:pk>/withdraw/", views.WithdrawActivityView.as_view(), name="withdraw_activity"),
     path("versions/<int:pk>/register/", views.RegisterActivityView.as_view(), name="register_activity"),

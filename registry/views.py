@@ -13,12 +13,12 @@ from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
-from registry import impact_paper, offers, presenting, services
+from registry import impact_paper, offers, presenting, reading, services
 from registry.forms import (
     AbolishActivityForm,
     CreateActivityForm,
     EditActivityForm,
-    RegisterActivityForm,
+    NumberForm,
 )
 from registry.impact_subjects import of_activity
 from registry.misfits import leftovers
@@ -98,7 +98,7 @@ class EditActivityView(VersionFormView):
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
-        return conflicts.conflicts(form, conflict.current, form._meta.fields, presenting.shown)
+        return conflicts.conflicts(form, conflict.current, form._meta.fields, reading.shown)
 
 
 class ActivityStepView(VersionFormView):
@@ -110,26 +110,36 @@ class ActivityStepView(VersionFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         subject = of_activity(self.object.activity, self.object.name)
         impact = impact_paper.notice_for(self.user, subject, self.today) if self.shows_impact else ""
-        return {"lines": presenting.lines(self.object), "impact": impact}
+        return {"lines": reading.lines(self.object), "impact": impact}
 
 
 class SubmitActivityView(steps.SubmitView, ActivityStepView):
-    service = services.submit_activity
-    register_route = "register_activity"
+    pass
+
+
+class ApproveActivityView(steps.ApproveView, ActivityStepView):
+    pass
 
 
 class ReturnActivityView(steps.ReturnView, ActivityStepView):
-    service = services.return_activity
+    pass
 
 
 class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
-    service = services.withdraw_activity
+    pass
 
 
 class RegisterActivityView(steps.RegisterView, ActivityStepView):
-    form_class = RegisterActivityForm
-    service = services.register_activity
-    explanation = "業務登録簿に登録し、効力発生日から有効にします。"
+    pass
+
+
+class NumberActivityView(ActivityStepView):
+    form_class = NumberForm
+    service = services.number_activity
+    submit_label = "番号を付ける"
+    explanation = "この業務のすべての版と記録票に、業務登録番号を記入します。付けた番号は、変更できません。"
+    success_message = "業務登録番号を付けました。"
+    error_fields = {services.NumberTaken: "number"}
 
 
 class ReviseActivityView(steps.ReviseView, ActivityStepView):
@@ -148,3 +158,11 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
     def page_context(self, form: Any) -> dict[str, Any]:
         hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today)
         return super().page_context(form) | {"leftovers": hanging, "offers": offers.shown(self.user, self.object)}
+
+
+class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityView):
+    service = services.request_activity_abolition
+    explanation = (
+        "この業務のみが利用する個人情報ファイルも、合わせて廃止を申請します。"
+        "他の業務も利用するファイルからは、この業務を外します。"
+    )

@@ -12,7 +12,7 @@ from history.models import TrackedModel
 from history.versions import VersionModel, VersionQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from registry.models import Activity
+from registry.models import Activity, ActivityVersion, FiledVersion
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):
@@ -58,7 +58,7 @@ class PersonalFileVersionQuerySet(VersionQuerySet):
         return self.filter(pk__in=links.values("version"))
 
 
-class PersonalFileVersion(DepartmentScoped, VersionModel):
+class PersonalFileVersion(DepartmentScoped, FiledVersion):
     """個人情報ファイルの登録: one state of a file, in force for a period.
 
     Up to 2023-03-31 the ward registered 名称, 利用目的, 記録項目 and 記録される個人の範囲 (domain §1.9); since then the
@@ -69,7 +69,17 @@ class PersonalFileVersion(DepartmentScoped, VersionModel):
 
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="versions", verbose_name="個人情報ファイル")
     department = models.ForeignKey(Department, models.PROTECT, related_name="file_versions", verbose_name="所管課")
-    status = models.CharField("状態", max_length=12, choices=FileStatus, default=FileStatus.DRAFT)
+    status = models.CharField("状態", max_length=16, choices=FileStatus, default=FileStatus.DRAFT)
+    # While that one is undecided, the two take each step together (registry.procedure.filings).
+    filed_with = models.ForeignKey(
+        ActivityVersion,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        editable=False,
+        related_name="companions",
+        verbose_name="同時に手続する業務登録",
+    )
 
     name = models.CharField("個人情報ファイルの名称", max_length=200)
     organ_name = models.CharField("行政機関等の名称", max_length=100, blank=True)

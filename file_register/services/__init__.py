@@ -9,7 +9,7 @@ from file_register.services.corrections import (
     undo_file_withdrawal,
 )
 from file_register.services.counting import correct_file_count, count_personal_file
-from file_register.services.drafting import create_personal_file, edit_personal_file
+from file_register.services.drafting import create_personal_file, edit_personal_file, link_file_activity
 from file_register.services.entry_days import correct_entry_days
 from file_register.services.errors import (
     Abolished,
@@ -31,6 +31,7 @@ from file_register.services.renaming import rename_file_section
 from file_register.services.steps import (
     abolish_personal_file,
     register_personal_file,
+    request_file_abolition,
     return_personal_file,
     revise_personal_file,
     submit_personal_file,
@@ -61,10 +62,12 @@ __all__ = [
     "count_personal_file",
     "create_personal_file",
     "edit_personal_file",
+    "link_file_activity",
     "publish_file_entry",
     "register_personal_file",
     "remove_file_entry",
     "rename_file_section",
+    "request_file_abolition",
     "return_personal_file",
     "revise_personal_file",
     "submit_personal_file",

@@ -1,6 +1,7 @@
 """個人情報ファイルの訂正と取消し: the services. `registry.procedure.corrections` says what each does and refuses."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -10,16 +11,19 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import format_date
-from file_register import duties
+from file_register import duties, reading
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
+from file_register.services import steps
 from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.errors import FileIncomplete
+from file_register.services.locks import locked_file
 from file_register.services.published_copies import keep_published_words
-from file_register.services.steps import required_on
+from file_register.services.publishing import record_due
 from history.writing import Actor, Write
 from registry.corrections import ACTIVITIES
 from registry.models import Activity, ActivityVersion
-from registry.procedure import corrections, effects, withdrawals
+from registry.procedure import corrections, effects, filings, withdrawals
 from registry.procedure.effects import Effect, named
 from registry.procedure.registers import Register
 from registry.procedure.steps import store
@@ -30,13 +34,34 @@ from registry.transfers.services import forget_move, move_revived
 class Files(Register):
     model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
     editable = EDITABLE
+    incomplete = FileIncomplete
+    submit, approve = "submit_personal_file", "approve_personal_file"
+    send_back, register = "return_personal_file", "register_personal_file"
     correct, correct_day = "correct_personal_file", "correct_file_day"
     undo_registration = "undo_file_registration"
     correct_abolition, undo_abolition = "correct_file_abolition", "undo_file_abolition"
     withdraw, undo_withdrawal = "withdraw_personal_file", "undo_file_withdrawal"
 
-    def required(self) -> Sequence[str]:
-        return required_on(timezone.localdate())
+    def required(self, day: date | None = None) -> Sequence[str]:
+        return steps.required_on(day or timezone.localdate())
+
+    def enact(self, version: Any, **arguments: Any) -> Any:
+        return steps.register_personal_file(version, **arguments)
+
+    def follow_abolition(self, request: Any, actor: Actor) -> None:
+        steps.follow_abolition(request, actor)
+
+    def publish(self, version: Any, actor: Actor) -> None:
+        record_due(locked_file(version.file), actor=actor)
+
+    def summary(self, version: Any) -> dict[str, Any]:
+        today = timezone.localdate()
+        facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=version.pk), today).get()
+        return {
+            "lines": reading.filing_lines(facts),
+            "differences": reading.differences(version.replaces, version) if version.replaces else [],
+            "decision": duties.judged(facts, day=today)[0],
+        }
 
     def parts(self, version: Any) -> Any:
         return set(version.activities)
@@ -53,6 +78,7 @@ class Files(Register):
 
     def before_new_start(self, version: Any, on: date) -> None:
         """A file was not published before it was held."""
+        steps.refuse_before_activity(version, on)
         first = version.file.public_entries.order_by("published_on").first()
         if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from):
             day = format_date(first.published_on)
@@ -136,6 +162,7 @@ def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> P
 
 def register_effects() -> None:
     """Called once, while the application starts."""
+    filings.REGISTERS[FILES.model] = FILES
     effects.register(FILES.undo_registration, _of_registration)
     effects.register(FILES.undo_abolition, _of_abolition)
     effects.register(ACTIVITIES.undo_registration, _of_activity)
@@ -173,6 +200,10 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
+    """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
+    for file in version.companions.filter(status=FileStatus.REGISTERED):
+        for effect in corrections.registration_effects(FILES, file):
+            yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
     files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
-    if version.replaces_id is None and (names := named(one.name for one in files)):
+    if version.replaces_id is None and (names := named(one.name for one in files.exclude(filed_with=version))):
         yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

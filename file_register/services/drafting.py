@@ -4,17 +4,21 @@ from collections.abc import Iterable
 from typing import Any
 from uuid import UUID
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from file_register.defaults import starting_values
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.services.published_copies import keep_published_words
+from history.errors import DomainError
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import Department
-from registry.models import Activity
+from registry.models import UNDECIDED, Activity, ActivityVersion
+from registry.procedure.steps import AsksForEnd
 
 # What a person fills in, in the order of the 単票 (domain §3.2); state and dates are set by the steps of the procedure.
 EDITABLE = [
@@ -34,11 +38,13 @@ def create_personal_file(
     actor: Actor,
     activities: Iterable[Activity] = (),
     source_note: str = "",
+    together: bool = False,
 ) -> PersonalFileVersion:
     """個人情報ファイルの起案: a file and its first draft, for the businesses `activities`.
 
     Items of the 単票 that `values` leaves out start with what the department and the ward's policy of today say. The
-    same `token` again gives the first one back. Raises NotPermitted, ValidationError.
+    same `token` again gives the first one back. `together`: it is filed with that business which is not registered yet.
+    Raises NotPermitted, ValidationError.
     """
     rules.require(actor, "create_personal_file", department)
     existing = PersonalFileVersion.objects.filter(file__token=token).order_by("pk").first()
@@ -48,6 +54,8 @@ def create_personal_file(
     file.store_as(actor, action="create_personal_file")
     filled = starting_values(department, timezone.localdate()) | only_editable(values)
     version = PersonalFileVersion(file=file, department=department, source_note=source_note, **filled)
+    activities = list(activities)
+    version.filed_with = _lead_among(activities, version) if together else None
     version.store_as(actor, action="create_personal_file")
     link_activities(version, activities, actor=actor, action="create_personal_file")
     return version
@@ -61,13 +69,21 @@ def edit_personal_file(
     lock: int,
     actor: Actor,
     activities: Iterable[Activity] | None = None,
+    together: bool = False,
 ) -> PersonalFileVersion:
     """個人情報ファイルの編集: save what was typed into a draft; `activities` None leaves the links as they are.
 
+    `together`: as for `create_personal_file`.
     Raises NotPermitted, ValidationError, StaleEdit when somebody saved in between.
     """
     version = locked(version, actor, "edit_personal_file", ["file", "replaces"])
     version.check_lock(lock)
+    if version.ends_on:
+        raise AsksForEnd
+    if activities is not None:
+        activities, lead = list(activities), version.filed_with
+        stays = lead is not None and (lead.activity in activities or lead.ends_on is not None)
+        version.filed_with = (_lead_among(activities, version) if together else None) or (lead if stays else None)
     for name, value in only_editable(values).items():
         setattr(version, name, value)
     version.full_clean()
@@ -76,6 +92,31 @@ def edit_personal_file(
     version.save_as(actor, action="edit_personal_file")
     if activities is not None:
         link_activities(version, activities, actor=actor, action="edit_personal_file")
+    return version
+
+
+def _lead_among(activities: list[Activity], version: PersonalFileVersion) -> ActivityVersion | None:
+    """The first version, still undecided, of one of `activities`. Raises ValidationError."""
+    leads = list(ActivityVersion.objects.filter(activity__in=activities, status__in=UNDECIDED, replaces=None))
+    if len(leads) > 1:
+        raise ValidationError({"activities": "登録前の業務は、1件のみ指定できます。他は、登録の後に追加してください。"})
+    if leads and leads[0].department_id != version.department_id:
+        raise ValidationError({"activities": "他の課の登録前の業務は、指定できません。登録の後に追加してください。"})
+    return leads[0] if leads else None
+
+
+@transaction.atomic
+def link_file_activity(version: PersonalFileVersion, *, activity: Activity, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルと業務の関連付け: of a file that names none, and of its later versions. Raises DomainError."""
+    version = locked(version, actor, "link_file_activity")
+    if version.activities:
+        raise DomainError("このファイルは、既に業務に関連付けられています。変更または誤記の訂正で改めてください。")
+    if not activity.versions.as_of(timezone.localdate()).exists():
+        raise DomainError("有効な業務ではありません。登録されている業務を選択してください。")
+    later = version.file.versions.filter(Q(valid_from__gte=version.valid_from) | Q(status__in=UNDECIDED))
+    for one in later:
+        if not one.activities:
+            link_activities(one, [activity], actor=actor, action="link_file_activity")
     return version
 
 

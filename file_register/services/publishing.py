@@ -98,6 +98,25 @@ def remove_file_entry(file: PersonalFile, *, on: date, reason: str, actor: Actor
     return entry.store_as(actor, action="remove_file_entry", reason=reason, removed_on=on)
 
 
+def record_due(file: PersonalFile, *, actor: Actor) -> None:
+    """Record the 消除, 掲載 or 修正 that the law asks for today, if any."""
+    today = timezone.localdate()
+    waiting = duties.with_facts(file.versions.all(), today).filter(duties.waiting(today))
+    if (version := waiting.first()) is None:
+        return
+    decision, duty = duties.judged(version, day=today)
+    if duty is None:
+        return
+    if duty.kind == duties.DutyKind.PUBLISH:
+        register = PublicRegister.ORDINANCE if decision.outcome is Outcome.ORDINANCE else PublicRegister.ACT
+        publish_file_entry(file, register=register, on=today, actor=actor)
+    elif duty.kind == duties.DutyKind.CORRECT:
+        correct_file_entry(file, on=today, actor=actor)
+    elif duty.kind == duties.DutyKind.REMOVE:
+        remove_file_entry(file, on=today, reason=file.abolition_reason or decision.outcome.label, actor=actor)
+        record_due(file, actor=actor)  # it may belong in the other register
+
+
 def refuse_ahead(field: str, day: date | None) -> None:
     """What is written down has been done (ValidationError at `field`)."""
     if day is not None and day > timezone.localdate():

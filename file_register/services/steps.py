@@ -1,7 +1,9 @@
 """手続: submission, return, withdrawal, registration, change and abolition of a file."""
 
+from dataclasses import replace
 from datetime import date
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -12,13 +14,16 @@ from file_register.defaults import organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.drafting import EDITABLE, link_activities
-from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay, FileIncomplete
+from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from file_register.services.locks import locked_file, locked_version
+from history.errors import DomainError
+from history.versions import too_early
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models.departments import heir_for
-from registry.procedure import steps
+from registry.models import Activity, ActivityVersion
+from registry.procedure import filings, steps
 from registry.procedure.registers import notify_departments
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
@@ -33,32 +38,25 @@ def required_on(day: date) -> list[str]:
     return [name for name in EDITABLE if name in needed]
 
 
-@transaction.atomic
 def submit_personal_file(version: PersonalFileVersion, *, actor: Actor, on: date | None = None) -> PersonalFileVersion:
     """個人情報ファイルの提出: to the disclosure office; `on` (today) says whose rules it must satisfy.
 
-    Raises NotPermitted, FileIncomplete.
+    Raises NotPermitted, Incomplete.
     """
-    version = locked(version, actor, "submit_personal_file", ["file", "replaces"])
-    required = required_on(on or timezone.localdate())
-    return steps.submit(version, Write(actor, "submit_personal_file", ""), required, FileIncomplete)
+    return filings.submit(version, actor=actor, on=on)
 
 
-@transaction.atomic
 def return_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの差戻し: back to a draft, with the reason for the department."""
-    version = locked(version, actor, "return_personal_file", ["file", "replaces"])
-    return steps.send_back(version, Write(actor, "return_personal_file", reason))
+    return filings.send_back(version, reason=reason, actor=actor)
 
 
-@transaction.atomic
 def withdraw_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの取下げ: an undecided version ends without effect; what is in force stays so.
 
     A first draft leaves a file that never was. Raises NotPermitted, ReasonRequired.
     """
-    version = locked(version, actor, "withdraw_personal_file", ["file", "replaces"])
-    return steps.withdraw(version, Write(actor, "withdraw_personal_file", reason))
+    return filings.withdraw(version, reason=reason, actor=actor)
 
 
 @transaction.atomic
@@ -67,17 +65,38 @@ def register_personal_file(
 ) -> PersonalFileVersion:
     """個人情報ファイルの登録: put a submitted version into force from `on`, and end the one that it replaces.
 
-    Raises NotPermitted, ValidationError when it would start before what it replaces.
+    A request for 廃止 abolishes. Raises NotPermitted, DomainError while the business that it is filed with is
+    undecided, ValidationError when it would start before that or before what it replaces.
     """
     version = locked(version, actor, "register_personal_file", ["file", "replaces"])
-    return steps.register(version, Write(actor, "register_personal_file", reason), on=on, registered_on=registered_on)
+    write = Write(actor, "register_personal_file", reason)
+    if (lead := filings.lead_of(version)) != version:
+        raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
+    if version.replaces and (fault := too_early(on, version.replaces.valid_from, today=timezone.localdate())):
+        raise ValidationError({"on": f"「{version.name}」：{fault}"})
+    if version.ends_on:
+        steps.close_request(version, write)
+        abolish_personal_file(version.replaces, on=on, reason=version.end_reason, actor=actor)
+        return version
+    refuse_before_activity(version, on)
+    return steps.register(version, write, on=on, registered_on=registered_on)
+
+
+def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:
+    """A file does not take effect before the business that it was filed with (ValidationError)."""
+    lead = version.filed_with
+    if lead is not None and lead.valid_from is not None and on < lead.valid_from:
+        day = format_date(lead.valid_from)
+        raise ValidationError({"on": f"業務「{lead.name}」の効力発生日（{day}）以後の日にしてください。"})
 
 
 @transaction.atomic
-def revise_personal_file(version: PersonalFileVersion, *, reason: str, actor: Actor) -> PersonalFileVersion:
+def revise_personal_file(
+    version: PersonalFileVersion, *, reason: str, actor: Actor, filed_with: ActivityVersion | None = None
+) -> PersonalFileVersion:
     """個人情報ファイルの変更の起案: a new draft that starts as a copy of the version in force, businesses included.
 
-    After a reorganisation it is the successor's, under its name.
+    After a reorganisation it is the successor's, under its name. `filed_with`: the business's change, to go with.
     The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
     ChangeUnderWay, AlreadyChanged, Abolished.
     """
@@ -88,15 +107,56 @@ def revise_personal_file(version: PersonalFileVersion, *, reason: str, actor: Ac
         under_way, version, actor=actor, action="revise_personal_file", reason=reason
     ):
         return under_way
-    refuse_unless_newest(version, under_way)
-    department = heir_for(actor, version.department, timezone.localdate())
-    draft = PersonalFileVersion(file=version.file, replaces=version, department=department)
+    return _draft_after(version, Write(actor, "revise_personal_file", reason), version.activities, filed_with)
+
+
+@transaction.atomic
+def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: str, actor: Actor) -> PersonalFileVersion:
+    """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
+    locked_file(version.file)
+    version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
+    request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
+    return filings.hand_on(request, actor=actor)
+
+
+def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
+    """Draft, to go with a business's request for 廃止, the end of each file of the actor's that serves nothing else.
+
+    The business is taken off their other files. Those of other departments become these departments' tasks.
+    """
+    files = PersonalFileVersion.objects.all().serving(request.activity_id)
+    newest = files.filter(status=FileStatus.REGISTERED, valid_to=None).order_by("pk")
+    write = Write(actor, "request_file_abolition", request.end_reason)
+    for version in rules.permitted(newest, actor, write.action):
+        locked_file(version.file)
+        if version.file.versions.filter(status__in=UNDECIDED).exists():
+            raise ChangeUnderWay(
+                f"ファイル「{version.name}」の変更が手続中です。登録または取下げの後に申請してください。"
+            )
+        others = [one for one in version.activities if one != request.activity]
+        if ActivityVersion.objects.filter(activity__in=others, status=FileStatus.REGISTERED, valid_to=None).exists():
+            _draft_after(version, replace(write, action="revise_personal_file"), others, request)
+        else:
+            _draft_after(version, write, version.activities, request, request.ends_on)
+
+
+def _draft_after(
+    version: PersonalFileVersion,
+    write: Write,
+    activities: list[Activity],
+    filed_with: ActivityVersion | None = None,
+    ends_on: date | None = None,
+) -> PersonalFileVersion:
+    refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
+    department = heir_for(write.actor, version.department, timezone.localdate())
+    draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
+    steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
     for name in EDITABLE:
         setattr(draft, name, getattr(version, name))
     if department != version.department:
         draft.organ_name, draft.section_name = organ_name(department), department.full_name
-    draft.store_as(actor, action="revise_personal_file", reason=reason)
-    link_activities(draft, version.activities, actor=actor, action="revise_personal_file", reason=reason)
+    steps.store(draft, write)
+    link_activities(draft, activities, actor=write.actor, action=write.action, reason=write.reason)
     return draft
 
 

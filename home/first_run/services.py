@@ -33,6 +33,7 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     ward = Ward.objects.first() or Ward(**({} if answers.name == municipality.MODEL_WARD else municipality.NEUTRAL))
     ward.name, ward.kind, ward.office = answers.name, "", answers.office
     ward.has_one_officer, ward.started_on = answers.has_one_officer, timezone.localdate()
+    ward.head_approves_filings = True
     services.save_ward(ward, actor=actor, reason=_REASON)
     services.choose_modules(used=answers.modules_used, actor=actor)
     office = services.section_named(answers.office, actor=actor)

@@ -26,7 +26,7 @@ _FACTS: tuple[str, ...] = (
     "review_board",
     "number_format",
 )
-_FACTS += ("modules_off", "has_one_officer", "started_on")
+_FACTS += ("modules_off", "has_one_officer", "started_on", "head_approves_filings")
 
 # Sent with `ward` while it is validated; the apps above raise ValidationError where their rows would no longer fit.
 ward_validating = Signal()
@@ -81,6 +81,11 @@ class Ward(TrackedModel):
         "担当者が1人で、決裁は紙や文書管理システムで行う",
         default=False,
         help_text="担当者が、すべての課の入力を代行します。決裁日と決裁者を記録し、別の職員による承認と写しの確認は省略します。",
+    )
+    head_approves_filings = models.BooleanField(
+        "課が提出する登録は、課長が承認する",
+        default=False,
+        help_text="業務と個人情報ファイルの登録、変更および廃止の申請を、課長の承認を経て提出します。",
     )
     started_on = models.DateField("初期設定の日", null=True, blank=True, editable=False)
 

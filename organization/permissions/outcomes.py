@@ -72,7 +72,8 @@ _PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="publishe
 _DAY = {"予定日": "planned_on"}
 
 OUTCOMES: dict[str, Outcome] = {
-    "return_activity": Outcome(_ACTIVITY, "の業務登録を情報公開課が差し戻しました。"),
+    "approve_activity": Outcome(_ACTIVITY, "の業務登録を課長が承認し、情報公開課に提出しました。"),
+    "return_activity": Outcome(_ACTIVITY, "の業務登録が差し戻されました。"),
     "register_activity": Outcome(
         _ACTIVITY,
         "が登録されました。",
@@ -80,7 +81,8 @@ OUTCOMES: dict[str, Outcome] = {
         to="registered",
     ),
     "undo_activity_registration": Outcome(_ACTIVITY, _UNREGISTERED, to="submitted"),
-    "return_personal_file": Outcome(_FILE, "を情報公開課が差し戻しました。"),
+    "approve_personal_file": Outcome(_FILE, "を課長が承認し、情報公開課に提出しました。"),
+    "return_personal_file": Outcome(_FILE, "が差し戻されました。"),
     "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
     "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
     "publish_file_entry": _LISTED,

@@ -3,6 +3,7 @@
 from organization.permissions import finals
 from organization.permissions.grants import DEPARTMENT, EDITS, READS, STAFF, Grant, Rule, Scope, own, page, ward
 from organization.permissions.states import (
+    AWAITING_HEAD,
     DRAFT,
     SUBMITTED,
     WITHDRAWN,
@@ -17,11 +18,14 @@ _SEE_ACTIVITY = {
 }
 # The office takes no draft away from its department; what was submitted, it may.
 _WITHDRAW = {
-    Role.CLERK: own(DRAFT, SUBMITTED),
-    Role.HEAD: own(DRAFT, SUBMITTED),
+    Role.CLERK: own(DRAFT, AWAITING_HEAD, SUBMITTED),
+    Role.HEAD: own(DRAFT, AWAITING_HEAD, SUBMITTED),
     Role.OFFICE: ward(SUBMITTED),
-    Role.SYSTEM: ward(DRAFT, SUBMITTED),
+    Role.SYSTEM: ward(DRAFT, AWAITING_HEAD, SUBMITTED),
 }
+_APPROVE = {Role.HEAD: own(AWAITING_HEAD), Role.SYSTEM: ward(AWAITING_HEAD)}
+_RETURN = {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}
+_REQUEST_END = {Role.CLERK: own("registered"), Role.HEAD: own("registered")}
 _UNDO_WITHDRAWAL = {
     Role.CLERK: own(WITHDRAWN),
     Role.HEAD: own(WITHDRAWN),
@@ -82,9 +86,8 @@ REGISTRY = {
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
         reverse="return_activity",
     ),
-    "return_activity": Rule(
-        "業務登録の差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_activity"
-    ),
+    "approve_activity": Rule("業務登録の課長承認", _APPROVE, reverse="return_activity"),
+    "return_activity": Rule("業務登録の差戻し", _RETURN, needs_reason=True, reverse="submit_activity"),
     "withdraw_activity": Rule("業務登録の取下げ", _WITHDRAW, needs_reason=True, reverse="undo_activity_withdrawal"),
     "undo_activity_withdrawal": Rule(
         "業務登録の取下げの取消し", _UNDO_WITHDRAWAL, needs_reason=True, reverse="withdraw_activity"
@@ -98,6 +101,10 @@ REGISTRY = {
         needs_reason=True,
         reverse="withdraw_activity",
     ),
+    "request_activity_abolition": Rule(
+        "業務の廃止の申請", _REQUEST_END, needs_reason=True, reverse="withdraw_activity"
+    ),
+    "number_activity": Rule("業務登録番号の付番", _CORRECT, only=EDITS),
     "abolish_activity": Rule(
         "業務の廃止",
         {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},
@@ -145,8 +152,9 @@ FILES = {
     "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE, reverse="withdraw_personal_file"),
     "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE, only=EDITS),
     "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE, reverse="return_personal_file"),
+    "approve_personal_file": Rule("個人情報ファイルの課長承認", _APPROVE, reverse="return_personal_file"),
     "return_personal_file": Rule(
-        "個人情報ファイルの差戻し", {Role.OFFICE: ward(SUBMITTED)}, needs_reason=True, reverse="submit_personal_file"
+        "個人情報ファイルの差戻し", _RETURN, needs_reason=True, reverse="submit_personal_file"
     ),
     "withdraw_personal_file": Rule(
         "個人情報ファイルの取下げ", _WITHDRAW, needs_reason=True, reverse="undo_file_withdrawal"
@@ -177,6 +185,10 @@ FILES = {
         needs_reason=True,
         reverse="undo_file_registration",
     ),
+    "request_file_abolition": Rule(
+        "個人情報ファイルの廃止の申請", _REQUEST_END, needs_reason=True, reverse="withdraw_personal_file"
+    ),
+    "link_file_activity": Rule("個人情報ファイルと業務の関連付け", _CORRECT, only=EDITS),
     "abolish_personal_file": Rule(
         "個人情報ファイルの廃止",
         {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")},

@@ -11,6 +11,10 @@ _PROPOSAL = (
     "records.Checklist.paper", "records.ChecklistAnswer.checklist",
 )  # fmt: skip
 _REVIEW = (*_PROPOSAL, "records.CheckAnswer.proposal", "records.Inquiry.proposal", "records.ReviewComment.proposal")
+_FILING = (
+    "registry.CollectingForm.version", "file_register.PersonalFileVersion.filed_with",
+    "file_register.FileActivity.version", "file_register.FileCount.file",
+)  # fmt: skip
 _INCIDENT = ("incidents.IncidentDepartment.incident", "incidents.Quantity.incident")
 _STATEMENT = ("incidents.StatementSection.statement", "incidents.JointIncident.statement")
 _REQUEST = (
@@ -21,8 +25,8 @@ _MINUTES = ("councils.Utterance.minutes", "councils.MinutesCorrection.minutes")
 _MEETING = ("councils.AgendaBlock.meeting", "councils.AgendaItem.meeting", "councils.Convocation.meeting")
 
 SHOWN: dict[str, tuple[str, ...]] = {
-    "register_activity": ("registry.CollectingForm.version",),
-    "register_personal_file": ("file_register.FileActivity.version",),
+    **dict.fromkeys(["approve_activity", "approve_personal_file"], _FILING),
+    **dict.fromkeys(["register_activity", "register_personal_file"], _FILING),
     "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),
     "publish_migrated_files": (),
     **dict.fromkeys(["request_approval", "submit_proposal", "approve_proposal", "accept_proposal"], _REVIEW),

@@ -36,7 +36,8 @@ class ActivityField(forms.ModelChoiceField):
 
     def label_from_instance(self, obj: Any) -> str:
         """「軽自動車税に関する業務（0701-02　収納課）」."""
-        return f"{obj.name}（{'　'.join(filter(None, (obj.activity.number, obj.department.name)))}）"
+        number = obj.activity.number if obj.valid_from else "登録前"
+        return f"{obj.name}（{'　'.join(filter(None, (number, obj.department.name)))}）"
 
 
 class OwnActivityField(ActivityField):
@@ -140,11 +141,12 @@ class QuestionsForm(WardForm):
         sections = Department.objects.sections().as_of(day).select_related("parent")
         own = rules.permitted(sections, actor, "create_proposal")
         self.departments = list(own)
-        in_force = ActivityVersion.objects.as_of(day).select_related("activity", "department__parent")
-        in_force = in_force.order_by("activity__number", "pk")
+        rows = ActivityVersion.objects.select_related("activity", "department__parent").order_by(
+            "activity__number", "pk"
+        )
         fields: dict[str, Any] = self.fields
-        fields["providing_activity"].queryset = in_force
-        fields["activity"].offer(in_force.filter(department__in=self.departments))
+        fields["providing_activity"].queryset = rows.as_of(day)
+        fields["activity"].offer(rows.nameable(day).filter(department__in=self.departments))
         fields["department"].queryset = own
         if len(self.departments) == 1:
             del self.fields["department"]

@@ -195,6 +195,8 @@ def _registration(plan: Plan) -> Procedure:
     if plan.activity is None:
         return procedure("activity", True, "未登録の業務です。業務登録番号は、記録票の効力が生じるまでに必要です。")
     reason = "登録済みの業務です。目的や記録項目が変わる場合は、業務登録を変更してください。"
+    if plan.activity.valid_from is None:
+        reason = "業務登録は手続中です。案件の受理までに、登録が必要です。"
     url = reverse("view_activity", args=[plan.activity.activity_id])
     return Procedure("activity", STARTS["activity"][0], False, reason, "登録内容を確認", url)
 

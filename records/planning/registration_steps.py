@@ -51,6 +51,8 @@ def _page(version: ActivityVersion) -> Link:
 def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:
     if version.status == ActivityStatus.SUBMITTED:
         note, action, label = localize("情報公開課の審査待ちです。"), "register_activity", "業務登録を審査"
+    elif version.status == ActivityStatus.AWAITING_HEAD:
+        note, action, label = "課長の承認待ちです。", "approve_activity", "業務登録を承認"
     elif version.return_reason:
         note, action, label = "差し戻されています。", "edit_activity", "業務登録を修正"
     elif all(getattr(version, name).strip() for name in REQUIRED_TO_SUBMIT):

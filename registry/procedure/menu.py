@@ -45,7 +45,7 @@ def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) 
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):
         return []
-    withdrawn = (one for one in versions if one.status == Status.WITHDRAWN and not one.moved)
+    withdrawn = (one for one in versions if one.status == Status.WITHDRAWN and not one.moved and not one.ends_on)
     version = next((one for one in withdrawn if one.replaces_id == (newest and newest.pk)), None)
     if version is None or not rules.may_on(user, register.undo_withdrawal, version):
         return []

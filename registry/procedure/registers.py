@@ -13,7 +13,7 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Department, Role
-from registry.procedure.steps import Status
+from registry.procedure.steps import Incomplete, Status
 
 
 def notify_departments(departments: Iterable[Department], text: str, url: str, actor: Actor) -> None:
@@ -30,13 +30,18 @@ def notify_departments(departments: Iterable[Department], text: str, url: str, a
 
 
 class Register:
-    """台帳: a table of versions, and the actions that correct it. A version with `moved` changes only the 所管課."""
+    """台帳: a table of versions, and its actions. A version with `moved` changes only the 所管課."""
 
     model: Any
     identity: str  # the version's foreign key to what it is a version of
     noun: str
     page: str  # route of the identity's page
     editable: Sequence[str]
+    incomplete: type[Incomplete]
+    submit: str
+    approve: str
+    send_back: str
+    register: str
     correct: str
     correct_day: str
     undo_registration: str
@@ -70,8 +75,22 @@ class Register:
         """The departments that a 廃止 from `on` concerns."""
         return [last.department]
 
-    def required(self) -> Sequence[str]:
-        """The fields that a correction may not empty."""
+    def required(self, day: date | None = None) -> Sequence[str]:
+        """The fields that a submission needs on `day` (today), and that a correction may not empty."""
+        raise NotImplementedError
+
+    def enact(self, version: Any, **arguments: Any) -> Any:
+        """Call the service that registers a submitted version."""
+        raise NotImplementedError
+
+    def follow_abolition(self, request: Any, actor: Actor) -> None:
+        """Draft what the 廃止 of a business, asked for by `request`, means for the rows of this register."""
+
+    def publish(self, version: Any, actor: Actor) -> None:
+        """Record what the law asks of the public registers today, after `version` was registered."""
+
+    def summary(self, version: Any) -> dict[str, Any]:
+        """What registry/_filing.html shows of an undecided version: `lines`, `differences`, perhaps a `decision`."""
         raise NotImplementedError
 
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:

@@ -1,12 +1,16 @@
 """The steps of a registration. Each register's service locks the version, asks the permission table, and calls one."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 from typing import Any, TypeVar
 
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
 from history.errors import DomainError
 from history.models import TrackedModel
+from history.versions import too_early
 from history.writing import Actor, Write
 from organization.models import User
 from organization.paper_approvals import given_by, works_alone
@@ -14,15 +18,21 @@ from registry.models import ActivityStatus
 from registry.signals import row_rewriting
 
 Row = TypeVar("Row", bound=TrackedModel)
-# Both registers store the same four states.
+# Both registers store the same states.
 Status = ActivityStatus
 
 
 class Incomplete(DomainError):
     """未記入: a version cannot be submitted before these fields are filled in."""
 
-    def __init__(self, labels: list[str]) -> None:
-        super().__init__(f"提出するには、{'、'.join(labels)}の入力が必要です。")
+    def __init__(self, labels: list[str], part: str = "") -> None:
+        super().__init__(f"提出するには、{part}{'、'.join(labels)}の入力が必要です。")
+
+
+class AsksForEnd(DomainError):
+    """廃止の申請: it has no words of its own."""
+
+    default_message = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
 
 
 def store(row: Row, write: Write, **values: Any) -> Row:
@@ -43,36 +53,35 @@ def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
     return [name for name, value in values.items() if value is None or not str(value).strip()]
 
 
-def submit(version: Any, write: Write, required: Iterable[str], refusal: Callable[[list[str]], Incomplete]) -> Any:
-    """提出: to the disclosure office. Raises `refusal` with the labels of the `required` fields that are empty."""
-    if missing := empty_fields(version, required):
-        raise refusal([str(version._meta.get_field(name).verbose_name) for name in missing])
-    return store(version, write, status=Status.SUBMITTED, return_reason="")
-
-
-def send_back(version: Any, write: Write) -> Any:
-    """差戻し: a draft again. Not validated: what is wrong with it may be the very reason."""
-    version.status, version.return_reason = Status.DRAFT, write.reason
-    return version.save_as(write.actor, action=write.action, reason=write.reason)
-
-
-def withdraw(version: Row, write: Write) -> Row:
-    """取下げ: an undecided version ends without effect."""
-    return store(version, write, status=Status.WITHDRAWN)
-
-
 def register(version: Any, write: Write, *, on: date, registered_on: date | None) -> Any:
-    """登録: in force from `on`, the day on which the version that it replaces ends.
-
-    Nobody checks what the only officer has submitted, so they name its 決裁 on paper. Raises PaperApprovalMissing.
-    """
-    if isinstance(actor := write.actor, User) and works_alone(actor):
-        submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)
-        if submitters.first() == actor.pk:
-            write = replace(write, reason=f"{write.reason} {given_by(actor, write.action, version)}".strip())
+    """登録: in force from `on`, the day on which the version that it replaces ends. Raises PaperApprovalMissing."""
+    write = _with_paper_approval(version, write)
     if version.replaces is not None:
         store(version.replaces, write, valid_to=on)
     return store(version, write, status=Status.REGISTERED, valid_from=on, registered_on=registered_on or on)
+
+
+def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None) -> None:
+    """With a day, the unsaved `draft` asks for the 廃止 of what holds `since`. Raises ValidationError."""
+    if on is None:
+        return
+    if fault := too_early(on, since, today=timezone.localdate()):
+        raise ValidationError({"on": f"「{draft.replaces.name}」：{fault}"})
+    draft.ends_on, draft.end_reason = on, write.reason.strip()
+
+
+def close_request(request: Row, write: Write) -> Row:
+    """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
+    return store(request, _with_paper_approval(request, write), status=Status.WITHDRAWN)
+
+
+def _with_paper_approval(version: TrackedModel, write: Write) -> Write:
+    """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
+    if isinstance(actor := write.actor, User) and works_alone(actor):
+        submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)
+        if submitters.first() == actor.pk:
+            return replace(write, reason=f"{write.reason} {given_by(actor, write.action, version)}".strip())
+    return write
 
 
 def is_second_click(draft: Any, version: Any, *, actor: Actor, action: str, reason: str) -> bool:

@@ -6,12 +6,15 @@ from typing import Any
 from django.http import HttpResponse
 from django.urls import reverse
 
-from common.municipality import localize_lazy
+from common.municipality import localize, localize_lazy
+from organization.models import User
 from organization.paper_approvals import works_alone
-from registry.procedure import corrections
+from registry.forms import FilingRegistrationForm
+from registry.procedure import corrections, filings
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
 from registry.procedure.remainders import Scope, remainders
+from registry.procedure.steps import Status
 from web.editing import ServiceFormView
 
 
@@ -31,35 +34,77 @@ class RemaindersMixin(ServiceFormView):
         }
 
 
-class SubmitView(ServiceFormView):
+class FilingView(ServiceFormView):
+    """A step of a whole filing, beside each of its parts."""
+
+    def get_parts(self) -> list[Any]:
+        """Those that the step concerns."""
+        return filings.parts_of(self.object)
+
+    def get_shown_rows(self) -> list[Any]:
+        parts = filings.parts_of(self.object)
+        return [*parts, *(getattr(part, filings.register_of(part).identity) for part in parts)]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """With `filing`, for registry/_filing.html."""
+        return super().get_context_data(**kwargs) | {"filing": filings.summaries(self.get_parts())}
+
+
+class SubmitView(FilingView):
+    service = filings.hand_on
     submit_label = "提出"
     explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
-    success_message = localize_lazy("情報公開課へ提出しました。")
-    register_route: str
 
     def get_object(self) -> Any:
         if works_alone(self.user):
-            self.submit_label, self.explanation, self.success_message = "登録へ進む", "内容を確認してください。", ""
+            self.submit_label, self.explanation = "登録へ進む", "内容を確認してください。"
+        elif filings.goes_to_head(self.user):
+            self.explanation = localize_lazy(
+                "課長の承認を経て、情報公開課へ提出します。提出後は、内容を変更できません。"
+            )
         return super().get_object()
 
+    def get_success_message(self, result: Any) -> str:
+        return handed_on_message(self.user, result)
+
     def get_next_url(self, result: Any) -> Any:
-        return reverse(self.register_route, args=[result.pk]) if works_alone(self.user) else self.get_back_url()
+        register_url = reverse(filings.action(result, "register"), args=[result.pk])
+        return register_url if works_alone(self.user) else self.get_back_url()
 
 
-class ReturnView(ServiceFormView):
+def handed_on_message(user: User, version: Any) -> str:
+    """Who has it now."""
+    if version.status == Status.AWAITING_HEAD:
+        return "課長に承認を依頼しました。"
+    return "" if works_alone(user) else localize("情報公開課へ提出しました。")
+
+
+class ApproveView(FilingView):
+    service = filings.approve
+    submit_label = "承認"
+    explanation = localize_lazy("承認し、情報公開課へ提出します。")
+    success_message = localize_lazy("承認し、情報公開課へ提出しました。")
+
+
+class ReturnView(FilingView):
+    service = filings.send_back
     form_class = ReasonForm
     submit_label = "差戻し"
-    explanation = "理由を付して、所管課に差し戻します。"
+    explanation = "理由を付して、所管課の担当者に差し戻します。"
     success_message = "所管課へ差し戻しました。"
     is_destructive = True
 
 
-class WithdrawView(ServiceFormView):
+class WithdrawView(FilingView):
+    service = filings.withdraw
     form_class = ReasonForm
     submit_label = "取下げ"
     explanation = "この下書きは登録されません。現在有効な内容には影響しません。"
     success_message = "取り下げました。"
     is_destructive = True
+
+    def get_parts(self) -> list[Any]:
+        return filings.withdrawn_with(self.object, super().get_parts())
 
 
 class UndoWithdrawalView(RemaindersMixin):
@@ -69,11 +114,23 @@ class UndoWithdrawalView(RemaindersMixin):
     success_message = "取下げを取り消しました。"
 
 
-class RegisterView(ServiceFormView):
+class RegisterView(FilingView):
+    service = filings.register
+    form_class = FilingRegistrationForm
     form_takes = {"version": "object"}
     submit_label = "登録"
     explanation = "登録し、効力発生日から有効にします。"
     success_message = "登録しました。"
+
+    def get_object(self) -> Any:
+        version = super().get_object()
+        if filings.lead_of(version).ends_on:
+            self.submit_label, self.explanation = "廃止を登録", "所管課の申請のとおり廃止します。"
+            self.success_message = "廃止を登録しました。"
+        return version
+
+    def get_next_url(self, result: Any) -> Any:
+        return filings.landing_url(result)
 
 
 class ReviseView(ServiceFormView):
@@ -93,6 +150,13 @@ class AbolishView(ServiceFormView):
     submit_label = "廃止"
     is_destructive = True
     shows_impact = True
+
+
+class RequestAbolitionView(AbolishView):
+    submit_label = "廃止を申請"
+
+    def get_success_message(self, result: Any) -> str:
+        return handed_on_message(self.user, result)
 
 
 class CorrectView(ServiceFormView):

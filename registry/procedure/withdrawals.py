@@ -1,5 +1,6 @@
 """取下げの取消し: a withdrawn version goes on where it stood."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.utils import timezone
@@ -9,6 +10,7 @@ from history.writing import Actor, Write
 from organization import rules
 from organization.models import User
 from registry.models import UNDECIDED
+from registry.procedure import filings
 from registry.procedure.effects import BuiltUpon
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status, store
@@ -17,7 +19,27 @@ _ANEW = "必要な場合は、改めて起案してください。"
 
 
 def undo_withdrawal(register: Register, version: Any, write: Write) -> Any:
-    """A draft again, or submitted again, while the register is as the version found it. Raises BuiltUpon."""
+    """Where it stood, with all that was withdrawn with it, while the register is as they found it. Raises BuiltUpon."""
+    version = register.locked(version, write)
+    lead = getattr(version, "filed_with", None)
+    if lead is not None and lead.status == Status.WITHDRAWN:
+        parts = list(dict.fromkeys([*_withdrawn_with(lead), version]))
+    else:
+        parts = _withdrawn_with(version)
+    for part in parts:
+        its = filings.register_of(part)
+        _revive(its, part, replace(write, action=its.undo_withdrawal))
+    version.refresh_from_db()
+    return version
+
+
+def _withdrawn_with(lead: Any) -> list[Any]:
+    """Itself, and those of its files that were not dropped before it."""
+    files = lead.companions.filter(status=Status.WITHDRAWN).order_by("pk") if hasattr(lead, "companions") else []
+    return [lead, *(one for one in files if one.history.latest().history_date >= lead.history.latest().history_date)]
+
+
+def _revive(register: Register, version: Any, write: Write) -> None:
     version = register.locked(version, write)
     last, *earlier = version.history.order_by("-history_id")
     if last.action != register.withdraw:
@@ -28,14 +50,13 @@ def undo_withdrawal(register: Register, version: Any, write: Write) -> Any:
         raise BuiltUpon(obstacle)
     store(version, write, status=status)
     register.notify(version, "の取下げが取り消されました。", write.actor)
-    return version
 
 
 def _other_side(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
     """The office does not revive a department's draft, nor a department what the office withdrew."""
     if not isinstance(actor, User):
         return ""
-    if status == Status.DRAFT:
+    if status != Status.SUBMITTED:
         is_own = version.department_id in actor.department_ids_today
         return "" if is_own else "提出前の取下げは、所管課が取り消します。"
     who = User.objects.filter(pk=withdrawer or 0).first()

@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.validators import reason_text
 from common.wareki import format_date
 from organization.models import Department, DepartmentKind
-from registry import presenting
+from registry import presenting, reading
 from registry.departments import lasting
 from registry.models import Activity, ActivityTransfer
 from registry.procedure.effects import Effect, named
@@ -113,7 +113,7 @@ class UndoTransferView(TransferView, RemaindersMixin, ActivityStepView):
         versions = presenting.visible_versions(self.user, self.object.activity)
         version = versions.exclude(valid_from=None).first() or versions[0]
         obstacle = services.undo_obstacle(self.object)
-        return {"version": version, "lines": presenting.lines(version), "effects": obstacle and [Effect(obstacle)]}
+        return {"version": version, "lines": reading.lines(version), "effects": obstacle and [Effect(obstacle)]}
 
     def get_scope(self) -> Scope:
         return Scope([self.object], near=list(self.object.activity.versions.exclude(valid_from=None)))

@@ -83,9 +83,9 @@ from tests.e2e.drafts import (
 )
 from tests.e2e.page import Page
 from tests.exchange.conftest import table as register_file
-from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
+from tests.file_register.factories import awaiting_file, counted, file_draft, published, registered_file, submitted_file
 from tests.records.factories import migrated
-from tests.registry.factories import abolished_activity, registered_activity
+from tests.registry.factories import abolished_activity, awaiting_activity, registered_activity
 
 EXCUSED = {
     **redaction_pages.EXCUSED,
@@ -383,6 +383,9 @@ def activities():
         Page("activity_history", "kansa", [registered.activity_id]),
         Page("edit_activity", "shuno-tanto", [draft.pk]),
         Page("submit_activity", "shuno-tanto", [draft.pk]),
+        Page("approve_activity", "shuno-kacho", [awaiting_activity(registered.department).pk]),
+        Page("number_activity", "kokai-tanto", [moved.pk]),
+        Page("request_activity_abolition", "shuno-tanto", [registered.pk]),
         Page("return_activity", "kokai-tanto", [sent.pk]),
         Page("register_activity", "kokai-tanto", [sent.pk]),
         Page("withdraw_activity", "shuno-tanto", [draft.pk]),
@@ -422,6 +425,9 @@ def files():
         Page("correct_entry_days", "kokai-tanto", [out.file_id, out.file.public_entries.get().pk]),
         Page("edit_personal_file", "shuno-tanto", [draft.pk]),
         Page("submit_personal_file", "shuno-tanto", [draft.pk]),
+        Page("approve_personal_file", "shuno-kacho", [awaiting_file(collection).pk]),
+        Page("link_file_activity", "kokai-tanto", [held.pk]),
+        Page("request_file_abolition", "shuno-tanto", [held.pk]),
         Page("return_personal_file", "kokai-tanto", [sent.pk]),
         Page("register_personal_file", "kokai-tanto", [sent.pk]),
         Page("withdraw_personal_file", "kokai-tanto", [sent.pk]),

@@ -10,6 +10,7 @@ from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
 from history.writing import SYSTEM
 from organization.models import Department, Role
+from registry.procedure import filings
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)
@@ -75,7 +76,13 @@ def withdrawn_file(department: Department | None = None, **values: Any) -> Perso
     return services.withdraw_personal_file(file_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
+def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
+    """課長承認待ち."""
+    return filings.submit(file_draft(department, **values), actor=SYSTEM, to=FileStatus.AWAITING_HEAD)
+
+
 MAKERS = {
+    FileStatus.AWAITING_HEAD: awaiting_file,
     FileStatus.DRAFT: file_draft,
     FileStatus.SUBMITTED: submitted_file,
     FileStatus.REGISTERED: registered_file,

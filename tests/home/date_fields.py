@@ -54,6 +54,10 @@ NO_TASK = {
     "incidents.Measure.due_on": "its 実施者 is free text, so no user can be given the task",
     "notices.Reminder.kept_until": _EXPIRY,
     "records.PeriodEnd.until": "records which last day an answer or a reminder was about",
+    **dict.fromkeys(
+        ["file_register.PersonalFileVersion.ends_on", "registry.ActivityVersion.ends_on"],
+        "a wish; the request is a task until it is decided, and may be granted for a past day",
+    ),
     "registry.ActivityTransfer.on": "the system completes the transfer on that day",
     "signin.Session.expire_date": _EXPIRY,
     "signin.SharedNote.ends_at": _EXPIRY,

@@ -77,8 +77,7 @@ def test_a_sheet_in_force_is_the_offices_task_until_it_has_its_number(client):
     link()
     assert waiting() == ["activities_to_number"]
     correct_activity(version, values={"number_as_printed": "9003-77"}, lock=version.lock, reason="付番", actor=office)
-    assert waiting() == ["sheets_to_link"]
-    link()
+    assert the_record(proposal).history.latest().action == "number_activity"
     assert (waiting(), the_record(proposal).activity_number) == ([], "9003-77")
 
 

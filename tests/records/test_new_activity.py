@@ -3,17 +3,31 @@
 import pytest
 from django.urls import reverse
 
+from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role
+from records.proposals.forms.proposals import AddRecordsForm
 from records.proposals.services import drafting
+from records.proposals.services.settling import accept_proposal
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.states import Status
 from registry import services
 from registry.models import ActivityVersion
 from tests.home.dashboards import groups
 from tests.organization.factories import person
-from tests.records.factories import LINKAGE_VALUES, USE_VALUES, add_sheet, draft, proposal_in, the_record, token
+from tests.records.factories import (
+    LINKAGE_VALUES,
+    USE_VALUES,
+    add_sheet,
+    carry_on,
+    draft,
+    proposal_in,
+    the_record,
+    token,
+)
 from tests.records.test_comments import signed_in, typed_of
-from tests.registry.factories import STARTS, form_data, registered_activity
+from tests.registry.factories import STARTS, activity_draft, form_data, registered_activity
+from tests.writes import refused
 from web.steps import current
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
@@ -134,3 +148,14 @@ def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_st
     ]
     assert saved(providing_department=own.department_id).providing_department_name.endswith(own.department.name)
     assert saved(providing_department_name="区立中学校").providing_department_name == "区立中学校"
+
+
+def test_a_sheet_names_an_activity_on_its_way_and_is_accepted_only_after_its_registration():
+    version = activity_draft(name=NAME)
+    proposal = draft(department=version.department, activity=version.activity, activity_number="")
+    assert version in AddRecordsForm(department=version.department).fields["activities"].queryset
+    proposal = carry_on(proposal, Status.SUBMITTED)
+    with refused(DomainError, match="先に業務を登録"):
+        accept_proposal(proposal, actor=person(Role.OFFICE))
+    register(version)
+    assert the_record(accept_proposal(proposal, actor=person(Role.OFFICE))).activity_number == NUMBER

@@ -19,7 +19,7 @@ GOALS = [*END_STATES, *KINDS_OF_STEP]
 @pytest.mark.parametrize(
     ("seeds", "steps", "goals"),
     [
-        pytest.param([4], 12, END_STATES, id="end-states"),
+        pytest.param([4], 12, [*END_STATES, "register_and_publish"], id="end-states"),
         pytest.param([2, 3], 120, GOALS, id="kinds-of-step", marks=pytest.mark.sweep),
     ],
 )

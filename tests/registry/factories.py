@@ -9,6 +9,7 @@ from history.writing import SYSTEM
 from organization.models import Department, Role
 from registry import services
 from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.procedure import filings
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2021, 4, 1)
@@ -56,7 +57,13 @@ def withdrawn_activity(department: Department | None = None, **values: Any) -> A
     return services.withdraw_activity(activity_draft(department, **values), reason="中止のため", actor=SYSTEM)
 
 
+def awaiting_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
+    """課長承認待ち."""
+    return filings.submit(activity_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
+
+
 MAKERS = {
+    ActivityStatus.AWAITING_HEAD: awaiting_activity,
     ActivityStatus.DRAFT: activity_draft,
     ActivityStatus.SUBMITTED: submitted_activity,
     ActivityStatus.REGISTERED: registered_activity,

@@ -92,6 +92,18 @@ def all_submitted(w):
     submitted_sheet(w.sheet)
 
 
+@start(nothing)
+def awaiting_heads(w):
+    activities.awaiting_activity(w.department)
+    files.awaiting_file(w.department)
+
+
+@start(nothing)
+def file_beside_activity(w):
+    activities.registered_activity(w.department)
+    files.registered_file(w.department)
+
+
 ANSWERS = {"volume": "約100人"}
 MISSING = dict.fromkeys(["work", "items", "protection", "responsible"], "見本")
 RECORDS = [
@@ -177,6 +189,9 @@ REGISTERS = [
     Case("registry.Misfits", its_only_activity_abolished, "office", press=["ファイルを廃止"]),
     Case("registry.Misfits", one_of_its_activities_abolished, "clerk", press=["ファイルの変更を起案"]),
     Case("registry.Misfits", proposals.decided, "clerk", press=["条件への対応を報告"]),
+    Case("registry.ActivitiesToApprove", awaiting_heads, "head"),
+    Case("file_register.FilesToApprove", awaiting_heads, "head"),
+    Case("file_register.FilesWithoutActivity", file_beside_activity, "office", typed={"activity": True}),
     Case("file_register.FileDrafts", drafts, "clerk"),
     Case("file_register.FilesToRegister", submissions, "office"),
     Case("file_register.FilesToCount", file, "clerk", typed={"text": "2,000人"}),

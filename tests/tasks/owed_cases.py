@@ -99,7 +99,7 @@ CASES = [
     Case("disposal.ListToDrawUp", ran_out, "office"),
     Case("disposal.PartsToConfirm", listed, "clerk"),
     Case("disposal.ListsToDecide", listed, "office_head"),
-    Case("records.ActivitiesToNumber", unnumbered, "office", typed={"number_as_printed": "9003-77"}),
+    Case("records.ActivitiesToNumber", unnumbered, "office"),
     Case("records.SheetsToLink", registered_later, "office"),
     Case("safeguards.Anomalies", safeguards.anomaly, "office", press=["報告不要とする"]),
     Case("safeguards.Anomalies", safeguards.anomaly, "head"),

@@ -38,7 +38,7 @@ class Command(ProjectCommand):
             with transaction.atomic():
                 if name := options["municipality"]:
                     words = {} if name == municipality.MODEL_WARD else municipality.NEUTRAL
-                    services.name_ward(name, actor=SYSTEM, words=words)
+                    services.name_ward(name, actor=SYSTEM, words={**words, "head_approves_filings": True})
                 department = _department(options["department"] or municipality.current().head)
                 added = services.add_user(username=user.username, name=user.name, password=password, actor=SYSTEM)
                 services.assign(added, department, Role.ADMIN, actor=SYSTEM)

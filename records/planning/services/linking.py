@@ -10,16 +10,17 @@ from django.db import transaction
 from common.municipality import localize
 from common.text import name_key
 from history.errors import DomainError
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import Department
-from records.models import Proposal, RecordVersion
+from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.planning.registrations import Unlinked, unlinked
 from records.proposals.services.locks import lock_proposal
 from records.register.services.amending import correct_record
-from records.sheets.kinds import kind_of
-from registry.models import ActivityVersion
+from records.sheets.kinds import KINDS, kind_of
+from records.states import Status
+from registry.models import Activity, ActivityVersion
 from registry.services import create_activity
 
 ACTION = "link_activity"
@@ -83,6 +84,17 @@ def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> No
                 with suppress(DomainError, ValidationError), transaction.atomic():
                     rules.require(actor, ACTION, proposal)
                     _link(group, version, actor)
+
+
+def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
+    """Receives `activity_numbered`: the number goes onto each of its sheets that has none. That is no 正誤."""
+    boxes = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
+    for model, link, box in [*boxes, (OutOfPurposeUseVersion, "providing_activity", "providing_number")]:
+        sheets = model.objects.filter(**{link: activity, box: ""})
+        for sheet in sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).select_for_update():
+            setattr(sheet, box, activity.number)
+            sheet.lock += 1
+            sheet.save_as(write.actor, action="number_activity")
 
 
 def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:

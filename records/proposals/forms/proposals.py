@@ -112,8 +112,8 @@ class AddRecordsForm(TokenForm):
 
     def __init__(self, *args: Any, department: Department, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        in_force = ActivityVersion.objects.as_of(timezone.localdate()).filter(department=department)
-        self.fields["activities"].queryset = in_force.select_related("activity").order_by("activity__number", "pk")
+        nameable = ActivityVersion.objects.nameable(timezone.localdate()).filter(department=department)
+        self.fields["activities"].queryset = nameable.select_related("activity").order_by("activity__number", "pk")
 
     def clean_kind(self) -> RecordKind:
         """The kind itself."""

@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import PartialDate, format_date
+from history.errors import DomainError
 from history.writing import Actor, SystemActor
 from organization.locks import locked
 from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
@@ -29,6 +30,7 @@ from records.register.services.validity import put_into_force
 from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
 from records.states import SETTLED, WAITING, Route, Status
+from registry.models import ActivityStatus, ActivityVersion
 
 _NUMBER = re.compile(r"\s*(?:諮問)?\s*第?\s*(?P<figures>[1-9][0-9]{0,4})\s*号?\s*")
 
@@ -46,6 +48,7 @@ def accept_proposal(
     records = proposal.records()
     require_complete(records)
     require_confirmed(records)
+    _require_registered(records)
     for record in records:
         route = (routes or {}).get(record, record.route)
         _require_fitting(record, route, proposal.form_date)
@@ -60,6 +63,20 @@ def accept_proposal(
         if record.route != Route.CONSULTATION:
             put_into_force(record, actor=actor, action="accept_proposal")
     return _settle(proposal, records, actor, "accept_proposal") if notified else proposal
+
+
+def _require_registered(records: list[RecordVersion]) -> None:
+    """A sheet may name a business on its way to registration, but does not take effect before it."""
+    named = [record.activity_id for record in records if record.activity_id]
+    if (
+        first := ActivityVersion.objects.filter(activity__in=named, replaces=None)
+        .exclude(activity__versions__status=ActivityStatus.REGISTERED)
+        .first()
+    ):
+        raise DomainError(
+            f"業務「{first.name}」は登録されていません（{first.get_status_display()}）。"
+            "先に業務を登録するか、案件を差し戻してください。"
+        )
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from councils.models import Result
 from councils.models.votes import APPROVALS, NO_DECISION
 from records.sheets.kinds import kind_of
 from records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
+from registry import links
 from registry.misfits import queries
 from tests.home.dashboards import groups
 from tests.records.machine import owners
@@ -51,7 +52,7 @@ def no_two_records_say_the_same_at_one_time(ward, rows):
 
 
 def has_end(version):
-    return getattr(version, "ends_on", None) and has_effect(version)
+    return getattr(version, "is_end", None) and has_effect(version)
 
 
 def an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone(ward, rows):
@@ -215,7 +216,28 @@ def nothing_hangs_on_what_is_abolished_without_a_task(ward, rows):
         assert sum(group.total for group in groups(ward.office, only="file_duties")) >= len(stale), stale
 
 
+def an_activitys_sheet_says_what_is_in_force(ward, rows):
+    """Its boxes 有／無."""
+    held = {one.pk for one in rows.files if one.in_force(rows.today)}
+    records = {kind.code: [one for one in its if one.in_force(rows.today)] for kind, its in rows.by_kind.items()}
+    named = {code.replace("-", "_"): {one.activity_id for one in its} for code, its in records.items()}
+    named["out_of_purpose"] |= {one.providing_activity_id for one in records["out-of-purpose"]}
+    named["files"] = {link.activity_id for link in rows.links if link.version_id in held}
+    for activity, boxes in links.boxes({one.activity_id for one in rows.activities}, rows.today).items():
+        assert boxes == {box: activity in activities for box, activities in named.items()}, activity
+
+
+def no_file_takes_effect_before_the_activity_that_it_was_filed_with(ward, rows):
+    activities = {one.pk: one for one in rows.activities}
+    for file in (one for one in rows.files if one.filed_with_id and one.valid_from):
+        lead = activities[file.filed_with_id]
+        assert lead.status not in UNDECIDED, file.pk
+        assert lead.replaces_id or (lead.valid_from and lead.valid_from <= file.valid_from), file.pk
+
+
 INVARIANTS = [
+    an_activitys_sheet_says_what_is_in_force,
+    no_file_takes_effect_before_the_activity_that_it_was_filed_with,
     no_two_versions_overlap,
     *owners.INVARIANTS,
     no_two_records_say_the_same_at_one_time,

@@ -10,6 +10,7 @@ from file_register import services as files
 from records.proposals.services import settling, steps, undoing
 from records.states import UNDECIDED, Route, Status
 from registry import services as activities
+from registry.procedure import filings
 from tests.records.machine.meeting_steps import close, settle
 from tests.records.machine.steps import REASON
 
@@ -26,6 +27,7 @@ def open_cases(ward):
             on = max([ward.today, *(first for first, _ in days)]) + timedelta(days=1)
             withdraw = activities.withdraw_activity if version in rows.activities else files.withdraw_personal_file
             onward = partial(submit, version) if version.status == Status.DRAFT else partial(register, version, on=on)
+            onward = partial(filings.approve, version) if version.status == Status.AWAITING_HEAD else onward
             yield (version, version.status, *days), [onward, partial(withdraw, version, reason=REASON)]
     for proposal in (one for one in rows.proposals if one.status in UNDECIDED):
         sheets = rows.sheets(proposal)

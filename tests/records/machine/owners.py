@@ -77,8 +77,21 @@ def whoever_has_an_activity_can_act_on_all_of_it_that_is_in_force(ward, rows):
 
         for records in rows.by_kind.values():
             check([one for one in records if one.activity_id == activity], filer, "end_record")
+        check(files_of_its_own(rows, activity), lambda file: file.department_id, "revise_personal_file")
         uses = [one for one in rows.by_kind[OUT_OF_PURPOSE] if one.providing_activity_id == activity]
         check([one for one in uses if rows.heir(provider(one), rows.today) not in coming], provider, "withdraw_consent")
+
+
+def files_of_its_own(rows, activity):
+    """The versions of those that began with the activity, and have never served another."""
+    start = min(one.valid_from for one in rows.activities if one.activity_id == activity and one.valid_from)
+    leads = {one.pk for one in rows.activities if one.activity_id == activity}
+    first = [
+        one for one in rows.files if not one.replaces_id and (one.filed_with_id in leads or one.valid_from == start)
+    ]
+    named = {one.pk: {link.activity_id for link in rows.links if link.version_id == one.pk} for one in rows.files}
+    courses = [rows.course(one) for one in first]
+    return [one for course in courses if all(named[it.pk] == {activity} for it in course) for one in course]
 
 
 def filer(record):

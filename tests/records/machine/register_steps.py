@@ -7,6 +7,8 @@ from file_register.kinds import PublicRegister
 from registry import corrections
 from registry import services as activities
 from registry.misfits import services as misfits
+from registry.models import UNDECIDED, ActivityStatus
+from registry.procedure import filings
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -62,10 +64,13 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
     def old_end(row, result):
         return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
 
+    def unregister(row, result):
+        return None if row.ends_on else partial(undo_registration, row, reason=REASON)
+
     plain(submit, table, reason=False, weight=6, undo=by(send_back), after=[create])
     plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row), after=submitted)
     plain(withdraw, table, weight=0.5, after=[create])
-    declare(register, day, weight=6, undo=by(undo_registration), after=submitted)
+    declare(register, day, weight=6, undo=unregister, after=submitted)
     plain(revise, table, when=can_change, undo=by(withdraw, result))
     declare(abolish, day, when=can_change, weight=0.7, undo=by(undo_abolition, result, alone=True))
     declare(correct, words, weight=0.4)
@@ -124,6 +129,58 @@ def edit_personal_file(ward, version):
     values = {"recipients": ward.one_of("", *(one.name for one in ward.rows.partners))}
     linked = some_activities(ward) if ward.chance(0.5) else None
     return partial(files.edit_personal_file, version, values=values, activities=linked, lock=version.lock)
+
+
+def is_new(rows, version):
+    return version.replaces_id is None and version.status in UNDECIDED
+
+
+@step("activities", action="create_personal_file", when=is_new, asked=department, weight=3, after=["create_activity"])
+def file_together(ward, draft):
+    values = {"values": FILE | {"name": ward.word("ファイル")}, "activities": [draft.activity], "token": ward.token()}
+    return partial(files.create_personal_file, department=draft.department, together=True, **values)
+
+
+def change_beside(rows, file):
+    """The draft of a change of one of its activities."""
+    named = {link.activity_id for link in rows.links if link.version_id == file.pk}
+    drafts = (one for one in rows.activities if one.status == "draft" and one.replaces_id and not one.ends_on)
+    return next((one for one in drafts if one.activity_id in named), None)
+
+
+@step(
+    "files",
+    action="revise_personal_file",
+    when=lambda rows, file: can_change(rows, file) and change_beside(rows, file),
+    after=["revise_activity"],
+)
+def revise_together(ward, file):
+    return partial(files.revise_personal_file, file, reason=REASON, filed_with=change_beside(ward.rows, file))
+
+
+@step("activities", action="submit_activity", after=["create_activity", "file_together"])
+def ask_head(ward, draft):
+    return partial(filings.submit, draft, to=ActivityStatus.AWAITING_HEAD)
+
+
+@step("activities", weight=4, after=["ask_head"])
+def approve_activity(ward, version):
+    return partial(filings.approve, version)
+
+
+@step("activities", action="register_activity", weight=3, after=["approve_activity"])
+def register_and_publish(ward, version):
+    return partial(filings.register, version, on=ward.day(), publish=True)
+
+
+@step("activities", when=can_change, weight=0.5, undo=by(filings.withdraw, result))
+def request_activity_abolition(ward, version):
+    return partial(activities.request_activity_abolition, version, on=ward.day(), reason=REASON)
+
+
+@step("files", when=can_change, weight=0.5, undo=by(filings.withdraw, result))
+def request_file_abolition(ward, version):
+    return partial(files.request_file_abolition, version, on=ward.day(), reason=REASON)
 
 
 def is_published(rows, file):

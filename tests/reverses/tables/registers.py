@@ -13,6 +13,8 @@ from organization.reorganizing import reorganize
 from records.sheets.kinds import OUTSOURCING
 from registry import corrections
 from registry import services as activities
+from registry.models import ActivityStatus
+from registry.procedure import filings
 from registry.scans import attach_activity_scan, remove_activity_scan
 from registry.transfers import services as transfers
 from tests.file_register.factories import VALUES as FILE
@@ -187,7 +189,33 @@ def undo_renaming(w):
     files.withdraw_personal_file(change, reason=REASON, actor=w.office)
 
 
+def head_pairs(model, create, approve, request, registered):
+    """With the head's approval, and the department's request for 廃止."""
+
+    @start(on=DAY)
+    def awaiting_head(w):
+        w.version = filings.submit(create(w), actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+
+    def send_back(w):
+        """The office's return leads to the draft, from which the clerk asks again."""
+        filings.send_back(w.version, reason=REASON, actor=w.office)
+        filings.submit(w.version, actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+
+    return [
+        Pair(approve, awaiting_head, lambda w: filings.approve(w.version, actor=w.head), send_back),
+        Pair(
+            request.__name__,
+            registered,
+            lambda w: request(w.version, on=DAY, reason=REASON, actor=w.clerk),
+            lambda w: filings.withdraw(w.result, reason=REASON, actor=w.clerk),
+            stays=withdrawn_version(model),
+        ),
+    ]
+
+
 PAIRS = [
+    *head_pairs("Activity", create_activity, "approve_activity", activities.request_activity_abolition, activity),
+    *head_pairs("PersonalFile", create_personal_file, "approve_personal_file", files.request_file_abolition, file),
     *ACTIVITY_PAIRS,
     Pair("transfer_activity", activity, transfer, undo_transfer, stays=withdrawn_version("Activity")),
     Pair(

@@ -1,0 +1,168 @@
+"""A business and the files that are filed with it take each step as one; a file may also go alone.
+
+Every function takes any part of a filing, and a step returns that part as it is stored.
+"""
+
+from datetime import date
+from typing import Any, TypeVar
+
+from django.db import transaction
+from django.urls import reverse
+
+from common import municipality
+from history.writing import Actor, Write
+from organization import rules
+from organization.models import User
+from organization.paper_approvals import note_of, works_alone
+from registry.models import UNDECIDED, FiledVersion
+from registry.procedure.registers import Register
+from registry.procedure.steps import Status, empty_fields, store
+
+Version = TypeVar("Version", bound=FiledVersion)
+REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
+
+
+def register_of(version: FiledVersion) -> Register:
+    """The register that holds it."""
+    return REGISTERS[type(version)]
+
+
+def action(version: FiledVersion, step: str) -> str:
+    """The action and route of a step (submit, approve, send_back, withdraw, register) in the version's register."""
+    return str(getattr(register_of(version), step))
+
+
+def lead_of(version: FiledVersion) -> Any:
+    """The undecided version of the business that it is filed with, else itself."""
+    lead = getattr(version, "filed_with", None)
+    return lead if lead is not None and lead.status in UNDECIDED else version
+
+
+def parts_of(version: FiledVersion) -> list[Any]:
+    """The lead, then its undecided files. One that was drafted later may be a step behind."""
+    lead = lead_of(version)
+    companions = getattr(lead, "companions", None)
+    if companions is None:
+        return [lead]
+    return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
+
+
+def summaries(parts: list[Any]) -> list[dict[str, Any]]:
+    """For registry/_filing.html."""
+    return [{"version": one, "noun": register_of(one).noun, **register_of(one).summary(one)} for one in parts]
+
+
+def page_of(version: FiledVersion) -> str:
+    """The URL of its business or file."""
+    its = register_of(version)
+    return reverse(its.page, args=[version.serializable_value(its.identity)])
+
+
+def landing_url(version: FiledVersion) -> str:
+    """After a registration: the page of the only file, which shows its publication; else the version's own."""
+    files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
+    return page_of(files[0] if len(files) == 1 else version)
+
+
+@transaction.atomic
+def submit(version: Version, *, actor: Actor, on: date | None = None, to: Status = Status.SUBMITTED) -> Version:
+    """提出 of the drafts; `on` (today) says whose rules they must satisfy. Raises NotPermitted, Incomplete."""
+    version, parts = _locked(version, actor, "submit")
+    for part in _open_to(actor, "submit", parts, version):
+        its = register_of(part)
+        if not part.ends_on and (missing := empty_fields(part, its.required(on))):
+            labels = [str(part._meta.get_field(name).verbose_name) for name in missing]
+            raise its.incomplete(labels, f"{its.noun}「{part.name}」の" if len(parts) > 1 else "")
+        store(part, Write(actor, its.submit, ""), status=to, return_reason="")
+    return version
+
+
+def goes_to_head(actor: Actor) -> bool:
+    """Whether what `actor` hands on needs the head's approval. The only officer names a 決裁 on paper instead."""
+    return municipality.last_read().head_approves_filings and isinstance(actor, User) and not works_alone(actor)
+
+
+@transaction.atomic
+def hand_on(version: Version, *, actor: Actor) -> Version:
+    """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
+    version = submit(version, actor=actor, to=Status.AWAITING_HEAD if goes_to_head(actor) else Status.SUBMITTED)
+    return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
+
+
+@transaction.atomic
+def approve(version: Version, *, actor: Actor) -> Version:
+    """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
+    version, parts = _locked(version, actor, "approve")
+    note = note_of(actor, action(version, "approve"), version)
+    for part in _open_to(actor, "approve", parts, version):
+        store(part, Write(actor, action(part, "approve"), note), status=Status.SUBMITTED)
+    return version
+
+
+@transaction.atomic
+def send_back(version: Version, *, reason: str, actor: Actor) -> Version:
+    """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
+    version, parts = _locked(version, actor, "send_back")
+    for part in (one for one in parts if one.status != Status.DRAFT):
+        part.status, part.return_reason = Status.DRAFT, reason
+        part.save_as(actor, action=action(part, "send_back"), reason=reason)
+    return version
+
+
+def withdrawn_with(version: Any, parts: list[Any]) -> list[Any]:
+    """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
+    return [version] if version.status == Status.DRAFT and version != parts[0] else parts
+
+
+@transaction.atomic
+def withdraw(version: Version, *, reason: str, actor: Actor) -> Version:
+    """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
+    version, parts = _locked(version, actor, "withdraw")
+    for part in withdrawn_with(version, parts):
+        store(part, Write(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
+    return version
+
+
+@transaction.atomic
+def register(version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any) -> Version:
+    """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
+    version, parts = _locked(version, actor, "register")
+    if parts[0].status != Status.SUBMITTED:
+        parts = [version]  # whose own service says what it waits for
+    register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
+    for part in parts:
+        if publish and part.status == Status.SUBMITTED:
+            register_of(part).publish(part, actor)
+    version.refresh_from_db()
+    return version
+
+
+def register_companions(lead: FiledVersion, **arguments: Any) -> None:
+    """The submitted files of a business that has just been registered. One that is not goes on alone."""
+    for part in parts_of(lead)[1:]:
+        if part.status == Status.SUBMITTED:
+            register_of(part).enact(part, **arguments)
+
+
+@transaction.atomic
+def complete(version: Version, *, on: date, actor: Actor, publish: bool = True, **options: Any) -> Version:
+    """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
+    for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, approve)):
+        version.refresh_from_db()
+        if waiting := [part for part in parts_of(version) if part.status == status]:
+            step(waiting[0], actor=actor)
+    return register(version, on=on, actor=actor, publish=publish, **options)
+
+
+def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
+    """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
+    found = parts_of(type(version)._default_manager.get(pk=version.pk))
+    parts = [type(part).objects.select_for_update().get(pk=part.pk) for part in found]
+    version = next((part for part in parts if part == version), None) or version
+    rules.require(actor, action(version, step), version)
+    return version, [part for part in parts if part.status in UNDECIDED]
+
+
+def _open_to(actor: Actor, step: str, parts: list[Any], version: FiledVersion) -> list[Any]:
+    """Not those in another state, nor one that a transfer has left with another department."""
+    return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

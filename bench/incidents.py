@@ -29,7 +29,7 @@ MOST_ON_A_PAGE = 30  # each panel of a case asks for itself
 
 def add(count: int, first: int = 0) -> None:
     """Closed cases `first` to `count`, of all kinds, causes and departments in turn, with 所管 and figure."""
-    kinds, causes = list(IncidentKind.objects.all()), list(CauseCode.objects.all())
+    kinds, causes = list(IncidentKind.objects.filter(is_attack=False)), list(CauseCode.objects.all())
     departments = list(Department.objects.exclude(parent=None))
     for start in range(first, count, BATCH):
         _add_batch(range(start, min(start + BATCH, count)), kinds, causes, departments)

@@ -3,7 +3,7 @@
 Those of the Act, and examples from the papers of the demo ward, marked so; the ward changes them in 基礎データ.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.contrib import messages
@@ -18,6 +18,7 @@ from common.views import go_to
 from disclosures.demo.demo import read
 from disclosures.models import Ground, ProofKind, RequesterKind, TermPolicy
 from incidents.models import CauseCode, IncidentKind
+from incidents.upgrading import ATTACK_CAUSES, ATTACK_KINDS
 from organization import rules
 from organization.models import User
 from records.models import RetentionPeriod
@@ -34,16 +35,17 @@ def lacking() -> dict[Any, list[Mapping[str, Any]]]:
         TermPolicy: [terms | {"source_note": ""} for terms in act["act_terms"]],
         ProofKind: act["proof_kinds"],
         Ground: [ground | {"words": localize(ground["words"])} for ground in act["grounds"]],
-        IncidentKind: _in_order(incidents["kinds"]),
-        CauseCode: _in_order(incidents["cause_codes"]),
+        IncidentKind: _in_order(incidents["kinds"], ATTACK_KINDS),
+        CauseCode: _in_order(incidents["cause_codes"], ATTACK_CAUSES),
         RetentionPeriod: [item | EXAMPLE for item in read("nerima")["retention"]],
         AuditItem: standard_items(),
     }
     return {model: values for model, values in rows.items() if not model.objects.exists()}
 
 
-def _in_order(names: list[str]) -> list[Mapping[str, Any]]:
-    return [{"name": name, "position": place, **EXAMPLE} for place, name in enumerate(names)]
+def _in_order(names: list[str], further: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    rows = [*({"name": name} for name in names), *further]
+    return [{"position": place, **values, **EXAMPLE} for place, values in enumerate(rows)]
 
 
 @transaction.atomic

@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import post_migrate
 
 
 class IncidentsConfig(AppConfig):
@@ -9,6 +10,7 @@ class IncidentsConfig(AppConfig):
 
     def ready(self) -> None:
         from dispatches import kinds
+        from incidents.cases.links import incidents_panel
         from incidents.demo.demo import load_incidents
         from incidents.demo.demo_publication import load_publication
         from incidents.demo.demo_statements import load_statements
@@ -22,8 +24,10 @@ class IncidentsConfig(AppConfig):
         from incidents.statements.files import register_statement_files
         from incidents.statements.paper_kind import STATEMENTS
         from incidents.statements.sheets import register_statements
+        from incidents.upgrading import after_migrate
         from records.demo.demo import register_part
         from registry.count_columns import register_count
+        from web.templatetags.components import RELATED_PANELS
 
         register_count("事故", Incident.objects.as_of, "view_incident")
         for part in (load_incidents, load_publication, load_statements):
@@ -37,3 +41,5 @@ class IncidentsConfig(AppConfig):
         register_yearly_table()
         register_resource()
         register_incidents()
+        RELATED_PANELS.append(incidents_panel)
+        post_migrate.connect(after_migrate, sender=self)

@@ -2,11 +2,20 @@
 
 from administration.master_data.registry import Group, Master, register
 from incidents.admin import PublicationPolicyForm
-from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy
+from incidents.cases.first_hour import standard_response
+from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy, ResponsePolicy
 
 register(
     Master("incident-kinds", IncidentKind, Group.INCIDENTS, "事故の報告で選択する種別です。", ["name", "position"]),
     Master("causes", CauseCode, Group.INCIDENTS, "事故の原因として選択する分類です。", ["name", "position"]),
+    Master(
+        "response-policies",
+        ResponsePolicy,
+        Group.INCIDENTS,
+        "事故を報告した課に表示する手順と電話番号です。登録するまでは、標準の手順を表示します。",
+        ["basis", "telephone"],
+        initial=standard_response,
+    ),
     Master(
         "leak-policies",
         LeakPolicy,

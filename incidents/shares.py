@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from incidents.models import Incident, IncidentDepartment, IncidentStatus, SpreadAnswer
+from incidents.models import Incident, IncidentDepartment, IncidentStatus, Measure, SpreadAnswer
 from organization import reassignment
 from organization.reassignment import Share, Way
 
@@ -22,6 +22,10 @@ def register_shares() -> None:
     reassignment.register(
         IncidentDepartment,
         Share("department", "所管に入っている事故", Way.FOLLOWS, _shared, "view_incident", _title),
+    )
+    reassignment.register(
+        Measure,
+        Share("department", "未完了の再発防止策", Way.FOLLOWS, _promised, "view_measure", str, needs_successor=True),
     )
     reassignment.register(
         SpreadAnswer,
@@ -44,6 +48,10 @@ def _over(departments: Collection[int], on: date) -> QuerySet:
 def _shared(departments: Collection[int], on: date) -> QuerySet:
     rows = IncidentDepartment.objects.filter(department__in=departments, is_removed=False)
     return rows.exclude(incident__department__in=departments).select_related("incident").order_by("pk")
+
+
+def _promised(departments: Collection[int], on: date) -> QuerySet:
+    return Measure.objects.promised().filter(Measure.owned_by(departments)).order_by("pk")
 
 
 def _title(row: IncidentDepartment) -> str:

@@ -10,17 +10,20 @@ from django.db.models.functions import Cast, Concat
 from django.urls import reverse, reverse_lazy
 
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
+from incidents.cases.promises import unknown_items
 from incidents.duties.standing import Duties, may_owe, owing
 from incidents.models import (
     Incident,
     IncidentStatus,
     Measure,
+    Publication,
     Spread,
     SpreadAnswer,
     SpreadStatus,
     TimelineEvent,
     YearlyTable,
 )
+from incidents.publication.publishing import PUBLISHING, periods, policy_on
 from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
@@ -135,6 +138,56 @@ class OwnIncidents(Incidents):
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))
         return replace(task, is_awaited=True)
+
+
+@register
+class MeasuresToDo(TaskSource):
+    code, title, order = "measures", "未完了の再発防止策", 102
+    verb, button, form = "再発防止策を実施して報告する", "報告", "report_measure"
+    actions, counted_in = ("report_measure",), "incident_list"
+    detail, due = "事故{row.incident.receipt_number}{late}", "due_on"
+    calendar, related = Calendar("measures", "再発防止策", 91), ["department__parent", "incident__department__parent"]
+    queryset = Measure.objects.promised()
+
+    def task(self, row: Measure) -> Task:
+        verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
+        return self.owed_by(row.owner and row.owner.pk, self.line(row, verb=verb), "措置の実施を督促する")
+
+    def notice_name(self, item: Measure, title: str) -> str:
+        return f"事故{item.incident.receipt_number}の措置"
+
+
+@register
+class ReportsToComplete(ByNumber):
+    code, title, order = "open_reports", "追完が必要な確報", 13
+    verb, button = "確報で不明とした項目を追完する", "確認"
+    actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
+
+    def rows(self) -> QuerySet:
+        return Incident.objects.filter(pk__in=unknown_items().values("statement__incident"))
+
+    def tasks(self, items: list[Incident]) -> list[Task]:
+        found = list(unknown_items().filter(statement__incident__in=items).select_related("statement"))
+        headings = {row: [one.heading for one in found if one.statement.incident_id == row.pk] for row in items}
+        return [self.line(row, detail="、".join(headings[row])) for row in items]
+
+
+@register
+class PublicationsToDo(ByNumber):
+    """One that is published with others waits until its period has ended."""
+
+    code, title, order = "publications", "公表を決定した事故", 14
+    verb, button, assumed_days = "決定した事故の公表を行う", "公表", 0
+    actions, counted_in = ("publish_incident",), "incident_list"
+    queryset = Incident.objects.filter(publication__in=PUBLISHING, published_on__start="")
+
+    def task(self, row: Incident) -> Task:
+        if row.publication == Publication.AT_ONCE:
+            return self.line(row, step_url=reverse("publish_incident", args=[row.pk]))
+        policy = self.shared("publication policy", lambda: policy_on(self.day))
+        last = periods(self.day, policy.batch_months if policy else 6)[0].last
+        is_early = (row.occurred_on.start or last) > last
+        return self.line(row, detail="まとめて公表", step_url=reverse("publish_batch"), is_awaited=is_early)
 
 
 @register

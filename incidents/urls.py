@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from incidents.cases.views import case, dates, log, measures, similar
+from incidents.cases.views import case, closing, dates, log, measures, similar
 from incidents.duties.views import duties, tellings
 from incidents.publication.views import counts, publication, years
 from incidents.spreading.views import spread_answers, spreading
@@ -29,7 +29,7 @@ urlpatterns = [
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),
         path("<int:pk>/exempt-notice/", duties.ExemptNoticeView.as_view(), name="exempt_notice"),
         path("<int:pk>/severity/", duties.SettleSeverityView.as_view(), name="settle_severity"),
-        path("<int:pk>/close/", case.CloseIncidentView.as_view(), name="close_incident"),
+        path("<int:pk>/close/", closing.CloseIncidentView.as_view(), name="close_incident"),
         path("<int:pk>/reopen/", case.ReopenIncidentView.as_view(), name="reopen_incident"),
         path("<int:pk>/publication/", publication.DecidePublicationView.as_view(), name="decide_publication"),
         path("<int:pk>/publish/", publication.PublishIncidentView.as_view(), name="publish_incident"),
@@ -46,6 +46,7 @@ urlpatterns = [
         path("<int:pk>/measures/", measures.EditMeasuresView.as_view(), name="edit_measures"),
         path("<int:pk>/measures/<int:row>/edit/", measures.EditMeasureView.as_view(), name="edit_measure"),
         path("<int:pk>/measures/<int:row>/remove/", measures.RemoveMeasureView.as_view(), name="remove_measure"),
+        path("measures/<int:pk>/", measures.ReportMeasureView.as_view(), name="report_measure"),
         path("<int:pk>/statements/draft/", statements.DraftStatementView.as_view(), name="draft_statement"),
         path("<int:pk>/statements/compare/", statements.compare_statements, name="compare_statements"),
         path("<int:pk>/statements/<int:number>/", statements.view_statement, name="view_statement"),

@@ -6,7 +6,7 @@ from datetime import date
 from functools import cache
 from operator import attrgetter
 
-from django.db.models import Manager
+from django.db.models import Manager, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -56,7 +56,7 @@ def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
 def _departments(subject: Subject, row: TrackedModel) -> Iterator[Department]:
     for path in subject.departments:
         found = attrgetter(path)(row)
-        several = isinstance(found, Manager)
+        several = isinstance(found, Manager | QuerySet)
         yield from filter(None, [one.department for one in found.filter(is_removed=False)] if several else [found])
 
 

@@ -29,7 +29,7 @@ def links_of(facts: Facts) -> dict[str, str]:
         "counted": counted,
         **{table: f"{counted}{Figure(facts.year, table).key}" for table in (REQUESTS, REQUESTERS, APPEALS)},
         "published_files": f"{reverse('personal_file_list')}?{on_the_day}&register=act",
-        "incidents": f"{reverse('incident_list')}?year={facts.year}",
+        "incidents": f"{reverse('incident_list')}?year={facts.year}&slips=1",
         "leak_reports": f"{reverse('incident_list')}?told={facts.year}",
         "works": reverse("assessed_work_list"),
         "reviews": reverse("assessed_work_list", query={"reviewed": facts.year}),

@@ -49,7 +49,7 @@ def pictures(year: int, today: date) -> list[Picture]:
     day = min(fiscal_year.last_day(year), today)
     held = holdings(year, day)
     asked, table = figures_of(year, even_empty=True)[year], YearlyTable.objects.of_year(year)
-    cases = Incident.objects.in_fiscal_year(year)
+    cases = Incident.objects.in_fiscal_year(year).slips()
     divisions = (counts.by_kind(cases, year), counts.by_cause(cases, year))
     counted = {
         **{_REPORTED[register.code]: one and one.standing for register, one in zip(REGISTERS, held, strict=True)},
@@ -175,6 +175,6 @@ def _incidents(divisions: Sequence[counts.Division], provenance: Provenance, yea
 
 
 def _of_division(division: counts.Division, label: str) -> Picture:
-    url = reverse("incident_list")
-    lines = [Line(tally.label, [Cell(tally.cases, f"{url}?{urlencode(tally.asked)}")]) for tally in division.tallies]
+    url = f"{reverse('incident_list')}?slips=1&"
+    lines = [Line(tally.label, [Cell(tally.cases, url + urlencode(tally.asked))]) for tally in division.tallies]
     return Picture(division.key, f"事故の{division.heading}", label, ["件数"], lines)

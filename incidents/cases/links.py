@@ -3,13 +3,18 @@
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Q
+from django.template.loader import render_to_string
 from django.urls import reverse
 
 from file_register.models import PersonalFileVersion
 from history.versions import VersionModel
 from incidents.models import Incident
-from records.models import OutsourcingVersion, ProvisionVersion
-from registry.models import ActivityVersion
+from organization import rules
+from organization.models import User
+from records.models import OutsourcingVersion, Partner, ProvisionVersion
+from registry.impact import Subject
+from registry.models import Activity, ActivityVersion
 
 MOST = 50  # versions looked at for one name
 
@@ -71,3 +76,35 @@ def linked(incident: Incident) -> list[Linked]:
             for version in register.newest(**{register.identity: key}):
                 found.append(Linked(label, register.words(version), reverse(register.page, args=[version.pk])))
     return found
+
+
+def incidents_panel(user: User, subject: object) -> str:
+    """The incidents of a contract, provision, partner or activity, on its own page and its 関連記録一覧."""
+    if (about := _about(subject)) is None or not rules.may(user, "view_incident"):
+        return ""
+    rows = rules.permitted(Incident.objects.standing().filter(about), user, "view_incident")
+    return render_to_string("incidents/_related.html", {"incidents": rows.order_by("-occurred_on__start", "-pk")})
+
+
+def _about(subject: object) -> Q | None:
+    match subject:
+        case OutsourcingVersion():
+            return Q(outsourcing=subject.outsourcing_id)
+        case ProvisionVersion():
+            return Q(provision=subject.provision_id)
+        case Partner():
+            return _naming("partner", Q(partner=subject) | Q(partner__successor=subject))
+        case Activity():
+            return _naming("activity", Q(activity=subject))
+        case Subject(kind="activity"):
+            return _naming("activity", Q(activity__in=subject.activities))
+        case Subject(kind="partner"):
+            contracts = OutsourcingVersion.objects.filter(partner_name__in=subject.partners, valid_from__isnull=False)
+            return Q(partner__name__in=subject.partners) | Q(outsourcing__in=contracts.values("outsourcing"))
+    return None
+
+
+def _naming(field: str, named: Q) -> Q:
+    """An incident that does not name one itself has that of its contract."""
+    contracts = OutsourcingVersion.objects.filter(named, valid_from__isnull=False)
+    return named | Q(outsourcing__in=contracts.values("outsourcing"), **{field: None})

@@ -155,6 +155,7 @@ PARTS = {
         lambda rows, text: rows.filter(status=text),
         lambda text: str(IncidentStatus(text).label),
     ),
+    "slips": Part(lambda text: text == "1", lambda rows, text: rows.slips(), lambda text: "不正アクセス等を除く"),
     "todo": Part(lambda text: text in _TO_DO, _to_do, _TO_DO.__getitem__),
     "department": Part(_is_department, _of_department, lambda text: f"所管：{_department_words(text)}"),
 }

@@ -372,7 +372,7 @@ class Progress:
             return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)
         if facts:
             return Step(title, note=note, button=ask)
-        button = self._button("対応を終了", "close_incident", post=True)
+        button = self._button("対応を終了", "close_incident")
         return Step(title, note="" if button else self._waiting, button=button)
 
 

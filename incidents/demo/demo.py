@@ -17,6 +17,7 @@ from incidents.models import (
     IncidentKind,
     LeakPolicy,
 )
+from incidents.upgrading import add_attacks
 from organization import rules
 from organization.demo import SAMPLE, read_fixture, write
 from records.demo.demo import DemoWard
@@ -39,6 +40,7 @@ def load_incidents(ward: DemoWard) -> None:
         name: write(CauseCode(name=name, position=place, source_note=f"{data['cause_note']}（{note}）"[:300]))
         for place, name in enumerate(data["cause_codes"])
     }
+    add_attacks("load_demo")
     for item in data["leak_policies"]:
         write(LeakPolicy(**item | {"valid_from": date.fromisoformat(item["valid_from"])}))
     departments = {department.name: department for department in ward.departments.values()}

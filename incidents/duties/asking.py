@@ -47,9 +47,19 @@ class Knowing(NamedTuple):
     is_exact: bool
     latest: date | None
     advice: str = ""
+    reportable_on: date | None = None  # a later day, from which the deadlines count
 
 
 def knowing(incident: Incident) -> Knowing:
+    """知った日, which selects the law; and the day on which the case proved reportable, if that was later."""
+    known, later = _ward_knowing(incident), incident.reportable_on
+    if not (known.day and later and known.day < later):
+        return known
+    words = f"報告の対象と知った日（1日目）は{format_date(later, 'weekday')}です。理由：{incident.reportable_reason}"
+    return known._replace(reportable_on=later, words=f"{words.removesuffix('。')}。", advice="")
+
+
+def _ward_knowing(incident: Incident) -> Knowing:
     """知った日 of a case. A contractor's counts from the day on which the ward was told (番号法ガイドライン 別添2 3F).
 
     While that day is not recorded, it counts from the contractor's own, which is early but never late.

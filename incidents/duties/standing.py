@@ -190,7 +190,7 @@ class Duties:
         heads = [question.head for question in self.questions if question.may_apply]
         if heads:
             shortest = [head for head in heads if not head.is_long] or heads
-            return reference(self.knowing.day, shortest[0].law, shortest, self.day)
+            return reference(self.knowing.reportable_on or self.knowing.day, shortest[0].law, shortest, self.day)
         return reference(self.knowing.day, Law.ACT, [], self.day) if self.is_before_the_law else []
 
     @property
@@ -298,8 +298,9 @@ def _judged(
     if known.day is not None and known.day <= day and not is_cancelled:
         # 法第68条 is always listed, to say why it is not asked.
         laws = [part_of(law, incident, known.day, read) for law in Law if law in scope.laws or law == Law.ACT]
-        for clock in clocks(known.day, [head for part in laws for head in part.found]):
-            running += deadlines(clock, known.day, issued, day, final_is_both=not scope.is_legacy)
+        start = known.reportable_on or known.day
+        for clock in clocks(start, [head for part in laws for head in part.found]):
+            running += deadlines(clock, start, issued, day, final_is_both=not scope.is_legacy)
     asked = {question.head.code for part in laws for question in part.questions}
     strays = [
         Question(BY_CODE[code], suggest(BY_CODE[code], incident, read.quantities), answer)

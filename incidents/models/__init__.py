@@ -13,7 +13,7 @@ from incidents.models.choices import (
     SecondaryDamage,
 )
 from incidents.models.departments import IncidentDepartment, Part
-from incidents.models.duties import DutyAnswer, DutyReply, LeakPolicy, PublicationPolicy
+from incidents.models.duties import DutyAnswer, DutyReply, LeakPolicy, PublicationPolicy, ResponsePolicy
 from incidents.models.incidents import Incident
 from incidents.models.kinds import CauseCode, IncidentKind
 from incidents.models.quantities import Certainty, Counted, Quantity
@@ -59,6 +59,7 @@ __all__ = [
     "Reach",
     "Recipient",
     "Recovery",
+    "ResponsePolicy",
     "SecondaryDamage",
     "Spread",
     "SpreadAnswer",

@@ -27,7 +27,17 @@ class Channel(models.TextChoices):
     PHONE = "phone", "電話"
     MEDIUM = "medium", "媒体・端末"
     PAPER = "paper", "文書の管理"
+    INTRUSION = "intrusion", "不正アクセス"
+    RANSOMWARE = "ransomware", "ランサムウェア"
     OTHER = "other", "その他"
+
+
+class Harm(models.TextChoices):
+    """Whether the data leaked, was lost, or was damaged."""
+
+    YES = "yes", "発生した"
+    FEARED = "feared", "おそれがある"
+    NO = "no", "なし"
 
 
 class Recipient(models.TextChoices):

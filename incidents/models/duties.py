@@ -52,6 +52,19 @@ class LeakPolicy(Policy):
         verbose_name_plural = "漏えい等報告の方針"
 
 
+class ResponsePolicy(Policy):
+    """事故の初動: what a department does as soon as it has reported, and which number it calls."""
+
+    telephone = models.CharField(
+        "連絡先の電話番号", max_length=100, help_text="内線、夜間・休日の連絡先も入力できます。"
+    )
+    steps = models.TextField("直ちに行うこと", validators=[reason_text], help_text="1行に1つ入力します。")
+
+    class Meta(Policy.Meta):
+        verbose_name = "事故の初動"
+        verbose_name_plural = "事故の初動"
+
+
 class PublicationPolicy(Policy):
     """公表の基準: which cases are published at once, and every how many months the others together."""
 

@@ -22,6 +22,7 @@ from incidents.models.choices import (
     ActorKind,
     CauseCertainty,
     Channel,
+    Harm,
     Identifiability,
     IncidentStatus,
     NoticeExemption,
@@ -37,6 +38,8 @@ from records.models import Partner
 from records.models.proposals import ShownState
 
 MY_NUMBER_OR_SERIOUS = Q(has_my_number=True) | Q(is_serious=True)
+HARMS = {"leakage": "漏えい", "loss": "滅失", "damage": "毀損"}
+_ATTACKS = (Channel.INTRUSION, Channel.RANSOMWARE)
 
 
 class IncidentQuerySet(TrackedQuerySet):
@@ -49,6 +52,10 @@ class IncidentQuerySet(TrackedQuerySet):
     def unfinished(self) -> Self:
         """終了していない事故: reported or under way."""
         return self.filter(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN])
+
+    def slips(self) -> Self:
+        """事務処理ミス: all but the attacks."""
+        return self.exclude(kind__is_attack=True).exclude(channel__in=_ATTACKS)
 
     def in_fiscal_year(self, year: int) -> Self:
         """年度に発生した事故: by the day, month or year in which they occurred."""
@@ -102,6 +109,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     noticed_on = PartialDateField("発覚日", blank=True)
     department_knew_on = PartialDateField("所管課が知った日", blank=True)
     office_knew_on = PartialDateField(localize_lazy("情報公開課が知った日"), blank=True)
+    # Where it proved reportable only later, the deadlines count from this day.
+    reportable_on = models.DateField("報告の対象と知った日", null=True, blank=True)
+    reportable_reason = models.TextField("後から報告の対象と知った理由", blank=True, validators=[reason_text])
     # When its department wrote the report: by then it knew. Null: taken over from a table.
     filed_on = models.DateField("所管課が報告した日", null=True, blank=True, editable=False)
     reported_on = PartialDateField(
@@ -111,6 +121,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
     channel = models.CharField("発生経路", max_length=16, choices=Channel, blank=True)
+    leakage = models.CharField("漏えい", max_length=8, choices=Harm, blank=True)
+    loss = models.CharField("滅失", max_length=8, choices=Harm, blank=True)
+    damage = models.CharField("毀損", max_length=8, choices=Harm, blank=True)
     recipient = models.CharField("漏えい先", max_length=20, choices=Recipient, blank=True)
     # In the words of the yearly table, without its month, （委託事業者） and （2名分）: those are facts of their own.
     summary = models.TextField("内容", validators=[long_text])
@@ -249,6 +262,19 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         """「委託事業者（区内病院）」."""
         label = str(ActorKind(self.actor).label)  # a list asks for each of its rows
         return f"{label}（{self.actor_note}）" if self.actor_note else label
+
+    @property
+    def is_attack(self) -> bool:
+        """By its kind or its channel."""
+        return self.channel in _ATTACKS or self.kind.is_attack
+
+    @property
+    def harm_words(self) -> str:
+        """「漏えいのおそれ、毀損」."""
+        endings = {Harm.YES: "", Harm.FEARED: "のおそれ"}
+        return "、".join(
+            label + endings[harm] for name, label in HARMS.items() if (harm := getattr(self, name)) in endings
+        )
 
     @property
     def occurred_words(self) -> str:

@@ -20,6 +20,7 @@ from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from history.sealed_rows import SealableCharField, SealableRow, SealableTextField
+from incidents.models.departments import IncidentDepartment
 from incidents.models.incidents import Incident
 from printing.letterhead import SEALS
 
@@ -130,6 +131,12 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     def get_absolute_url(self) -> str:
         """The statement's own page."""
         return reverse("view_statement", args=[self.incident_id, self.pk])
+
+    @property
+    def shares(self) -> models.QuerySet:
+        """The 所管 of all incidents that it tells of."""
+        joint = Q(incident__in=self.joint.values("incident"))
+        return IncidentDepartment.objects.filter(joint | Q(incident=self.incident_id))
 
     @property
     def sealing_key(self) -> CaseKey | None:

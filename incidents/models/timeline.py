@@ -1,18 +1,23 @@
 """経緯: what happened when, in the order in which it is told; and 再発防止策, with who sees to it by when."""
 
+from collections.abc import Iterable
 from datetime import date
 from typing import Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
+from django.urls import reverse
 
 from common.fields import PartialDateField
 from common.municipality import localize_lazy
 from common.validators import reason_text
 from history.models import TrackedModel
 from history.removal import InUseQuerySet
+from incidents.models.choices import IncidentStatus
 from incidents.models.incidents import Incident
+from organization.models import Department
+from organization.scoping import DepartmentScoped
 
 
 class Strand(models.TextChoices):
@@ -59,20 +64,33 @@ class TimelineEvent(TrackedModel):
 class MeasureQuerySet(InUseQuerySet):
     """Reads of the measures."""
 
+    def in_use(self) -> Self:
+        """再発防止策, as papers and lists name them."""
+        return super().in_use().filter(is_substitute=False)
+
     def as_of(self, day: date) -> Self:
         """基準日: the measures that were done by `day`."""
         return self.in_use().filter(done_on__lte=day)
 
-    def open_on(self, day: date) -> Self:
-        """まだ済んでいない措置 on `day`."""
-        return self.in_use().filter(Q(done_on=None) | Q(done_on__gt=day))
+    def promised(self) -> Self:
+        """Not reported done. An old table tells measures without their days, and those are nobody's task."""
+        rows = self.filter(is_removed=False, done_on=None).exclude(incident__status=IncidentStatus.CANCELLED)
+        return rows.exclude(incident__filed_on=None, due_on=None, department=None)
 
 
-class Measure(TrackedModel):
+class Measure(DepartmentScoped, TrackedModel):
     """再発防止策: what is done against a repetition, by whom, until when, and whether it is done."""
+
+    STATUS_PATH = "incident__status"
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="measures", verbose_name="事故")
     text = models.TextField("措置", validators=[reason_text])
+    # Null: the department that reported the incident.
+    department = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="担当課"
+    )
+    # `Incident.substitute_measure` as a task; it is no 再発防止策.
+    is_substitute = models.BooleanField("本人への通知に代わる措置", default=False, editable=False)
     by_whom = models.CharField(
         "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"
     )
@@ -90,6 +108,20 @@ class Measure(TrackedModel):
 
     def __str__(self) -> str:
         return self.text[:80]
+
+    def get_absolute_url(self) -> str:
+        """Its owner may be a department that does not see the incident."""
+        return reverse("report_measure", args=[self.pk])
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        """The rows whose `owner` is one of `departments`."""
+        return Q(department__in=departments) | Q(department=None, incident__department__in=departments)
+
+    @property
+    def owner(self) -> Department | None:
+        """担当課."""
+        return self.department or self.incident.department
 
     def clean(self) -> None:
         """A measure cannot have been done before the case occurred (ValidationError)."""

@@ -28,11 +28,11 @@ _READ = (
 
 
 def lines(year: int) -> list[Line]:
-    """The cases that occurred in the year: by kind in the ward's order, in each by when they occurred.
+    """The slips that occurred in the year: by kind in the ward's order, in each by when they occurred.
 
     Three statements. The parts are found by the year, not by the keys of its cases, which a prefetch would send back.
     """
-    cases = Incident.objects.in_fiscal_year(year)
+    cases = Incident.objects.in_fiscal_year(year).slips()
     shares, affected = defaultdict(list), defaultdict(list)
     for case, name in IncidentDepartment.objects.filter(incident__in=cases, is_removed=False).values_list(
         "incident", "name"

@@ -8,6 +8,7 @@ REPORTED = "reported"
 OPEN = "open"
 CLOSED = "closed"
 CANCELLED = "cancelled"
+_STANDING = (REPORTED, OPEN, CLOSED)
 
 _SEE_ALL = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
 _SEE = {Role.CLERK: own(), Role.HEAD: own(), **_SEE_ALL}
@@ -47,6 +48,10 @@ INCIDENTS: dict[str, Rule] = {
     "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED, only=EDITS),
     "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED, only=EDITS),
     "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED, only=EDITS),
+    "view_measure": Rule("再発防止策の閲覧", _SEE),
+    "report_measure": Rule(
+        "再発防止策の完了の報告", dict.fromkeys(DEPARTMENT, own(*_STANDING)) | _office(*_STANDING), only=EDITS
+    ),
     "accept_incident": Rule("事故の受付", _office(REPORTED), reverse="undo_incident_acceptance"),
     "undo_incident_acceptance": Rule("事故の受付の取消し", _office(OPEN), needs_reason=True, reverse="accept_incident"),
     "answer_duties": Rule(

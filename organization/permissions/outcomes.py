@@ -54,9 +54,7 @@ _USE = Subject(
 _INCIDENT = Subject(
     "incidents.Incident", "事故{row.receipt_number}", ("department", "departments"), request="report_incident"
 )
-_STATEMENT = Subject(
-    "incidents.Statement", "事故{row.incident.receipt_number}", ("incident.department", "incident.departments")
-)
+_STATEMENT = Subject("incidents.Statement", "事故{row.incident.receipt_number}", ("incident.department", "shares"))
 _AUDIT = Subject("audits.Audit", "{row}")
 _FINDING = Subject("audits.AuditFinding", "監査の指摘事項「{row}」", request="report_improvement")
 _SELF_CHECK = Subject("safeguards.SelfCheck", "{row}")
@@ -103,6 +101,7 @@ OUTCOMES: dict[str, Outcome] = {
     ),
     "report_followup": Outcome(_FOLLOW_UP, "への回答を、審議会に報告しました。"),
     "drop_followup": Outcome(_FOLLOW_UP, "は、対応不要となりました。"),
+    "report_incident": Outcome(_INCIDENT, "の報告がありました。内容を直ちに確認してください。", changes=""),
     "accept_incident": Outcome(_INCIDENT, "の報告を、情報公開課が受け付けました。"),
     "undo_incident_acceptance": Outcome(_INCIDENT, "の受付が取り消されました。"),
     "issue_statement": Outcome(_STATEMENT, "の書類が発出されました。", {"書類": "get_kind_display"}),

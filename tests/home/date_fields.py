@@ -51,7 +51,6 @@ NO_TASK = {
     "disclosures.DisclosureRequest.wished_on": "a wish, which binds nobody; the disclosure is a task until it is done",
     "disclosures.EndReminder.ends_on": "records which deadline a reminder was sent for",
     "disclosures.ThirdParty.due_on": "the third party's day; after it the request's task moves on to the decision",
-    "incidents.Measure.due_on": "its 実施者 is free text, so no user can be given the task",
     "notices.Reminder.kept_until": _EXPIRY,
     "records.PeriodEnd.until": "records which last day an answer or a reminder was about",
     **dict.fromkeys(
@@ -125,7 +124,7 @@ PAST = {
     "incidents.DutyAnswer": "answered_on",
     "incidents.Incident": (
         "corrected_on department_knew_on ended_on exemption_decided_on filed_on noticed_on occurred_on "
-        "office_knew_on published_on reported_on"
+        "office_knew_on published_on reportable_on reported_on"
     ),
     "incidents.Measure": "done_on",
     "incidents.Spread": "closed_on opened_on",

@@ -32,6 +32,7 @@ from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
 from tests.incidents.factories import edited, spread
 from tests.incidents.test_statements import TODAY, complete, issued, texts
+from tests.incidents.test_statements import edited as edited_paper
 from tests.incidents.test_steps import CLEAR
 from tests.incidents.test_steps import step as leading_step
 
@@ -192,9 +193,17 @@ class IncidentSteps(Sending, Course):
     def edit_measures(self, case):
         measures.edit_measures(case, values={"text": "封入を複数人で確認する。"}, **BY)
 
-    @step(in_use("measures"), weight=0.2)
-    def remove_measure(self, measure):
-        measures.remove_measure(measure, actor=SYSTEM)
+    @step(in_use("measures"), weight=0.2, reason=[WHY, ""])
+    def remove_measure(self, measure, reason):
+        measures.remove_measure(measure, reason=reason, actor=SYSTEM)
+
+    @step(lambda course: course.case.measures.filter(is_removed=False, done_on=None), weight=0.3)
+    def report_measure(self, measure):
+        measures.report_measure(measure, done_on=TODAY, **BY)
+
+    @step(statements_of, lambda row: is_draft(row) and row.kind == StatementKind.FINAL)
+    def leave_an_item_unknown(self, paper):
+        edited_paper(paper, finder="不明（理由：確認を続けているため）")
 
     @step(weight=3, reach=Reach.values, persons=[20, 280, 300])
     def edit_tellings(self, case, reach, persons):
@@ -248,6 +257,7 @@ class IncidentSteps(Sending, Course):
             "answer_duties": lambda: self.answer_duties(case, DutyReply.NO),
             "edit_incident": lambda: self.enter_what_is_unknown(case),
             "complete_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
+            "close_incident": lambda: reporting.close_incident(case, measures="研修を行う。", due_on=TODAY, **BY),
             "record_sending": lambda: self.record_sending(Dispatch.objects.get(pk=row)),
             "decide_publication": lambda: self.decide_publication(case, Publication.WITHHELD),
             "publish_incident": lambda: self.publish_incident(case),

@@ -11,12 +11,15 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, IncidentStatus, Publication, Reach, StatementKind, StatementStatus
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS
+from organization.models import Role
 from tests.courses import every_write_refused
 from tests.dispatches import desk as papers
+from tests.home.dashboards import tasks
 from tests.incidents.course_steps import ITEMS, IncidentSteps, is_withdrawal, leading_step
 from tests.incidents.factories import reported
 from tests.incidents.test_statements import TODAY, texts
 from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import person
 from tests.seeds import seed_layouts
 from tests.wards import shared
 
@@ -35,6 +38,7 @@ def _office_with_layouts():
     desk.browser = papers.browser(desk.clerk)
     facts = CLEAR | {"occurred_on": "R6.5.9", "noticed_on": "R6.5.10", "data_items": ITEMS[0]}
     desk.starts = {"reported": reported(figures="40名分", **facts)}
+    desk.reporter = person(Role.CLERK, desk.starts["reported"].department)
     return desk
 
 
@@ -54,6 +58,8 @@ class IncidentCourse(IncidentSteps):
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties follow_the_page follow_the_page close_incident",
         f"{PROMPT_SENT} edit_incident:count=40 answer_duties decide_publication:way=withheld revoke_sending"
         " close_incident record_sending cancel_dispatch",
+        f"{PROMPT_SENT} edit_measures draft_statement:kind=leak-report-final leave_an_item_unknown issue_statement"
+        " exempt_notice decide_publication:way=at_once close_incident report_measure publish_incident",
         f"{PROMPT_SENT} cancel_incident follow_the_page follow_the_page",
     )
     ENDS = (
@@ -64,6 +70,7 @@ class IncidentCourse(IncidentSteps):
         *(f"closed with exemption {ground}" for ground in NoticeExemption.values),
         "closed without papers",
         "withdrawn",
+        *(f"closed with open {code}" for code in ("measures", "open_reports", "publications")),
     )
     MEMORY = {
         "count": 40,
@@ -86,6 +93,7 @@ class IncidentCourse(IncidentSteps):
         if case.status == IncidentStatus.CLOSED:
             found |= {f"closed with {one.kind}" for one in self.sent()} or {"closed without papers"}
             found.add(f"closed with exemption {case.notice_exemption}")
+            found |= {f"closed with open {code}" for code, promised in self.promises().items() if promised}
         if case.status == IncidentStatus.CANCELLED and self.last_reports() and not self.unwithdrawn():
             found.add("withdrawn")
         return found
@@ -95,6 +103,7 @@ class IncidentCourse(IncidentSteps):
         self.new_papers_tell_the_present_facts()
         self.issued_papers_stay()
         self.issued_papers_were_approved()
+        self.a_closed_incident_has_a_task_for_each_promise()
         # A report that is cancelled after its sending has still left.
         sent = {(one.pk, bool(one.sent_on)) for one in (*self.sent(), *self.last_reports().values())}
         if self.case.status == IncidentStatus.CANCELLED and self.unwithdrawn():
@@ -115,6 +124,27 @@ class IncidentCourse(IncidentSteps):
                 return
             assert self.take("follow_the_page"), self.tally.refusals["follow_the_page"]
         pytest.fail("the steps do not end")
+
+    def promises(self):
+        """By the code of their tasks, the titles that those must have."""
+        case = self.case
+        finals = {one.law: one for one in self.sent() if one.kind == StatementKind.FINAL}
+        is_incomplete = any("不明（理由" in text for one in finals.values() for text in texts(one).values())
+        is_unpublished = case.publication in (Publication.AT_ONCE, Publication.BATCH) and case.published_on.is_blank
+        undone = [one.text for one in case.measures.all() if not (one.is_removed or one.done_on)]
+        if case.substitute_measure and not case.measures.filter(text=case.substitute_measure, is_removed=False):
+            undone.append(case.substitute_measure)
+        return {
+            "measures": sorted(undone),
+            "open_reports": [case.title] * is_incomplete,
+            "publications": [case.title] * is_unpublished,
+        }
+
+    def a_closed_incident_has_a_task_for_each_promise(self):
+        if self.case.status == IncidentStatus.CLOSED:
+            for code, titles in self.promises().items():
+                owner = self.office.reporter if code == "measures" else self.office.clerk
+                assert sorted(one.title for one in tasks(owner, code)) == titles
 
     def the_groups_add_up(self):
         groups = duties_of(self.case, TODAY).notice.groups

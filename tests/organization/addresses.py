@@ -48,6 +48,7 @@ STANDS_ON = {
     "files/#": "files.StoredFile",
     "incidents/#": "incidents.Incident",
     "incidents/#/spreads/#": "incidents.Spread",
+    "incidents/measures/#": "incidents.Measure",
     "incidents/spread-answers/#": "incidents.SpreadAnswer",
     "inquiries/#": "records.Inquiry",
     "jobs/#": "notices.Job",

@@ -15,6 +15,8 @@ from disclosures.models import Ruling
 from dispatches.models import ApprovalPolicy
 from dispatches.services import approvals
 from history.writing import SYSTEM
+from incidents.cases.services.reporting import close_incident
+from incidents.publication.services.publishing import decide_publication
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
 from organization.models import Role, Ward
@@ -59,6 +61,7 @@ from tests.visiting import Visitor
 
 _WATCHED = "the next step is somebody else's, so it has no verb and no button"
 NOT_DRIVEN = {
+    "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_promises.py follows it",
     "audits.TrailFaults": "a forged row is mended by a restore on the server",
     **owed_cases.NOT_DRIVEN,
     "file_register.FileDutiesOfTheOffice": _WATCHED,
@@ -265,7 +268,22 @@ def timeline_entered(w):
     Visitor(w.clerk).client.post(reverse("edit_timeline", args=[w.incident.pk]), typed)
 
 
+@start(incidents.answered)
+def closed_with_a_measure(w):
+    close_incident(w.incident, measures="2人で確認する。", due_on=DAY, on=DAY, actor=w.office)
+
+
+@start(incidents.answered)
+def publication_decided(w):
+    given = {"publication_ground": REASON, "public_summary": "通知を誤って送付しました。", "names_checked": True}
+    decide_publication(
+        w.incident, publication="at_once", reason="", lock=w.incident.lock, on=DAY, actor=w.office, **given
+    )
+
+
 INCIDENTS = [
+    Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
+    Case("incidents.PublicationsToDo", publication_decided, "office"),
     Case("incidents.IncidentsToAccept", incidents.reported, "office"),
     Case("incidents.ReportsOwed", incidents.accepted, "office", typed={"reply_*": "no"}),
     Case("incidents.OwnIncidents", incidents.accepted, "clerk", typed={"lines": "R8.2.27 連絡があった。"}),

@@ -1,6 +1,6 @@
 """The components of staff pages. Load with `{% load components %}`; each tag's docstring shows its use."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from html import escape
 from typing import Any
 from urllib.parse import urlsplit
@@ -17,7 +17,7 @@ from django.utils.safestring import SafeString, mark_safe
 from common.municipality import localize
 from common.templatetags import ui
 from organization import rules
-from organization.models import Role
+from organization.models import Role, User
 from organization.permissions.shown import SHOWN
 from web import page_versions, typed_texts
 from web.columns import Column
@@ -27,6 +27,7 @@ from web.steps import Button, Step, current
 register = template.Library()
 
 _FINAL = "この操作は取り消せません。"
+RELATED_PANELS: list[Callable[[User, object], str]] = []  # higher apps add theirs while they start
 
 
 @register.simple_tag(takes_context=True)
@@ -176,6 +177,12 @@ def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
     """`{% panel "answers" "回答" %}…{% endpanel %}`: a section under its heading, whose id is `key`."""
     section = '<section class="{}" aria-labelledby="{}"><header><h2 id="{}">{}</h2></header>{}</section>'
     return format_html(section, f"panel {css}".strip(), key, key, heading, content)
+
+
+@register.simple_tag(takes_context=True)
+def related_panels(context: Context, subject: object) -> SafeString:
+    """`{% related_panels partner %}`: what higher apps hold about a row, as far as the user may see it."""
+    return format_html_join("", "{}", ((one(context["user"], subject),) for one in RELATED_PANELS))
 
 
 @register.inclusion_tag("web/_steps.html", takes_context=True)

@@ -16,6 +16,7 @@ from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
 from organization.models import Department, User
+from records.models import OutsourcingVersion
 from web.forms import text_box, token_field
 
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
@@ -30,7 +31,7 @@ class ReportIncidentForm(IncidentForm):
             (
                 "handled", "channel", "recipient", "recovery", "secondary_damage",
                 "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
-                "cause_certainty", "actor_note", "partner", "activity", "outsourcing", "provision", "personal_file",
+                "cause_certainty", "actor_note", "partner", "activity", "provision", "personal_file",
             ),
         ),
     )  # fmt: skip
@@ -40,8 +41,8 @@ class ReportIncidentForm(IncidentForm):
     # Tells this page from a program written for a release in which 発覚日 could be left out.
     asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     field_order = (
-        "title", "department", "kind", "occurred_on", "noticed_on", "actor", "department_knew_on", "summary",
-        "quantities", "data_items",
+        "title", "department", "kind", "occurred_on", "noticed_on", "actor", "outsourcing", "department_knew_on",
+        "summary", "quantities", "data_items",
     )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
@@ -54,6 +55,7 @@ class ReportIncidentForm(IncidentForm):
         if mine.count() > 1:  # nobody reports for the first department of the list by mistake
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
+        self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
         self.fields["noticed_on"].initial = format_date(timezone.localdate())
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
@@ -98,6 +100,7 @@ class EditIncidentForm(IncidentForm):
 
     def __init__(self, *args: Any, for_office: bool, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         if incident.publication not in PUBLISHING:
             del self.fields["names_checked"]
         if not is_published(incident):

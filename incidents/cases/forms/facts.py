@@ -27,6 +27,8 @@ from incidents.models import (
     Recovery,
     SecondaryDamage,
 )
+from incidents.models.choices import Harm
+from incidents.models.incidents import HARMS
 from incidents.publication import told
 from organization.module_fields import hide_links
 from web.forms import ECHO, CaseForm, text_box
@@ -88,7 +90,7 @@ class IncidentForm(CaseForm):
     """事故: what a department knows in the first minutes, and behind it what is found out later."""
 
     SECTIONS = (
-        ("発生経路と回収", ("channel", "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
+        ("発生経路と回収", ("channel", *HARMS, "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
         (
             "個人情報",
             (
@@ -131,6 +133,9 @@ class IncidentForm(CaseForm):
     )
     handled = text_box("取扱数", 2, required=False, help_text="件数・人数と異なる場合。例：提出されたリーフレット276件")
     channel = choice("発生経路", Channel)
+    leakage = choice("漏えい", Harm, help_text="外部に流出した、または閲覧された")
+    loss = choice("滅失", Harm, help_text="誤廃棄、紛失などで、内容が失われた")
+    damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     secondary_damage = choice("二次被害", SecondaryDamage)
@@ -179,6 +184,8 @@ class IncidentForm(CaseForm):
     def values(self) -> dict[str, Any]:
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
-        unsent = [name for name in ("risks_property", "is_wrongful") if name not in self.data]  # by an older client
+        unsent = [
+            name for name in ("risks_property", "is_wrongful", *HARMS) if name not in self.data
+        ]  # by an older client
         given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
         return {name: value for name, value in given.items() if name not in unsent}

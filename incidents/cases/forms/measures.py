@@ -3,35 +3,114 @@
 from typing import Any
 
 from django import forms
+from django.db.models import Q
+from django.utils import timezone
 
 from incidents.cases.services.measures import MEASURE_FIELDS
 from incidents.cases.stamps import stamp
-from incidents.models import Measure
+from incidents.models import Incident, Measure
+from organization.models import Department
 from web.forms import CaseForm, day_box, text_box
+
+_NO_DAY = "再発防止策の期限を入力してください。"
+_IF_REPORTED = {"reason": "外部に報告した再発防止策の場合は必須"}
 
 
 class MeasureForm(CaseForm):
-    """再発防止策の登録."""
+    """再発防止策の登録. A program of an earlier release sends no 担当課, and need not give a day."""
 
-    VALUES = MEASURE_FIELDS
+    optional_notes = {"due_on": "完了していない場合は必須", "department": "", **_IF_REPORTED}
 
     text = text_box("措置")
+    department = forms.ModelChoiceField(
+        Department.objects.none(),
+        label="担当課",
+        required=False,
+        help_text="完了の報告まで、この課の要対応に表示します。",
+    )
     by_whom = forms.CharField(
         label="実施者",
         required=False,
         max_length=80,
-        help_text="職名か課名（保育士Ａ、教育指導課）。氏名は入力しないでください。",
+        help_text="職名（保育士Ａ、係長）。氏名は入力しないでください。",
     )
     due_on = day_box("期限", required=False)
     done_on = day_box("完了日", required=False)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offered = Q(pk__in=Department.objects.sections().as_of(timezone.localdate()))
+        offered |= Q(pk=getattr(self.initial.get("department"), "pk", None))
+        self.fields["department"].queryset = Department.objects.filter(offered).select_related("parent")
+        self.fields["department"].empty_label = "事故を報告した課"
+
+    @classmethod
+    def of(cls, row: Any) -> dict[str, Any]:
+        """What the boxes show."""
+        return {"department": row.department}
+
+    def clean(self) -> None:
+        """A day for what is not done."""
+        days = [self.cleaned_data.get(name, True) for name in ("due_on", "done_on")]
+        if "department" in self.data and not any(days):
+            self.add_error("due_on", _NO_DAY)
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = dict(self.cleaned_data)
+        values = {name: given.pop(name) for name in MEASURE_FIELDS}
+        if "department" not in self.data:
+            del values["department"]
+        return given | {"values": values}
 
 
 class EditMeasureForm(MeasureForm):
     """再発防止策の編集."""
 
+    reason = text_box("変更の理由", 2, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, row: Measure) -> dict[str, Any]:
         """What the boxes show."""
         return {name: getattr(row, name) for name in MEASURE_FIELDS} | {"lock": stamp(row)}
+
+
+class RemoveMeasureForm(CaseForm):
+    """再発防止策の取消し."""
+
+    optional_notes = _IF_REPORTED
+    reason = text_box("取消しの理由", 2, required=False)
+
+
+class ReportMeasureForm(CaseForm):
+    """再発防止策の完了の報告."""
+
+    done_on = day_box("完了日")
+
+
+class CloseIncidentForm(CaseForm):
+    """事故の終了: asks for measures where there are none, and for a day where one has none."""
+
+    optional_notes = {"measures": "", "due_on": "再発防止策がある場合は必須", "reason": "再発防止策がない場合は必須"}
+
+    measures = text_box("再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。")
+    due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策の期限になります。")
+    reason = text_box("再発防止策を定めない理由", 2, required=False)
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        # What was typed is kept, also when somebody has entered a measure meanwhile.
+        if not self.data.get("measures") and (rows := list(incident.measures.in_use())):
+            is_undated = any(not (row.due_on or row.done_on) for row in rows)
+            self.fields = {"due_on": self.fields["due_on"]} if is_undated else {}
+        if "measures" not in self.fields and self.fields:
+            self.fields["due_on"].required = "due_on" in self.data or not self.is_bound
+
+    def clean(self) -> None:
+        """Measures with their day, or the reason why there are none. A program may send no field at all."""
+        given = self.cleaned_data
+        if given.get("measures") and given.get("due_on", True) is None:
+            self.add_error("due_on", _NO_DAY)
+        if "measures" in self.data and given.get("measures") == given.get("reason") == "":
+            self.add_error("measures", "再発防止策か、再発防止策を定めない理由を入力してください。")

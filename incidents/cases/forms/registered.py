@@ -1,11 +1,15 @@
 """登録されたものを1つ選ぶらん: words of its name in a box, never a list of thousands."""
 
 import re
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.db.models import Model
+from django.db.models import Model, Q
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
 
 from file_register.activity_lines import ActivityLinesField, as_lines
 from incidents.cases.links import REGISTERS
@@ -49,6 +53,19 @@ class PartnerField(forms.CharField):
         return value.name if isinstance(value, Partner) else value
 
 
+class SuggestingInput(forms.TextInput):
+    """A text field with a list of suggestions."""
+
+    def __init__(self, lines: Iterable[str]) -> None:
+        super().__init__({"list": "suggestions"})
+        self.lines = [(line,) for line in lines]
+
+    def render(self, *args: Any, **kwargs: Any) -> SafeString:
+        """The field and its list."""
+        options = format_html_join("", '<option value="{}"></option>', self.lines)
+        return format_html('{}<datalist id="suggestions">{}</datalist>', super().render(*args, **kwargs), options)
+
+
 class RegisteredField(forms.CharField):
     """台帳の一つ: by words of its name, or by one of the lines that an answer offers; cleans to the row or None.
 
@@ -78,6 +95,13 @@ class RegisteredField(forms.CharField):
         if not isinstance(value, Model):
             return value
         return "".join(map(self._line, self.register.newest(**{self.register.identity: value.pk})))
+
+    def offer(self, own: Q) -> None:
+        """Suggest those in force; any other can still be typed."""
+        if not self.widget.is_hidden:
+            rows = self.register.model._default_manager.as_of(timezone.localdate()).filter(own)
+            self.widget = SuggestingInput(map(self._line, self.register.newest(pk__in=rows.values("pk"))))
+            self.help_text = "一覧から選択するか、件名の一部を入力します。委託先と業務は、台帳から設定します。"
 
     def _found(self, text: str) -> list[Any]:
         if numbered := _NUMBERED.fullmatch(text):

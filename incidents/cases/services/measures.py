@@ -10,11 +10,13 @@ from django.db.models import Max
 
 from common.wareki import format_date
 from history.writing import Actor
-from incidents.cases.services.rows import locked, locked_row
+from incidents.cases.services.rows import RowGone, locked, locked_row
 from incidents.cases.stamps import check_stamp
-from incidents.models import Incident, Measure
+from incidents.models import Incident, Measure, Statement
+from incidents.statements.joint_releases import statements_about
+from organization import rules
 
-MEASURE_FIELDS = ("text", "by_whom", "due_on", "done_on")
+MEASURE_FIELDS = ("text", "department", "by_whom", "due_on", "done_on")
 
 
 @transaction.atomic
@@ -26,6 +28,7 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
     incident = locked(incident, actor, "edit_measures")
     last = incident.measures.aggregate(last=Max("position"))["last"]
     row = Measure(incident=incident, position=0 if last is None else last + 1, **values)
+    row.department = row.owner
     _check(row, on)
     row.full_clean()
     for there in incident.measures.in_use():
@@ -35,22 +38,54 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
 
 
 @transaction.atomic
-def edit_measure(row: Measure, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Measure:
+def edit_measure(
+    row: Measure, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor, reason: str = ""
+) -> Measure:
     """再発防止策の編集, also that it is done. Raises StaleEdit, RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_measure")
     check_stamp(row, lock)
+    text, owner, due_on = row.text, row.owner, row.due_on
     for name, value in values.items():
         setattr(row, name, value)
+    if (text.split(), owner) != (row.text.split(), row.owner) or due_on not in (None, row.due_on):
+        _require_reason(row, reason)
     _check(row, on)
-    return row.store_as(actor, action="edit_measure")
+    return row.store_as(actor, action="edit_measure", reason=reason)
 
 
 @transaction.atomic
-def remove_measure(row: Measure, *, actor: Actor) -> Measure:
-    """再発防止策の取消し: it stays in the trail. Raises RowGone."""
+def report_measure(row: Measure, *, done_on: date, on: date, actor: Actor) -> Measure:
+    """再発防止策の完了の報告 by its owner, also after the closing. Raises RowGone, ValidationError."""
+    Incident.objects.select_for_update().get(pk=row.incident_id)
+    row = Measure.objects.get(pk=row.pk)
+    rules.require(actor, "report_measure", row)
+    if row.is_removed:
+        raise RowGone
+    row.done_on = done_on
+    _check(row, on)
+    return row.store_as(actor, action="report_measure")
+
+
+@transaction.atomic
+def remove_measure(row: Measure, *, actor: Actor, reason: str = "") -> Measure:
+    """再発防止策の取消し: it stays in the trail. Raises RowGone, ValidationError."""
     row = locked_row(row, actor, "remove_measure")
+    _require_reason(row, reason)
     row.is_removed = True
-    return row.save_as(actor, action="remove_measure")
+    return row.save_as(actor, action="remove_measure", reason=reason)
+
+
+def is_reported_outside(row: Measure) -> bool:
+    """Whether a paper that lists the measures was issued since it was entered; the paper may have reworded it."""
+    papers = statements_about(row.incident).filter(sections__key__in=("measures", "after"), sections__is_removed=False)
+    entered = row.history.earliest("history_id").history_date
+    issues = Statement.history.filter(id__in=papers.values("pk"), action="issue_statement")
+    return bool(issues.filter(history_date__gte=entered).exists())
+
+
+def _require_reason(row: Measure, reason: str) -> None:
+    if not reason.strip() and is_reported_outside(row):
+        raise ValidationError({"reason": "外部に報告した再発防止策です。変更または取消しの理由を入力してください。"})
 
 
 def _check(row: Measure, on: date) -> None:

@@ -15,6 +15,7 @@ from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents import occurrence
 from incidents.cases.figures import Figure, of
+from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
 from incidents.cases.sharing import Shared
@@ -26,13 +27,15 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Department, Role
+from records.models import OutsourcingVersion
+from records.sheets.kinds.base import partner_named
 
 EDITABLE = (
     "title", "kind", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on", "reported_on",
     "channel", "recipient", "summary", "cause_code", "cause", "cause_certainty", "actor", "actor_note", "partner",
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
-    "risks_property", "is_wrongful",
+    "risks_property", "is_wrongful", "leakage", "loss", "damage",
 )  # fmt: skip
 
 
@@ -79,8 +82,8 @@ def report_incident(
     """
     rules.require(actor, "report_incident", department)
     incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
-    _count_unknown_date(incident)
-    given = {"department": department, **values, "occurred_on": incident.occurred_on}
+    _fill_in(incident)
+    given = {"department": department, **{name: getattr(incident, name) for name in values}}
     if (there := sent_before(Incident, token, given)) is not None:
         _require_same_figures(there, figures, handled)
         return there
@@ -121,10 +124,14 @@ def edit_incident(
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
     before = _public_facts(incident) if incident.publication in PUBLISHING else {}
+    if "outsourcing" in values and values["outsourcing"] != incident.outsourcing:
+        # What the former contract filled in goes with it.
+        former = _of_contract(incident)
+        values = {name: None if former.get(name) == value else value for name, value in values.items()}
     for name in EDITABLE:
         if name in values:
             setattr(incident, name, values[name])
-    _count_unknown_date(incident)
+    _fill_in(incident)
     _check(incident, on)
     if departments is not None:
         name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
@@ -152,10 +159,13 @@ def accept_incident(incident: Incident, *, actor: Actor) -> Incident:
 
 
 @transaction.atomic
-def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
-    """事故の終了 on a day. Raises StillOpen while the cause, a figure or a department is missing, a head of the law is
+def close_incident(
+    incident: Incident, *, on: date, actor: Actor, measures: str = "", due_on: date | None = None, reason: str = ""
+) -> Incident:
+    """事故の終了 with further `measures`, one a line, or the `reason` for none. `due_on`: for those without a day.
 
-    not answered, a report is owed, or the persons are neither told nor is that excused.
+    Raises StillOpen while the cause, a figure or a department is missing, a head of the law is not answered, a report
+    is owed, or the persons are neither told nor is that excused.
     """
     incident = locked(incident, actor, "close_incident")
     duties = duties_of(incident, on)
@@ -167,8 +177,12 @@ def close_incident(incident: Incident, *, on: date, actor: Actor) -> Incident:
     missing += duties.open_points
     if missing:
         raise StillOpen(missing)
+    for line in filter(str.strip, measures.splitlines()):
+        edit_measures(incident, values={"text": line.strip(), "due_on": due_on}, on=on, actor=actor)
+    for row in incident.measures.in_use().filter(due_on=None, done_on=None) if due_on else ():
+        row.store_as(actor, action="edit_measure", due_on=due_on)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
-    return incident.store_as(actor, action="close_incident", ended_on=on)
+    return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)
 
 
 def missing_facts(incident: Incident, *, has_figures: bool, has_departments: bool) -> list[str]:
@@ -211,8 +225,24 @@ def _public_facts(incident: Incident) -> dict[str, object]:
     }
 
 
-def _count_unknown_date(incident: Incident) -> None:
-    """Put an incident whose date is 不明 into the fiscal year in which it was found, else reported."""
+def _of_contract(incident: Incident) -> dict[str, Any]:
+    """The contractor and the activity of its contract when it occurred, else in the contract's last version."""
+    versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
+    day = incident.occurred_on.start
+    version = (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()
+    return (
+        {"partner": version.partner or partner_named(version.partner_name), "activity": version.activity}
+        if version
+        else {}
+    )
+
+
+def _fill_in(incident: Incident) -> None:
+    """What follows from other facts. A 不明 date counts in the fiscal year of its discovery, else its report."""
+    for name, value in _of_contract(incident).items() if incident.outsourcing_id else ():
+        setattr(incident, name, getattr(incident, name) or value)
+    if incident.is_wrongful is None and incident.kind_id and incident.is_attack:
+        incident.is_wrongful = True
     found_on = incident.first_known_on or (PartialDate.of(incident.filed_on) if incident.filed_on else BLANK)
     incident.occurred_on = occurrence.counted_from(incident.occurred_on, found_on)
 

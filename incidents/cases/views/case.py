@@ -20,7 +20,7 @@ from incidents.cases.services import reversals
 from incidents.cases.steps import Progress, tab_url
 from incidents.cases.views.answering import INCIDENTS, IncidentFormView, find_incident
 from incidents.cases.views.characters import characters_panel
-from incidents.cases.views.measures import measures_panel
+from incidents.cases.views.measures import measures_panel, promises_panel
 from incidents.cases.views.similar import similar_panel
 from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
@@ -56,7 +56,7 @@ _TABS = {
 # What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
 PANELS: Mapping[str, Sequence[Panel]] = {
-    "steps": (similar_panel,),
+    "steps": (similar_panel, promises_panel),
     "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
     "duties": (duties_panel, publication_panel),
     "timeline": (timeline_panel,),
@@ -153,12 +153,6 @@ class AcceptIncidentView(ActionView):
     queryset = INCIDENTS
     service = services.accept_incident
     success_message = "受け付けました。"
-
-
-class CloseIncidentView(ActionView):
-    queryset = INCIDENTS
-    service = services.close_incident
-    success_message = "対応を終了しました。"
 
 
 class ReopenIncidentView(IncidentFormView):

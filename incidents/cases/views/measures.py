@@ -6,12 +6,18 @@ from datetime import date
 from typing import Any
 
 from django.http import HttpRequest
+from django.urls import reverse
+from django.utils import timezone
 
 from common.views import as_of
-from incidents.cases.forms.measures import EditMeasureForm, MeasureForm
+from incidents.cases.first_hour import first_hour
+from incidents.cases.forms.measures import EditMeasureForm, MeasureForm, RemoveMeasureForm, ReportMeasureForm
+from incidents.cases.promises import promises_of
 from incidents.cases.services import measures as services
-from incidents.cases.views.answering import IncidentFormView, PartActionView, PartFormView
+from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.models import Incident, Measure
+from organization import rules
+from web.editing import ServiceFormView
 
 
 @dataclass(frozen=True)
@@ -26,7 +32,13 @@ class Shown:
 
 def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """再発防止策 as of the day asked, the open ones first."""
-    return {"measures": _shown(incident.measures.in_use(), as_of(request).day)}
+    return {"measures": _shown(incident.measures.in_use().select_related("department"), as_of(request).day)}
+
+
+def promises_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    """What is to be done at once, and what is still open."""
+    at_once = first_hour(incident, request.user, timezone.localdate())
+    return {"first_hour": at_once, "promises": list(promises_of(incident, request.user))}
 
 
 class EditMeasuresView(IncidentFormView):
@@ -50,10 +62,35 @@ class EditMeasureView(PartFormView):
     parts = "measures"
 
 
-class RemoveMeasureView(PartActionView):
+class RemoveMeasureView(PartFormView):
+    form_class = RemoveMeasureForm
     service = services.remove_measure
+    heading, explanation, submit_label = "再発防止策の取消し", "{object.text}", "取消し"
     success_message = "再発防止策の1件を取り消しました。経過は履歴に残ります。"
     parts = "measures"
+
+
+class ReportMeasureView(ServiceFormView):
+    """It shows the measure alone, because its owner may not see the incident."""
+
+    queryset = Measure.objects.filter(is_removed=False)
+    form_class = ReportMeasureForm
+    service = services.report_measure
+    heading, explanation, submit_label = "措置の完了の報告", "{object.text}", "完了を報告"
+    success_message = "完了を報告しました。"
+    subject = None
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"done_on": self.object.done_on or self.today}
+
+    def get_back_url(self) -> str:
+        incident = self.object.incident
+        return (
+            str(incident.get_absolute_url()) if rules.may_on(self.user, "view_incident", incident) else reverse("home")
+        )
+
+    def get_next_url(self, result: Measure) -> str:
+        return self.get_back_url()
 
 
 def _shown(measures: Iterable[Measure], on: date) -> list[Shown]:

@@ -12,7 +12,7 @@ from incidents.duties.asking import Question
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
-from web.forms import CaseForm, text_box
+from web.forms import CaseForm, day_box, text_box
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 
@@ -29,12 +29,16 @@ class Part(NamedTuple):
 class AnswerDutiesForm(CaseForm):
     """報告義務の判定: each head a question, with what the facts suggest chosen; what is left open stays open."""
 
+    reportable_on = day_box("報告の対象と知った日", required=False, help_text="報告期限を、この日から起算します。")
+    reportable_reason = text_box("後から報告の対象と知った理由", 2, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, duties: Duties, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, duties: Duties, for_office: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.duties = duties
-        self.optional_notes = {}
+        self.optional_notes = {"reportable_reason": "日を入力する場合は必須"}
+        if not for_office:
+            del self.fields["reportable_on"], self.fields["reportable_reason"]
         for question in duties.answerable:
             article, code = question.head.article, question.head.code
             self.fields[f"reply_{code}"] = forms.ChoiceField(
@@ -52,7 +56,9 @@ class AnswerDutiesForm(CaseForm):
     @staticmethod
     def of(incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
-        shown: dict[str, Any] = {"lock": incident.lock}
+        shown: dict[str, Any] = {
+            name: getattr(incident, name) for name in ("lock", "reportable_on", "reportable_reason")
+        }
         for row in incident.duty_answers.all():
             shown |= {f"reply_{row.head}": row.reply, f"reason_{row.head}": row.reason}
         return shown
@@ -74,6 +80,9 @@ class AnswerDutiesForm(CaseForm):
         for question in self.duties.answerable:
             code, article = question.head.code, question.head.article
             reply, reason = given.get(f"reply_{code}"), given.get(f"reason_{code}")
+            if reply and question.answer and reply != question.answer.reply and reason == question.answer.reason:
+                # The reason of the former answer is none for this one.
+                reason = given[f"reason_{code}"] = question.suggestion.why if reply == question.suggestion.reply else ""
             if reply == DutyReply.NO and reason == "" and question.suggestion.reply == DutyReply.NO:
                 given[f"reason_{code}"] = question.suggestion.why
             elif reply == DutyReply.NO and reason == "":
@@ -90,7 +99,9 @@ class AnswerDutiesForm(CaseForm):
             for code in (question.head.code for question in self.duties.answerable)
             if given[f"reply_{code}"]
         }
-        return {"answers": answers, "lock": given["lock"]}
+        is_asked = "reportable_on" in given and "reportable_on" in self.data
+        reportable = (given["reportable_on"], given["reportable_reason"]) if is_asked else None
+        return {"answers": answers, "lock": given["lock"], "reportable": reportable}
 
 
 def _need(question: Question) -> str:

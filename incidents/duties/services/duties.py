@@ -1,7 +1,7 @@
 """報告義務の判定と、本人への通知の例外: what is answered to each head of the law, and who is not told."""
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,10 +9,11 @@ from django.db import transaction
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents.cases.services.rows import locked
+from incidents.duties.asking import knowing
 from incidents.duties.groups import EXCUSED
 from incidents.duties.severity import by_the_facts
 from incidents.duties.standing import duties_of
-from incidents.models import DutyAnswer, DutyReply, Incident
+from incidents.models import DutyAnswer, DutyReply, Incident, Measure
 from organization import rules
 
 
@@ -40,16 +41,25 @@ class NoMyNumber(DomainError):
 
 @transaction.atomic
 def answer_duties(
-    incident: Incident, *, answers: Mapping[str, tuple[DutyReply, str]], lock: int, on: date, actor: Actor
+    incident: Incident,
+    *,
+    answers: Mapping[str, tuple[DutyReply, str]],
+    lock: int,
+    on: date,
+    actor: Actor,
+    reportable: tuple[date | None, str] | None = None,
 ) -> Incident:
     """報告義務の判定: to each head, by its code, a reply and its reason; heads left out stay as they are.
 
     What was answered before stays in the history. The same answer with the same reason is none anew: one that the facts
-    have left since stays so. Raises StaleEdit, NotAsked, ValidationError (「非該当」 without a reason).
+    have left since stays so. `reportable`: the later day from which the deadlines count, and why.
+    Raises StaleEdit, NotAsked, ValidationError (「非該当」 without a reason, a day that cannot be that one).
     """
     incident = locked(incident, actor, "answer_duties")
     incident.check_lock(lock)
     suggested = _suggestions(incident, answers, on)
+    if reportable and reportable != (incident.reportable_on, incident.reportable_reason):
+        _count_from(incident, *reportable, on)
     before = {row.head: row for row in incident.duty_answers.all()}
     for code, (reply, reason) in answers.items():
         row = before.get(code) or DutyAnswer(incident=incident, head=code)
@@ -58,6 +68,20 @@ def answer_duties(
         row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
         row.store_as(actor, action="answer_duties")
     return incident.save_as(actor, action="answer_duties")
+
+
+def _count_from(incident: Incident, day: date | None, reason: str, on: date) -> None:
+    """No deadline that was running before `day` is put off."""
+    incident.reportable_on, incident.reportable_reason = day, reason if day else ""
+    if day is None:
+        return
+    if not reason.strip():
+        raise ValidationError({"reportable_reason": "後から判明した事実と、その経緯を入力してください。"})
+    if day > on or not knowing(incident).reportable_on:
+        raise ValidationError({"reportable_on": "事故を知った日の翌日から本日までの日を入力してください。"})
+    if found := duties_of(incident, day - timedelta(days=1)).found:
+        words = f"この日より前に、{found[0].article}に該当すると判定しています。その判定の日までの日にしてください。"
+        raise ValidationError({"reportable_on": words})
 
 
 def _suggestions(incident: Incident, answers: Mapping[str, tuple[DutyReply, str]], on: date) -> dict[str, DutyReply]:
@@ -87,6 +111,11 @@ def exempt_notice(
     if why := notice.groups.why_not(EXCUSED, persons):
         raise ValidationError({"persons": why})
     incident.notice_exemption, incident.substitute_measure = exemption, measure if exemption else ""
+    for row in incident.measures.promised().filter(is_substitute=True).exclude(text=incident.substitute_measure):
+        row.store_as(actor, action="exempt_notice", is_removed=True)
+    task = {"incident": incident, "text": incident.substitute_measure, "is_substitute": True, "is_removed": False}
+    if incident.substitute_measure and not Measure.objects.filter(**task).exists():
+        Measure(department=incident.department, **task).store_as(actor, action="exempt_notice")
     return incident.store_as(actor, action="exempt_notice", exemption_decided_on=on, exempt_persons=persons)
 
 

@@ -12,6 +12,7 @@ from incidents.duties.forms.duties import AnswerDutiesForm, ExemptNoticeForm, Se
 from incidents.duties.services import duties as services
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, IncidentStatus
+from organization import rules
 
 
 def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
@@ -30,7 +31,7 @@ class AnswerDutiesView(IncidentFormView):
     template_name = "incidents/answer_duties.html"
 
     def form_options(self) -> dict[str, Any]:
-        return {"duties": duties_of(self.object, self.today)}
+        return {"duties": duties_of(self.object, self.today), "for_office": rules.may(self.user, "exempt_notice")}
 
     def get_success_message(self, result: Incident) -> str:
         left = len(duties_of(result, self.today).unsettled)

@@ -56,6 +56,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
             ("発生元", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
         ],
         "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
+        "attacks": Incident.objects.in_fiscal_year(year).count() - len(lines),
         "may": may,
         "unknown": services.UNKNOWN_YEAR if not table.issued_on and yearly.is_unknown(year) else "",
         "obstacles": services.obstacles(year, today, lines) if may and not table.issued_on else [],
@@ -137,7 +138,7 @@ def _page(year: int) -> str:
 
 
 def _log(**narrowed: Any) -> str:
-    return f"{reverse('incident_list')}?{urlencode(narrowed)}"
+    return f"{reverse('incident_list')}?{urlencode(narrowed)}&slips=1"
 
 
 def _line(group: yearly.Group, units: list[str], year: int, name: str) -> dict[str, Any]:

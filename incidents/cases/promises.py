@@ -1,0 +1,59 @@
+"""What outlives an incident's closing: its measures, what a 確報 left unknown, and a publication that was decided.
+
+The tasks, the incident's page and its closing read the same rows.
+"""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import Exists, OuterRef, QuerySet
+from django.urls import reverse
+
+from incidents.models import Incident, IncidentStatus, Measure, Statement, StatementKind, StatementSection
+from incidents.models.statements import disposed_incidents
+from incidents.publication.publishing import PUBLISHING
+from organization import rules
+from organization.models import User
+
+
+class Promise(NamedTuple):
+    """One line of what is still open; `url` leads to its form, if the user may open that."""
+
+    words: str
+    owner: str
+    due_on: date | None
+    button: str
+    url: str
+
+
+def unknown_items() -> QuerySet[StatementSection]:
+    """The items that the last 確報 under a law gives as 「不明（理由：…）」."""
+    finals = Statement.objects.sent().filter(kind=StatementKind.FINAL)
+    later = finals.filter(incident=OuterRef("incident"), law=OuterRef("law"), pk__gt=OuterRef("pk"))
+    last = finals.filter(~Exists(later)).exclude(incident__in=disposed_incidents().values("document"))
+    last = last.exclude(incident__status=IncidentStatus.CANCELLED)
+    return StatementSection.objects.filter(statement__in=last, is_removed=False, text__regex="不明[（(]理由[：:]")
+
+
+def promises_of(incident: Incident, user: User) -> Iterator[Promise]:
+    """In two queries."""
+    own = rules.permitted(Measure.objects.filter(pk=OuterRef("pk")), user, "report_measure")
+    for row in incident.measures.promised().select_related("department").annotate(is_own=Exists(own)):
+        owner, url = row.owner.name if row.owner else "", row.get_absolute_url() if row.is_own else ""
+        yield Promise(row.text, owner, row.due_on, "完了を報告", url)
+    items: dict[str, list[str]] = {}
+    for law, heading in unknown_items().filter(statement__incident=incident).values_list("statement__law", "heading"):
+        items.setdefault(law, []).append(heading)
+    for law, headings in items.items():
+        button, action, query = "追完の確報を作成", "draft_statement", {"kind": StatementKind.FINAL, "law": law}
+        if incident.status == IncidentStatus.CLOSED:
+            button, action, query = "対応中に戻す", "reopen_incident", {}
+        url = reverse(action, args=[incident.pk], query=query) if rules.may(user, action) else ""
+        yield Promise(f"確報の追完（不明とした項目：{'、'.join(headings)}）", "", None, button, url)
+    if (
+        incident.publication in PUBLISHING
+        and incident.published_on.is_blank
+        and incident.status != IncidentStatus.CANCELLED
+    ):
+        yield Promise(f"公表（「{incident.get_publication_display()}」に決定済み）", "", None, "", "")

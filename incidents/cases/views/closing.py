@@ -1,0 +1,31 @@
+"""事故の終了: it names what stays open."""
+
+from typing import Any
+
+from django.http import HttpResponse
+
+from common.views import go_to
+from incidents.cases.forms.measures import CloseIncidentForm
+from incidents.cases.promises import promises_of
+from incidents.cases.services import reporting
+from incidents.cases.views.answering import IncidentFormView
+from web.refusals import refusals_as_message
+
+
+class CloseIncidentView(IncidentFormView):
+    form_class = CloseIncidentForm
+    form_takes = {"incident": "object"}
+    service = reporting.close_incident
+    heading, submit_label, success_message = "事故の終了", "対応を終了", "対応を終了しました。"
+    template_name = "incidents/close_incident.html"
+
+    def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
+        return {"promises": list(promises_of(self.object, self.user))}
+
+    def form_valid(self, form: CloseIncidentForm) -> HttpResponse:
+        """With nothing typed it responds as the button that it was."""
+        if any(form.cleaned_data.values()):
+            return super().form_valid(form)
+        with refusals_as_message(self.request):
+            return self.succeed(self.call_service())
+        return go_to(self.request, self.get_back_url())

@@ -1,0 +1,34 @@
+"""Adds the kinds and causes of attacks to a database in use, through the trail, which a migration cannot write."""
+
+import logging
+
+from django.db import DEFAULT_DB_ALIAS, transaction
+
+from common import newer
+from history.keys import WrongKeys
+from history.writing import SYSTEM
+from incidents.models import CauseCode, IncidentKind
+
+ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
+ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
+
+
+def after_migrate(using: str, **kwargs: object) -> None:
+    """`post_migrate`. An empty database stays empty, so that a backup can be restored into it."""
+    if using != DEFAULT_DB_ALIAS or not newer.is_migrated() or not IncidentKind.objects.exists():
+        return
+    try:
+        add_attacks("edit_reference")
+    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+        logging.getLogger(__name__).warning("鍵が合わないため、事故の種別は追加していません。")
+
+
+@transaction.atomic
+def add_attacks(action: str) -> None:
+    """After the municipality's own; one that it has renamed or ended is not added again."""
+    for model, choices in ((IncidentKind, ATTACK_KINDS), (CauseCode, ATTACK_CAUSES)):
+        for values in choices:
+            if not model.history.filter(name=values["name"]).exists():
+                position = max(model.objects.values_list("position", flat=True), default=-1) + 1
+                row = model(position=position, source_note="見本：標準の区分として登録した例", **values)
+                row.store_as(SYSTEM, action=action, reason="不正アクセス等の区分の追加")

@@ -1,0 +1,166 @@
+"""What is promised or decided in an incident stays somebody's task, also after its closing."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from incidents.cases.services import measures, reporting
+from incidents.duties.services.duties import exempt_notice
+from incidents.models import Incident, Measure, StatementKind
+from incidents.publication.services.publishing import decide_publication, publish_incident
+from organization.models import Role
+from tests.home.dashboards import tasks
+from tests.incidents.factories import answered, known, sent
+from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import KNOWN, TODAY, case, complete, drafted, edited, issued, judged
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import DepartmentFactory, person
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+BY = {"on": TODAY, "actor": SYSTEM}
+SOON = TODAY + timedelta(days=10)
+TEXT = "宛先を2人で確認する。"
+
+
+def _office_with_layouts():
+    seed_layouts(SYSTEM)
+    return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office_with_layouts)
+
+
+def small_case():
+    return answered(known(cause="確認不足", **CLEAR), KNOWN)
+
+
+def final_report(incident, **words):
+    paper = complete(drafted(Incident.objects.get(pk=incident.pk), StatementKind.FINAL, "act"))
+    return issued(edited(paper, **words) if words else paper)
+
+
+def closed(incident):
+    return reporting.close_incident(incident, **BY)
+
+
+def test_a_measure_is_its_departments_task_after_closing_until_it_is_reported_done(office):
+    incident, other = small_case(), DepartmentFactory()
+    own = measures.edit_measures(incident, values={"text": TEXT, "due_on": SOON}, **BY)
+    typed = {"text": "送信を保留する設定にする。", "department": other.pk, "due_on": ""}
+    url = reverse("edit_measures", args=[incident.pk])
+    assert "due_on" in office.post(url, typed).context["form"].errors
+    assert office.post(url, typed | {"due_on": str(SOON)}).status_code == 303
+    closed(incident)
+    clerk, neighbour, officer = person(Role.CLERK, incident.department), person(Role.CLERK, other), person(Role.OFFICE)
+    assert [(one.title, one.day) for one in tasks(clerk, "measures")] == [(own.text, SOON)]
+    assert [one.is_awaited for one in tasks(officer, "measures")] == [True, True]
+    assert [one.is_awaited for one in tasks(officer, "measures", SOON + timedelta(days=9))] == [False, False]
+
+    (task,) = tasks(neighbour, "measures")
+    browser = signed_in(Role.CLERK, other)
+    assert incident.title not in browser.get(task.url).text
+    assert browser.get(reverse("report_measure", args=[own.pk])).status_code == 404
+    assert browser.post(task.url, {"done_on": str(SOON)}).status_code == 422
+    assert browser.post(task.url, {"done_on": str(TODAY)}, follow=True).status_code == 200
+    assert (tasks(neighbour, "measures"), len(tasks(clerk, "measures"))) == ([], 1)
+
+
+def test_a_stored_measure_is_the_reporting_departments_and_none_of_a_cancelled_or_imported_case_is_a_task():
+    incident = known()
+    clerk = person(Role.CLERK, incident.department)
+    Measure(incident=incident, text=TEXT).save_as(SYSTEM, action="edit_measures")
+    assert len(tasks(clerk, "measures")) == 1
+    incident.store_as(SYSTEM, action="edit_incident", filed_on=None)
+    assert tasks(clerk, "measures") == []
+    incident.store_as(SYSTEM, action="edit_incident", filed_on=TODAY)
+    reporting.cancel_incident(incident, reason="誤り", actor=SYSTEM)
+    assert tasks(clerk, "measures") == []
+
+
+def test_a_measure_that_was_reported_outside_is_changed_or_removed_only_with_a_reason(office):
+    incident = judged(case())
+    told = measures.edit_measures(incident, values={"text": TEXT, "due_on": SOON}, **BY)
+    final_report(incident)
+    untold = measures.edit_measures(incident, values={"text": "研修を行う。"}, **BY)
+    edit, remove = (reverse(name, args=[incident.pk, told.pk]) for name in ("edit_measure", "remove_measure"))
+    for url, change in ((edit, {"text": "注意する。"}), (edit, {"due_on": str(SOON + timedelta(1))}), (remove, {})):
+        typed = boxes(office, url) | change
+        with nothing_written():
+            assert "reason" in office.post(url, typed).context["form"].errors
+    assert office.post(edit, boxes(office, edit) | {"done_on": str(TODAY)}).status_code == 303
+    assert office.post(edit, boxes(office, edit) | {"text": "注意する。", "reason": "見直し"}).status_code == 303
+    assert office.post(remove).status_code == 422
+    assert office.post(remove, {"reason": "統合したため"}).status_code == 303
+    assert office.post(reverse("remove_measure", args=[incident.pk, untold.pk])).status_code == 303
+    assert not incident.measures.in_use().exists()
+
+
+def test_what_a_final_report_left_unknown_is_a_task_until_a_further_one_tells_it(office):
+    incident, officer = judged(case()), person(Role.OFFICE)
+    final_report(incident, cause="不明（理由：事業者が解析しているため）")
+    sent(incident, StatementKind.NOTICE, KNOWN)
+    assert "追完" in office.get(incident.get_absolute_url()).text
+    assert "追完" in office.get(reverse("close_incident", args=[incident.pk])).text
+    closed(incident)
+    (task,) = tasks(officer, "open_reports")
+    assert "原因" in task.detail
+    assert "追完" in office.get(task.url).text
+    reporting.reopen_incident(incident, reason="原因が判明したため", actor=SYSTEM)
+    final_report(incident)
+    assert tasks(officer, "open_reports") == []
+
+
+def test_a_decided_publication_is_a_task_until_it_is_carried_out(office):
+    incident, officer = small_case(), person(Role.OFFICE)
+    given = {"publication_ground": "理由", "public_summary": "通知を誤って送付しました。", "names_checked": True}
+    decide_publication(incident, publication="at_once", reason="", lock=incident.lock, **given, **BY)
+    assert "直ちに公表" in office.get(reverse("close_incident", args=[incident.pk])).text
+    incident = closed(incident)
+    assert [one.is_awaited for one in tasks(officer, "publications")] == [False]
+    publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
+    assert tasks(officer, "publications") == []
+
+
+def test_what_is_done_in_place_of_the_notice_is_a_task_but_no_measure_against_repetition():
+    incident = case()
+    clerk = person(Role.CLERK, incident.department)
+    for exemption, measure in (("difficult", "掲示する"), ("difficult", "ホームページに掲載する"), ("", "")):
+        incident = exempt_notice(incident, exemption=exemption, measure=measure, lock=incident.lock, **BY)
+        assert [one.title for one in tasks(clerk, "measures")] == [measure] * bool(measure)
+        assert not incident.measures.in_use().exists()
+
+
+def test_closing_asks_for_measures_where_there_are_none(office):
+    incident = small_case()
+    url = reverse("close_incident", args=[incident.pk])
+    typed = boxes(office, url)
+    with nothing_written():
+        assert "measures" in office.post(url, typed).context["form"].errors
+        assert "due_on" in office.post(url, typed | {"measures": TEXT}).context["form"].errors
+    assert office.post(url, typed | {"measures": f"{TEXT}\n\n研修を行う。", "due_on": str(SOON)}).status_code == 303
+    assert [(one.department, one.due_on) for one in incident.measures.all()] == [(incident.department, SOON)] * 2
+    assert Incident.objects.get(pk=incident.pk).status == "closed"
+
+
+def test_closing_takes_a_reason_for_no_measures_and_a_day_for_undated_ones(office):
+    without, undated = small_case(), small_case()
+    url = reverse("close_incident", args=[without.pk])
+    assert office.post(url, boxes(office, url) | {"reason": "郵便局の誤配のため"}).status_code == 303
+    assert "郵便局の誤配のため" in office.get(f"{without.get_absolute_url()}?tab=history").text
+    measures.edit_measures(undated, values={"text": TEXT}, **BY)
+    url = reverse("close_incident", args=[undated.pk])
+    assert TEXT in office.post(url, boxes(office, url)).text
+    assert office.post(url, boxes(office, url) | {"due_on": str(SOON)}).status_code == 303
+    assert undated.measures.get().due_on == SOON
+
+
+def test_a_post_without_fields_closes_or_is_refused_as_released(office):
+    for incident, status in ((small_case(), "closed"), (known(), "open")):
+        assert office.post(reverse("close_incident", args=[incident.pk])).status_code == 303
+        assert Incident.objects.get(pk=incident.pk).status == status

@@ -1,0 +1,103 @@
+"""The report of an incident: the first hour, attacks, and contracts."""
+
+import uuid
+
+import pytest
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from incidents import models
+from incidents.cases.services.reporting import cancel_incident
+from incidents.models import CauseCode, Incident, IncidentKind
+from incidents.publication import yearly
+from notices.models import Notice
+from organization.models import Role
+from records.models import Partner
+from records.register.impact import partner_slug
+from records.sheets.kinds import OUTSOURCING
+from tests.incidents.factories import IncidentKindFactory, reported
+from tests.incidents.pages import boxes, signed_in
+from tests.organization.factories import DepartmentFactory, person
+from tests.records.factories import decided, the_record
+from tests.registry.factories import registered_activity
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+
+def report(client, department, **typed):
+    url = reverse("report_incident")
+    facts = {"title": "督促状の誤送付", "summary": "別人に送付", "occurred_on": "R6.5.9", "noticed_on": "R6.5.10"}
+    facts |= {"department": department.pk, "kind": typed.get("kind") or IncidentKindFactory().pk}
+    page = client.post(url, boxes(client, url) | facts | typed, follow=True)
+    return page, Incident.objects.latest("pk")
+
+
+def test_the_clerk_sees_the_municipalitys_first_steps_and_the_head_is_told_at_once():
+    department = DepartmentFactory()
+    clerk, head, stranger = signed_in(Role.CLERK, department), person(Role.HEAD, department), person(Role.HEAD)
+    page, incident = report(clerk, department)
+    assert all(words in page.text for words in ("直ちに行うこと", "に電話", "削除", "証拠"))
+    notice = Notice.objects.get(user=head)
+    assert (notice.url, incident.title in notice.text) == (incident.get_absolute_url(), False)
+    assert not Notice.objects.filter(user=stranger).exists()
+    own = models.ResponsePolicy(basis="要綱", telephone="内線1234", steps="部長に報告する。\n端末を隔離する。")
+    own.save_as(SYSTEM, action="edit_reference")
+    text = clerk.get(incident.get_absolute_url()).text
+    assert ("内線1234" in text, "<li>端末を隔離する。</li>" in text, "証拠" in text) == (True, True, False)
+
+
+def test_a_stored_municipality_gets_the_kinds_and_causes_of_attacks_once_through_the_trail():
+    from incidents.upgrading import after_migrate
+
+    with nothing_written():
+        after_migrate("default")
+    own = IncidentKindFactory(name="誤送付")
+    after_migrate("default")
+    first, attack, ransom = IncidentKind.objects.all()
+    assert (first, attack.name, ransom.name, attack.history.count()) == (own, "不正アクセス", "ランサムウェア", 1)
+    assert CauseCode.objects.filter(name__contains="ランサムウェア").exists()
+    attack.store_as(SYSTEM, action="edit_reference", name="サイバー攻撃")
+    with nothing_written():
+        after_migrate("default")
+
+
+def test_an_attack_is_asked_what_befell_the_data_and_is_no_slip():
+    department, office = DepartmentFactory(), signed_in(Role.OFFICE)
+    slip, clerk = reported(occurred_on="R6.5.1"), signed_in(Role.CLERK, department)
+    _, attack = report(clerk, department, kind=IncidentKindFactory(is_attack=True).pk, leakage="feared", damage="yes")
+    assert (attack.harm_words, attack.is_wrongful) == ("漏えいのおそれ、毀損", True)
+    report(clerk, department, kind=slip.kind_id, channel="intrusion")
+    assert [line.incident for line in yearly.lines(2024)] == [slip]
+    page = office.get(f"{reverse('incident_year')}?year=2024")
+    assert "不正アクセス等の事故（2件）" in page.text
+    assert attack.get_absolute_url() not in office.get(page.context["total"]["url"]).text
+
+
+def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_incident():
+    partner = Partner(name="株式会社印刷", token=uuid.uuid4()).save_as(SYSTEM, action="create_partner")
+    contract, activity = the_record(decided(OUTSOURCING, subject="封入封かんの委託")), registered_activity().activity
+    contract.partner, contract.activity = partner, activity
+    contract.save_as(SYSTEM, action="correct_record")
+    clerk, stranger = signed_in(Role.CLERK, contract.owner), signed_in(Role.CLERK)
+    offered = f"封入封かんの委託（{contract.department_name}）［{contract.outsourcing_id}］"
+    assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]
+    _, incident = report(clerk, contract.owner, outsourcing=offered, actor="contractor")
+    assert (incident.partner, incident.activity) == (partner, activity)
+    pages = [
+        contract.get_absolute_url(),
+        reverse("supervision", args=[OUTSOURCING, contract.pk]),
+        partner.get_absolute_url(),
+        reverse("view_activity", args=[activity.pk]),
+        reverse("view_impact", args=["activity", activity.pk]),
+        reverse("view_impact", args=[partner_slug(OUTSOURCING), contract.pk]),
+    ]
+
+    def shown(client):
+        return [incident.title in client.get(url).text for url in pages]
+
+    assert (shown(clerk), shown(stranger)) == ([True] * 6, [False] * 6)
+    incident.store_as(SYSTEM, action="edit_incident", partner=None, activity=None)  # as an earlier release stored it
+    assert shown(clerk) == [True] * 6
+    cancel_incident(incident, reason="誤り", actor=SYSTEM)
+    assert shown(clerk) == [False] * 6

@@ -78,7 +78,7 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     partner = Partner(name="株式会社印刷", token=uuid.uuid4()).save_as(SYSTEM, action="create_partner")
     contract, activity = the_record(decided(OUTSOURCING, subject="封入封かんの委託")), registered_activity().activity
     contract.partner, contract.activity = partner, activity
-    contract.save_as(SYSTEM, action="correct_record")
+    contract.save_as(SYSTEM, action="load_demo")
     clerk, stranger = signed_in(Role.CLERK, contract.owner), signed_in(Role.CLERK)
     offered = f"封入封かんの委託（{contract.department_name}）［{contract.outsourcing_id}］"
     assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]

@@ -151,7 +151,8 @@ class MeasuresToDo(TaskSource):
 
     def task(self, row: Measure) -> Task:
         verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
-        return self.owed_by(row.owner and row.owner.pk, self.line(row, verb=verb), "措置の実施を督促する")
+        task = self.line(row, verb=verb, state=("accepted", "未完了"))
+        return self.owed_by(row.owner.pk if row.owner else None, task, "措置の実施を督促する")
 
     def notice_name(self, item: Measure, title: str) -> str:
         return f"事故{item.incident.receipt_number}の措置"

@@ -56,6 +56,7 @@ class ReportIncidentForm(IncidentForm):
             self.fields["department"].empty_label = "選択してください"
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
+        self.order_fields(self.field_order)  # the contract is added after the declared fields
         self.fields["noticed_on"].initial = format_date(timezone.localdate())
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 

@@ -115,8 +115,9 @@ class PersonalFileForm(WardModelForm):
         self.needed = frozenset(required_on(timezone.localdate()))
         for name, box in BOXES.items():
             self.fields[name].widget.attrs["data-box"] = box
-        if self.instance.pk:
+        if self.instance.pk and self.instance.valid_from is None:
             self.fields["activities"].unregistered = self.instance.department.activity_versions.all()
+        if self.instance.pk:
             self.fields["activities"].initial = "\n".join(as_lines(self.instance.activities))
         hide_links(self, "activities")
 

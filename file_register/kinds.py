@@ -3,19 +3,10 @@
 from django.db import models
 
 from common import regime
+from registry.models import UNDECIDED as UNDECIDED
+from registry.models import ActivityStatus
 
-
-class FileStatus(models.TextChoices):
-    """個人情報ファイルの状態."""
-
-    DRAFT = "draft", "下書き"
-    AWAITING_HEAD = "awaiting_head", "課長承認待ち"
-    SUBMITTED = "submitted", "提出済"
-    REGISTERED = "registered", "登録済"
-    WITHDRAWN = "withdrawn", "取下げ"
-
-
-UNDECIDED = [FileStatus.DRAFT, FileStatus.AWAITING_HEAD, FileStatus.SUBMITTED]
+FileStatus = ActivityStatus  # both registers store the same states
 
 
 class FileKind(models.TextChoices):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from copy import copy
+from functools import partial
 from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet
@@ -189,7 +190,7 @@ class CreatePersonalFileView(ServiceFormView):
 
 class EditPersonalFileView(ServiceFormView):
     form_class = EditPersonalFileForm
-    service = services.edit_personal_file
+    service = partial(services.edit_personal_file, together=True)
     template_name = "file_register/edit_personal_file.html"
     context_object_name = "version"
     success_message = "個人情報ファイルを保存しました。"
@@ -203,7 +204,7 @@ class EditPersonalFileView(ServiceFormView):
 
     def perform(self, form: Any) -> Any:
         lock = form.cleaned_data["lock"]
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), together=True, lock=lock)
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

@@ -38,6 +38,8 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
+    elif page.undecided and page.undecided.ends_on:
+        context["offers"] = offers.shown(request.user, page.registered[0])
     return render(request, "registry/activity.html", context)
 
 
@@ -130,7 +132,9 @@ class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
 
 
 class RegisterActivityView(steps.RegisterView, ActivityStepView):
-    pass
+    def page_context(self, form: Any) -> dict[str, Any]:
+        hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today) if self.object.ends_on else []
+        return super().page_context(form) | {"leftovers": hanging, "is_request": True}
 
 
 class NumberActivityView(ActivityStepView):
@@ -164,5 +168,8 @@ class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityVi
     service = services.request_activity_abolition
     explanation = (
         "この業務のみが利用する個人情報ファイルも、合わせて廃止を申請します。"
-        "他の業務も利用するファイルからは、この業務を外します。"
+        "他の業務も利用するファイルからは、この業務を外します。記録票の終了は、申請の後の画面から作成できます。"
     )
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"is_request": True, "offers": []}

@@ -132,6 +132,10 @@ class RegisterView(FilingView):
     def get_next_url(self, result: Any) -> Any:
         return filings.landing_url(result)
 
+    def return_url(self) -> str:
+        """The office comes here straight from its task."""
+        return reverse(filings.action(self.object, "send_back"), args=[self.object.pk])
+
 
 class ReviseView(ServiceFormView):
     form_class = ReasonForm

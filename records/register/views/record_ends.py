@@ -1,5 +1,6 @@
 """終了のページ: begin the end of one record or of a business's records, and mend its day and reason."""
 
+from datetime import timedelta
 from typing import Any
 
 from django.urls import reverse
@@ -9,7 +10,7 @@ from organization import rules
 from records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm
 from records.register.services import record_ends
-from registry.models import ActivityVersion
+from registry.models import UNDECIDED, ActivityVersion
 from web.editing import ServiceFormView
 from web.filters import DayParameter
 
@@ -58,11 +59,12 @@ class EndActivityRecordsView(ServiceFormView):
 
 
 def _first_words(activity: ActivityVersion) -> dict[str, Any]:
-    """A business that is abolished has its day already: the records end with the day before."""
+    """A business that is abolished has its day already, as has a request for that: the records end the day before."""
+    request = activity.activity.versions.filter(status__in=UNDECIDED).exclude(ends_on=None).first()
     return {
         "title": f"{activity.name}の廃止に伴う記録の終了"[:200],
-        "ends_on": activity.last_day,
-        "reason": activity.abolition_reason or "業務の廃止",
+        "ends_on": request.ends_on - timedelta(days=1) if request and request.ends_on else activity.last_day,
+        "reason": request.end_reason if request else activity.abolition_reason or "業務の廃止",
     }
 
 

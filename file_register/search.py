@@ -86,5 +86,5 @@ VERSIONS = Versioned(
     page="view_personalfile",
     related=["file", "department__parent"],
     long=["purpose", "items", "scope", "remarks"],
-    kept=Q(is_published_copy=False) & ~Q(moved=True, status=FileStatus.WITHDRAWN),
+    kept=Q(is_published_copy=False) & (~Q(status=FileStatus.WITHDRAWN) | Q(moved=False, ends_on=None)),
 )

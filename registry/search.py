@@ -83,5 +83,5 @@ VERSIONS = Versioned(
     related=["activity", "department__parent"],
     prefetch=[with_forms()],
     long=["purpose", "items", "subjects"],
-    kept=~Q(moved=True, status=ActivityStatus.WITHDRAWN),
+    kept=~Q(status=ActivityStatus.WITHDRAWN) | Q(moved=False, ends_on=None),
 )

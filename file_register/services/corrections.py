@@ -21,6 +21,7 @@ from file_register.services.locks import locked_file
 from file_register.services.published_copies import keep_published_words
 from file_register.services.publishing import record_due
 from history.writing import Actor, Write
+from organization import modules
 from registry.corrections import ACTIVITIES
 from registry.models import Activity, ActivityVersion
 from registry.procedure import corrections, effects, filings, withdrawals
@@ -60,6 +61,7 @@ class Files(Register):
         return {
             "lines": reading.filing_lines(facts),
             "differences": reading.differences(version.replaces, version) if version.replaces else [],
+            "lacks_activity": modules.is_on("activities") and not version.activities,
             "decision": duties.judged(facts, day=today)[0],
         }
 

@@ -22,7 +22,7 @@ from registry import services as activities
 from registry.numbering import next_number
 from registry.procedure import filings
 from tests.dispatches.desk import browser
-from tests.file_register.factories import VALUES, counted, published, registered_file, token
+from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file, token
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
@@ -215,6 +215,8 @@ def test_a_file_without_an_activity_is_the_offices_task_while_that_register_is_o
     (task,) = tasks(w.office, "unlinked_files")
     browser(w.office).post(task.step_url, {"activity": activity.activity_id})
     assert (has_files(activity, file.valid_from), tasks(w.office, "unlinked_files")) == (True, [])
+    url = reverse("register_personal_file", args=[submitted_file().pk])
+    assert "利用する業務が未入力です" in browser(w.office).get(url).text
     registered_file()
     choose_modules(used=["files"], actor=SYSTEM)
     assert tasks(User.objects.get(pk=w.office.pk), "unlinked_files") == []

@@ -44,6 +44,7 @@ def test_the_answers_are_set_once(client, answer):
     assert "初期設定は完了しています" in answer(name="別の町").text
     ward = Ward.objects.get()
     assert (ward.name, ward.has_one_officer, ApprovalPolicy.objects.get().mode) == ("見本町", True, "recorded")
+    assert ward.head_approves_filings
     assert {"council", "audits", "requests"} - set(ward.modules_off.split()) == {"requests"}
     office = Assignment.objects.get(role=Role.OFFICE).department
     assert (office.name, office.parent.name) == ("総務課", "町長")

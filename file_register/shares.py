@@ -9,10 +9,11 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
 from file_register.kinds import FileStatus
-from file_register.models import PersonalFileVersion
+from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import transfers
 from organization import reassignment
 from organization.reassignment import Share, Way, WithActivity
+from registry.models import ActivityVersion
 
 
 def register_shares() -> None:
@@ -40,13 +41,15 @@ def _held(departments: Collection[int], on: date) -> QuerySet:
 
 
 def _to_assign(departments: Collection[int], on: date) -> SafeString:
-    """Nobody is asked whose a file is in a split; each is given its new department and name afterwards."""
-    held = _held(departments, on).filter(status=FileStatus.REGISTERED)
+    """A file that serves none of their activities is given its new department and name afterwards."""
+    activities = ActivityVersion.objects.as_of(on).filter(department__in=departments).values("activity")
+    served = FileActivity.objects.filter(is_linked=True, activity__in=activities).values("version")
+    held = _held(departments, on).filter(status=FileStatus.REGISTERED).exclude(pk__in=served)
     total = held.order_by().values("file").distinct().count()
     if not total:
         return SafeString("")
     return format_html(
-        "登録された{}件のファイルは、改正前の名称のまま残ります。改正後に、"
+        "この課の業務に属さない{}件のファイルは、改正前の名称のまま残ります。改正後に、"
         '<a href="{}?duty=1">要対応の一覧</a>から1件ずつ「名称を変更」で承継先を決めてください。',
         total,
         reverse("personal_file_list"),

@@ -22,6 +22,7 @@ from organization.errors import (
     WorkWithoutKeeper,
 )
 from organization.models import Assignment, ChangeKind, Department, OrganizationChange, Role
+from organization.models.changes import SPLIT_WAITS
 from organization.moves import undo_log
 from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
@@ -110,7 +111,8 @@ def check(before: Sequence[Department], after: Sequence[Department | NewDepartme
 def _record(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> OrganizationChange:
     old, new = ("、".join(one.full_name for one in side) for side in (before, after))
     title, details = f"{old} → {new or '廃止'}", f"改正前：{old}\n改正後：{new or 'なし（廃止）'}"
-    return OrganizationChange(kind=ChangeKind.REORGANIZATION, on=on, title=title, details=details)
+    log = {SPLIT_WAITS: True} if len(after) > 1 else {}
+    return OrganizationChange(kind=ChangeKind.REORGANIZATION, on=on, title=title, details=details, undo_log=log)
 
 
 def _check_names(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> None:

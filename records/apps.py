@@ -18,7 +18,7 @@ class RecordsConfig(AppConfig):
         from records.papers.attaching import register_attachments
         from records.papers.sheets import register_papers
         from records.planning.offers import register_offers
-        from records.planning.services.activity_transfers import follow_transfer
+        from records.planning.services.activity_transfers import follow_split, follow_transfer
         from records.planning.services.activity_undos import register_effects
         from records.planning.services.linking import link_registered, number_sheets
         from records.proposals.services.notifications import notify_of_business_name
@@ -31,7 +31,8 @@ class RecordsConfig(AppConfig):
         from records.sheets.registration import register_sheets
         from records.surveys.sheets import register_survey_sheet
         from records.upgrading import after_migrate
-        from registry.signals import activity_moved, activity_numbered, activity_registered
+        from registry.signals import activity_moved, activity_numbered, activity_registered, activity_split
+        from registry.transfers.splits import follow_registered
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
@@ -50,7 +51,9 @@ class RecordsConfig(AppConfig):
         activity_registered.connect(link_registered)
         activity_registered.connect(notify_of_business_name)
         activity_numbered.connect(number_sheets)
+        activity_registered.connect(follow_registered)  # after the sheets are linked
         activity_moved.connect(follow_transfer)
+        activity_split.connect(follow_split)
         actions.register(moves.ACTION, "移管・組織改正の反映")
         work_moved.connect(moves.follow_move)
         cancellation_shown.connect(moves.cancellation_note)

@@ -3,11 +3,13 @@
 import logging
 
 from django.db import DEFAULT_DB_ALIAS
+from django.utils import timezone
 
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 from records.planning.services.activity_transfers import follow_past_transfers
+from registry.transfers.splits import follow_splits
 
 logger = logging.getLogger(__name__)
 
@@ -18,5 +20,6 @@ def after_migrate(using: str, **kwargs: object) -> None:
         return
     try:
         follow_past_transfers(actor=SYSTEM)
+        follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
     except WrongKeys:  # a restore is rehearsed without the ward's keys
         logger.warning("鍵が合わないため、記録票の所管課は更新していません。鍵を設定して migrate を実行してください。")

@@ -14,8 +14,10 @@ class RegistryConfig(AppConfig):
         from django.utils import timezone
 
         from notices import auth, housekeeping
+        from organization.models import OrganizationChange
         from organization.models.municipality import ward_validating
         from organization.moves import cancellations
+        from organization.signals import work_moved
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.models import ActivityTransfer
@@ -29,6 +31,7 @@ class RegistryConfig(AppConfig):
         from registry.sheets import register_sheets
         from registry.signals import activity_revived
         from registry.transfers.services import complete_due_transfers, complete_passed_transfers
+        from registry.transfers.splits import follow_moved_work, follow_splits
 
         filings.REGISTERS[ACTIVITIES.model] = ACTIVITIES
         register_shares()
@@ -40,6 +43,9 @@ class RegistryConfig(AppConfig):
         SCANS.register()
         ward_validating.connect(require_numbers_fit)
         activity_revived.connect(complete_passed_transfers)
+        work_moved.connect(follow_moved_work)
         effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
+        housekeeping.register(lambda now: follow_splits(timezone.localdate(now)), "課の分割の反映")
+        auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.waiting_splits().values("on")[:1])
         auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from django.db import models
 from django.db.models import F, Q
+from django.utils import timezone
 
 from common.fields import PartialDateField
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, FileStatus, WithheldPart
@@ -40,8 +41,10 @@ class PersonalFile(DepartmentScoped, TrackedModel):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """The files with a version of one of `departments`."""
-        return Q(pk__in=PersonalFileVersion.objects.filter(department__in=departments).values("file"))
+        """The files with a version of one of `departments`, unless that is a past one or a withdrawn change."""
+        lasts = Q(valid_to=None) | Q(valid_to__gt=timezone.localdate()) | Q(valid_to=F("file__abolished_on"))
+        own = PersonalFileVersion.objects.filter(lasts, department__in=departments)
+        return Q(pk__in=own.exclude(status=FileStatus.WITHDRAWN, replaces__isnull=False).values("file"))
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

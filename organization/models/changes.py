@@ -9,6 +9,8 @@ from django.db import models
 from common.wareki import format_date
 from history.models import TrackedModel, TrackedQuerySet
 
+SPLIT_WAITS = "split_waits"  # a key of `undo_log`, until what hangs on the activities has followed them
+
 
 class StandingManager(models.Manager):
     """Leaves cancelled rows out of every list, choice and relation. Foreign keys and the trail still reach them."""
@@ -43,6 +45,10 @@ class OrganizationChangeQuerySet(TrackedQuerySet):
     def pending(self, today: date) -> Self:
         """Those that can still be cancelled."""
         return self.filter(is_cancelled=False, on__gt=today)
+
+    def waiting_splits(self) -> Self:
+        """The splits that `registry.transfers.splits` has yet to follow."""
+        return self.filter(kind=ChangeKind.REORGANIZATION, is_cancelled=False, undo_log__has_key=SPLIT_WAITS)
 
 
 class OrganizationChange(TrackedModel):

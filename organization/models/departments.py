@@ -1,5 +1,6 @@
 """所管課: the tree 実施機関 → 局 → 部 → 課, with validity and successors."""
 
+from collections import Counter
 from collections.abc import Iterable
 from datetime import date
 from typing import Self
@@ -231,6 +232,12 @@ def successors_on(department: Department, day: date) -> list[Department]:
     ties = Succession.objects.filter(on__lte=day).values_list("before_id", "after_id")
     later = Department.objects.filter(pk__in=reached([department.pk], ties) - {department.pk}).as_of(day)
     return list(later.select_related("parent").order_by("pk"))
+
+
+def split_by(day: date) -> tuple[set[int], list[tuple[int, int]]]:
+    """The departments that were split by `day`, and all successions until then as (before, after); one query."""
+    ties = list(Succession.objects.filter(on__lte=day).values_list("before_id", "after_id"))
+    return {pk for pk, count in Counter(before for before, _ in ties).items() if count > 1}, ties
 
 
 def heir_for(actor: Actor, department: Department, day: date) -> Department:

@@ -6,8 +6,9 @@ from datetime import date
 from django.utils import timezone
 
 from organization.models import Department
-from organization.models.departments import successors_on, with_predecessors
-from registry.models import ActivityTransfer
+from organization.models.departments import split_by, successors_on, with_predecessors
+from organization.models.walking import reached
+from registry.models import ActivityStatus, ActivityTransfer, ActivityVersion
 
 
 def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
@@ -24,8 +25,19 @@ def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
 
 
 def heirs_of(activity: int) -> dict[int, int]:
-    """`heirs` as the stored transfers have it; one query for an activity that never moved."""
-    return heirs(list(ActivityTransfer.objects.completed().filter(activity=activity)))
+    """`heirs` as the stored transfers and splits have it; two queries where nothing ever moved."""
+    moved, split = heirs(list(ActivityTransfer.objects.completed().filter(activity=activity))), split_heirs(activity)
+    return {giver: split.get(heir, heir) for giver, heir in moved.items()} | split
+
+
+def split_heirs(activity: int) -> dict[int, int]:
+    """For each split department and its predecessors, the half that has the activity today, or had it last."""
+    split, ties = split_by(today := timezone.localdate())
+    begun = ActivityVersion.objects.filter(activity=activity, status=ActivityStatus.REGISTERED, valid_from__lte=today)
+    if not split or (half := begun.order_by("valid_from").values_list("department", flat=True).last()) is None:
+        return {}
+    back = [(after, before) for before, after in ties]
+    return dict.fromkeys(reached((reached([half], back) - {half}) & split, back) - {half}, half)
 
 
 def line_of(department: Department, day: date) -> set[int]:

@@ -1,4 +1,4 @@
-"""A transfer takes effect on its day, with or without a worker."""
+"""A transfer or a split takes effect on its day, with or without a worker."""
 
 import logging
 from datetime import date
@@ -10,6 +10,7 @@ from django.utils.deprecation import MiddlewareMixin
 
 from history.writing import request_id
 from registry.transfers.services import complete_due_transfers
+from registry.transfers.splits import follow_splits
 
 logger = logging.getLogger(__name__)
 
@@ -21,13 +22,17 @@ class DueTransfersMiddleware(MiddlewareMixin):
 
     def process_view(self, request: HttpRequest, *view: object) -> None:
         """While the database takes no writes, the page is served as it is."""
-        due = getattr(request.user, "next_transfer_on", None) if hasattr(request, "is_visit") else None
+        user = request.user if hasattr(request, "is_visit") else None
+        transfer_on, split_on = getattr(user, "next_transfer_on", None), getattr(user, "next_split_on", None)
+        due = min(filter(None, [transfer_on, split_on]), default=None)
         if due and due <= (today := timezone.localdate()) and self.tried != (today, due):
             try:
                 if not connection.is_read_only:  # type: ignore[attr-defined]
                     self.tried = today, due
                     with request_id(""):  # as for the worker: these writes are no part of the user's step
                         complete_due_transfers(today)
+                        if split_on and split_on <= today:
+                            follow_splits(today)
             except DatabaseError:
                 self.tried = None
                 logger.exception("due transfers could not be completed")

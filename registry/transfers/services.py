@@ -5,6 +5,7 @@ the day, and then goes as its `reassignment.Share` says.
 """
 
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
@@ -22,7 +23,8 @@ from history.writing import SYSTEM, Actor, Write
 from notices.services import tell
 from organization import reassignment, rules
 from organization.charge_holders import holders
-from organization.models import Department, DepartmentKind, Role
+from organization.models import Department, DepartmentKind, Role, Succession
+from organization.models.walking import reached
 from organization.reassignment import Share, WithActivity
 from organization.signals import work_moved
 from registry.corrections import ACTIVITIES
@@ -52,9 +54,11 @@ class Dependents:
 def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
     """What hangs on the business in `source`, under its former and later names too; each kind is read in its turn."""
     departments = line_of(source, timezone.localdate()) - {target}
+    # What a split left to both halves is kept by the other half's activities too.
+    keepers = reached(departments, Succession.objects.values_list("before_id", "after_id")) - {target}
     for share, way in _ways():
         rows = list(way.rows(activity, departments, on))
-        staying = [row for row in rows if way.stays and way.stays(row, activity, departments, on)]
+        staying = [row for row in rows if way.stays and way.stays(row, activity, keepers, on)]
         if rows:
             yield Dependents(share, [row for row in rows if row not in staying], staying)
 
@@ -106,15 +110,21 @@ def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> A
 def complete_due_transfers(day: date) -> None:
     """For the housekeeping and for requests. One that is refused holds no other back, and the office is told."""
     for transfer in ActivityTransfer.objects.due(day):
-        try:
+        # NotTransferable: another process has just completed it.
+        with refusal_reported(transfer.activity), suppress(NotTransferable):
             complete_activity_transfer(transfer, actor=SYSTEM)
-        except NotTransferable:
-            continue  # another process has just completed it
-        except (DomainError, ValidationError) as refusal:
-            why = " ".join(getattr(refusal, "messages", [str(refusal)]))
-            for user in holders([Role.OFFICE], day):
-                url = reverse("view_activity", args=[transfer.activity_id])
-                tell(user, f"業務 {transfer.activity} の移管を実施できませんでした。{why}", url)
+
+
+@contextmanager
+def refusal_reported(activity: Activity) -> Iterator[None]:
+    """A refusal ends the block, and the office is notified of it."""
+    try:
+        yield
+    except (DomainError, ValidationError) as refusal:
+        why = " ".join(getattr(refusal, "messages", [str(refusal)]))
+        for user in holders([Role.OFFICE], timezone.localdate()):
+            url = reverse("view_activity", args=[activity.pk])
+            tell(user, f"業務 {activity} の移管を実施できませんでした。{why}", url)
 
 
 def complete_passed_transfers(activity: int, write: Write, **kwargs: object) -> None:

@@ -127,9 +127,10 @@ def test_a_split_asks_once_for_a_business_and_takes_its_later_version_along(tax,
 def test_page_of_a_split_says_how_many_files_are_to_be_assigned_by_hand(tax, sign_in):
     changed_file(registered_file(tax, on=date(2021, 4, 1)), date(2023, 4, 1), scope="教職員")
     file_draft(tax)
+    registered_file(tax, on=date(2021, 4, 1), activities=[registered_activity(tax).activity])
     client = sign_in(person(Role.ADMIN))
     page = client.post(reverse("reorganize"), form_data(tax, name_2="納税課")).content.decode()
-    assert "登録された1件のファイルは、改正前の名称のまま残ります。" in page
+    assert "この課の業務に属さない1件のファイルは、改正前の名称のまま残ります。" in page
     assert f'href="{reverse("personal_file_list")}?duty=1"' in page
     assert "名称を変更" not in client.post(reverse("reorganize"), form_data(tax)).content.decode()
 

@@ -21,7 +21,7 @@ from records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVers
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.models import ActivityTransfer
-from registry.transfers.holders import heirs_of, line_of, with_successors
+from registry.transfers.holders import heirs_of, line_of, split_heirs, with_successors
 
 # Nobody outside the department has seen the sheets yet, so their words may change.
 _IN_THE_DEPARTMENT = (Status.DRAFT, Status.AWAITING_HEAD)
@@ -34,6 +34,11 @@ def follow_transfer(
     if transfer.is_undone:
         _give_back(transfer, write)
     return list(_follow(transfer.activity_id, heirs, write))
+
+
+def follow_split(activity: int, heirs: Mapping[int, int], write: Write, **kwargs: object) -> None:
+    """Receives `activity_split`."""
+    list(_follow(activity, heirs, write))
 
 
 @transaction.atomic
@@ -49,7 +54,7 @@ def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[P
     """Yields the rows that were not yet where `heirs` says."""
     for proposal in _naming(activity):  # first, because one that is open again is filed anew
         if activity in (named := {record.activity_id for record in proposal.records()}):
-            heir = heirs.get(proposal.department_id) if len(named) == 1 else None
+            heir = heirs.get(proposal.department_id) if len(named) == 1 else _common_half(proposal, named)
             yield from _store(proposal, "transferred_to_id", heir, write)
     for kind in KINDS.values():
         sheets = kind.model.objects.filter(activity=activity).select_related("proposal")
@@ -58,6 +63,12 @@ def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[P
     # A draft may name a coming provider on purpose; the transfer itself has moved the drafts of its day.
     for use in _uses(activity, heirs.keys()).exclude(status__in=_IN_THE_DEPARTMENT):
         yield from _store(use, "providing_department_id", heirs[use.providing_department_id], write)
+
+
+def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
+    """After a split, the half that has all of its activities."""
+    halves = {split_heirs(one).get(proposal.department_id) for one in activities if one is not None}
+    return halves.pop() if len(halves) == 1 else None
 
 
 def _give_back(transfer: ActivityTransfer, write: Write) -> None:

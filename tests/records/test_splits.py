@@ -1,0 +1,180 @@
+"""After a 課 splits, what hangs on an activity is with the half that has the activity."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from common import fiscal_year
+from file_register import duties
+from history.writing import SYSTEM
+from organization import reassignment, rules
+from organization.models import Assignment, OrganizationChange, Role
+from organization.moves.cancellations import cancel_change
+from organization.reorganizing import NewDepartment, reorganize
+from records import upgrading
+from records.register.services.record_ends import end_record
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.models import ActivityVersion
+from registry.services import register_activity
+from registry.transfers.services import transfer_activity, undo_activity_transfer
+from registry.transfers.splits import follow_splits
+from reports.holdings import holdings
+from tests.assessments.factories import work
+from tests.file_register import factories as files
+from tests.home.dashboards import groups
+from tests.organization.factories import DepartmentFactory, person
+from tests.records import factories as made
+from tests.records.test_comments import signed_in
+from tests.registry.factories import change_of, registered_activity, submitted_activity
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+WHY = {"reason": "組織規則の改正による", "actor": SYSTEM}
+NUMBER, SIBLING, OTHER, TODAY = "9004-06", "9004-07", "9004-08", timezone.localdate()
+APRIL, AHEAD = fiscal_year.first_day(fiscal_year.of(TODAY)), TODAY + timedelta(days=30)
+
+
+def build():
+    seed_layouts(SYSTEM)
+    old = DepartmentFactory(name="税務課")
+    business, sibling, other = (registered_activity(old, number_as_printed=one) for one in (NUMBER, SIBLING, OTHER))
+    file = files.counted(files.registered_file(old, activities=[business.activity]), "1,500人")
+    files.published(file)
+    both = made.draft(OUTSOURCING, department=old, activity_number=NUMBER, partner_name="別の相手方")
+    made.add_sheet(both, OUTSOURCING, activity_number=SIBLING)
+    use = made.submitted(OUT_OF_PURPOSE, providing_number=NUMBER, providing_department=old, period_to="令和30年3月31日")
+    return SimpleNamespace(
+        old=old,
+        taker=person(Role.CLERK, old),
+        neighbour=person(Role.CLERK, old),
+        business=business,
+        other=other,
+        file=file,
+        change=change_of(sibling),
+        loose=files.registered_file(old, name="業務のないファイル"),
+        common=files.registered_file(old, activities=[business.activity, other.activity], name="共用のファイル"),
+        outsourcing=made.the_record(made.decided(OUTSOURCING, department=old, activity_number=NUMBER)),
+        linkage=made.the_record(made.decided(LINKAGE, department=old, activity_number=NUMBER)),
+        draft=made.draft(department=old, activity_number=NUMBER, partner_name="第三の相手方"),
+        both=both,
+        use=made.the_record(use),
+        work=work(old, activity=business.activity),
+    )
+
+
+_rows, ward = shared(build)
+
+
+def split(ward, on=APRIL):
+    """`neighbour` and the activity `other` go to the second half, all else to the first."""
+    activities, people = (reassignment.key_of(model, "department") for model in (ActivityVersion, Assignment))
+    choices = {f"{activities}:{one.activity_id}": int(one == ward.other) for one in ActivityVersion.objects.all()}
+    choices |= {f"{people}:{one.pk}": int(one.user == ward.neighbour) for one in Assignment.objects.all()}
+    halves = [NewDepartment(name, ward.old.parent, f"{name}長") for name in ("課税課", "収納課")]
+    return reorganize([ward.old], halves, on=on, choices=choices, **WHY)
+
+
+def fresh(row):
+    return type(row).objects.get(pk=row.pk)
+
+
+def now(file):
+    return file.file.versions.as_of(timezone.localdate()).get()
+
+
+def powers(ward, user):
+    asked = [
+        ("revise_personal_file", now(ward.file)),
+        ("rename_file_section", now(ward.file)),
+        ("count_personal_file", ward.file.file),
+        ("edit_activity", ward.change),
+        ("end_record", ward.outsourcing),
+        ("revise_record", ward.linkage),
+        ("number_proposal", ward.linkage.proposal),
+        ("edit_proposal", ward.draft),
+        ("edit_proposal", ward.both),
+        ("confirm_provision", ward.use),
+        ("edit_assessed_work", ward.work),
+    ]
+    return {rules.may_on(fresh(user), action, row) for action, row in asked}
+
+
+def totals():
+    return [one.standing for one in holdings(fiscal_year.of(TODAY), TODAY)]
+
+
+def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
+    before = totals()
+    first, _ = split(ward)
+    assert (powers(ward, ward.taker), powers(ward, ward.neighbour)) == ({True}, {False})
+    assert totals() == before
+    assert (now(ward.file).section_name, now(ward.file).valid_from) == (first.full_name, APRIL)
+    judged = duties.with_facts(ward.file.file.versions.as_of(TODAY), TODAY).get()
+    assert duties.judged(judged, day=TODAY)[1].kind == duties.DutyKind.CORRECT
+    end = {"title": "終了", "ends_on": TODAY, "reason": "終了", "token": made.token()}
+    with pytest.raises(rules.NotPermitted):
+        end_record(ward.outsourcing, actor=fresh(ward.neighbour), **end)
+    assert end_record(ward.outsourcing, actor=fresh(ward.taker), **end).department == first
+    with nothing_written():
+        follow_splits(TODAY)
+
+
+def test_only_files_that_no_half_has_alone_are_asked_about(ward):
+    split(ward)
+    for user in (ward.taker, ward.neighbour):
+        (group,) = groups(fresh(user), only="file_duties")
+        assert {task.title for task in group.rows} == {ward.loose.name, ward.common.name}
+    assert not groups(fresh(ward.neighbour), only="files_at_the_office")
+
+
+def test_a_coming_split_moves_nothing_until_the_first_request_of_its_day(ward, monkeypatch):
+    split(ward, AHEAD)
+    assert powers(ward, ward.neighbour) == {True}
+    cancel_change(OrganizationChange.objects.get(), **WHY)
+    split(ward, AHEAD)
+    then = timezone.now() + timedelta(days=32)
+    monkeypatch.setattr(timezone, "now", lambda: then)
+    signed_in(ward.neighbour).get(reverse("home"))
+    assert (powers(ward, ward.taker), powers(ward, ward.neighbour)) == ({True}, {False})
+    assert now(ward.file).valid_from == AHEAD
+
+
+def test_an_upgrade_follows_the_splits_of_an_earlier_release(ward, monkeypatch):
+    with monkeypatch.context() as earlier:
+        earlier.setattr("organization.reorganizing.work_moved.send", lambda *args, **kwargs: None)
+        split(ward)
+    assert powers(ward, ward.neighbour) == {True}
+    upgrading.after_migrate("default")
+    assert (powers(ward, ward.taker), powers(ward, ward.neighbour)) == ({True}, {False})
+
+
+def test_a_transfer_to_the_other_half_and_its_undo_take_the_records_along(ward):
+    first, second = split(ward)
+    version = ward.business.activity.versions.as_of(TODAY).get()
+    transfer = transfer_activity(version, department=second, on=TODAY, **WHY)
+    assert (fresh(ward.outsourcing).owner, now(ward.file).department) == (second, second)
+    undo_activity_transfer(transfer, **WHY)
+    assert (powers(ward, ward.taker), powers(ward, ward.neighbour)) == ({True}, {False})
+    assert now(ward.common).department == ward.old
+
+
+def test_what_came_by_a_transfer_goes_to_the_half_too(ward):
+    giver = DepartmentFactory(name="国保課")
+    version = registered_activity(giver, number_as_printed="9005-01")
+    record = made.the_record(made.decided(department=giver, activity_number="9005-01"))
+    transfer_activity(version, department=ward.old, on=APRIL - timedelta(days=5), **WHY)
+    first, _ = split(ward)
+    assert fresh(record).owner == first
+
+
+def test_an_activity_that_is_registered_after_the_split_takes_its_file_along(ward):
+    version = submitted_activity(ward.old, number_as_printed="9005-02")
+    file = files.registered_file(ward.old, activities=[version.activity], name="新しいファイル")
+    _, second = split(ward)
+    register_activity(version, on=TODAY, actor=SYSTEM, heir=second)
+    assert now(file).department == second

@@ -13,6 +13,8 @@ from datetime import date
 
 from django.utils.functional import lazy
 
+from common import regime
+
 KINDS = ("区", "市", "町", "村", "都", "道", "府", "県")
 OFFICE, IT_OFFICE = "情報公開課", "情報政策課"
 REVIEW_BOARD = "情報公開および個人情報保護審査会"
@@ -51,6 +53,11 @@ class Municipality:
     def began_after(self, day: date) -> bool:
         """Whether nothing was recorded here yet on `day`, so that an empty register says nothing of it."""
         return self.started_on is not None and self.started_on > day
+
+    @property
+    def began_under_act(self) -> bool:
+        """Whether it was set up when the former ordinance no longer held."""
+        return self.started_on is not None and regime.on(self.started_on).regime == regime.Regime.ACT
 
     @property
     def head(self) -> str:

@@ -10,6 +10,7 @@ class DisclosuresConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
+        from common import counter
         from disclosures.appeals.reports import register_reports
         from disclosures.cases.sheets.erasure import register_erasure
         from disclosures.cases.sheets.request_form import register_request_form
@@ -17,6 +18,8 @@ class DisclosuresConfig(AppConfig):
         from disclosures.demo.demo import load_terms
         from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
+        from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
+        from disclosures.letters.defaults import counter_place
         from disclosures.letters.paper_kind import LETTERS
         from disclosures.letters.sheets.letters import register_letters
         from disclosures.models import ClosedDay, TermPolicy
@@ -28,8 +31,11 @@ class DisclosuresConfig(AppConfig):
         from disclosures.upgrading import after_migrate
         from dispatches import kinds
         from history.signals import rows_written
+        from organization import modules
         from records.demo.demo import register_part
 
+        modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
+        counter.register("place", counter_place)
         rows_written.connect(recount_all, sender=TermPolicy)
         rows_written.connect(recount_rolling, sender=ClosedDay)
         post_migrate.connect(after_migrate, sender=self)

@@ -1,10 +1,19 @@
 """書きはじめの値: what the 単票 of a new file already says, from the organisation and the ward's policy."""
 
+import re
 from datetime import date
 
-from file_register.models import FilePolicy
+from django.db.models import QuerySet
+
+from common import counter
+from common.municipality import current
+from common.text import name_key
+from file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 from organization import municipality
 from organization.models import Department
+
+_LABEL = re.compile("[（(]?(?:名称|所在地)[）):：]")
+_ADDRESS = re.compile(r"〒|丁目|\d番(?!窓口)|[市区町村].*\d[-－−ー]\d")
 
 
 def starting_values(department: Department, day: date) -> dict[str, str]:
@@ -14,7 +23,46 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
     if policy is not None:
         texts = ("request_office", "proposal_office", "anonymised_office")
         values |= {name: getattr(policy, name) for name in texts}
-    return values
+    return values | {"request_office": values.get("request_office") or _request_office(_files_on(day), day)}
+
+
+def public_request_office(day: date) -> str:
+    """Item 10 as a new file would have it, from nothing that is not published."""
+    published = _files_on(day).filter(pk__in=PublicEntry.objects.as_of(day).values("version"))
+    return _policy_office(day) or _request_office(published, day)
+
+
+def typed_counter(day: date) -> tuple[str, str]:
+    """Name and address in item 10, to be proposed for a letter; both empty where it shows no address after a name."""
+    text = _LABEL.sub(" ", _policy_office(day) or _common_office(_files_on(day)))
+    words = re.split("電話|TEL", text)[0].split()
+    start = next((place for place, word in enumerate(words) if _ADDRESS.search(word)), 0)
+    return ("\u3000".join(words[:start]), " ".join(words[start:])) if start else ("", "")
+
+
+def _request_office(files: QuerySet, day: date) -> str:
+    """The files' own wording, unless the municipality's settings have another address."""
+    ours, typed = current(), _common_office(files)
+    if not ours.address or name_key(ours.address) in name_key(typed):
+        return typed
+    place, name = counter.given("place", day), f"{ours.name} {ours.office}"
+    if place:
+        name = place if ours.office in place else f"{name}（{place}）"
+    return f"{name}\n{ours.address}"
+
+
+def _policy_office(day: date) -> str:
+    return FilePolicy.objects.as_of(day).values_list("request_office", flat=True).first() or ""
+
+
+def _files_on(day: date) -> QuerySet:
+    return PersonalFileVersion.objects.as_of(day).exclude(request_office="")
+
+
+def _common_office(files: QuerySet) -> str:
+    """Empty where they differ."""
+    texts = list(files.order_by().values_list("request_office", flat=True).distinct()[:2])
+    return str(texts[0]) if len(texts) == 1 else ""
 
 
 def organ_name(department: Department) -> str:

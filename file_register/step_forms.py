@@ -26,6 +26,7 @@ class RenameSectionForm(StepForm):
     """所管課の名称を改める: the department that took over, its names, from when."""
 
     department = forms.ModelChoiceField(label="改正後の所管課", queryset=Department.objects.none(), empty_label=None)
+    section_fields = ()  # only a successor can be chosen
     on = day_field("効力発生日", "組織改正の日。例：R5.4.1")
     organ_name = forms.CharField(
         label="行政機関等の名称",

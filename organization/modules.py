@@ -44,6 +44,8 @@ class Module:
 
 
 _MODULES: dict[str, Module] = {}
+# Names that only the former ordinance knew; off where the municipality began under the Act. Filled in `ready`.
+OF_THE_ORDINANCE: set[str] = set()
 
 
 def register(*modules: Module) -> None:
@@ -85,6 +87,8 @@ def names_off(off: frozenset[str]) -> frozenset[str]:
 
 def is_on(*names: str) -> bool:
     """Whether none of `names` is off. What no module owns is always on."""
+    if not OF_THE_ORDINANCE.isdisjoint(names) and municipality.last_read().began_under_act:
+        return False
     return not municipality.last_read().modules_off or names_off(codes_off()).isdisjoint(names)
 
 

@@ -103,7 +103,9 @@ def _in_split(user: User, share: Share, departments: Collection[int], on: date, 
     if share.way is not Way.MOVES:
         by_hand = share.in_split(departments, on) if share.in_split else ""
         touched = replace(_touched(user, share, departments, on), by_hand=by_hand)
-        return replace(touched, way="業務に属するものは、その業務の承継先へ移ります") if share.with_activity else touched
+        return (
+            replace(touched, way="業務に属するものは、その業務の承継先へ移ります") if share.with_activity else touched
+        )
     options: dict[str, Choice] = {}
     for row in share.affected(departments, on):
         key = reassignment.key_of_row(share, row)

@@ -8,11 +8,13 @@ class PublicConfig(AppConfig):
     verbose_name = "公表"
 
     def ready(self) -> None:
-        from public import incidents
+        from common import counter
+        from public import incidents, setting
         from public.demo import load_policies
         from public.documents import register_documents
         from records.demo.demo import register_part
 
+        counter.register("hours", setting.request_hours)
         register_documents()
         incidents.register_documents()
         register_part(load_policies)

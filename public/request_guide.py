@@ -14,7 +14,7 @@ from disclosures.cases.sheets.request_form import PROXY, REQUEST_FORM, blank_for
 from disclosures.execution.services.fees import schedule_on
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import ProofKind, RequesterKind, TermPolicy
-from file_register.models import FilePolicy
+from file_register.defaults import public_request_office
 from printing import caching, imprint, output, pdf
 from printing.errors import NoLayout
 from public import activities, files
@@ -51,7 +51,7 @@ def guide(request: HttpRequest) -> HttpResponse:
         "proxy": PROXY if PROXY in blank_forms(day) else "",
         "requesters": RequesterKind.objects.as_of(day),
         "proofs": sorted(by_subject.items(), key=lambda pair: pair[1][0].position),
-        "office": FilePolicy.objects.as_of(day).values_list("request_office", flat=True).first(),
+        "office": public_request_office(day),
     }
     return show(request, "request_guide", known, context)
 

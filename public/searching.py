@@ -24,6 +24,11 @@ from search.queries import find as find_documents
 from search.words import Query, key
 
 LONGEST = 100  # characters; what is typed beyond that is not asked for
+# A search with one of these in it is about making a request. The office's synonyms may lead to them too.
+GUIDE_WORDS = (
+    "開示", "請求", "訂正", "利用停止", "自己情報", "保有個人情報", "自分の", "私の", "わたしの", "本人確認", "委任状",
+    "代理人", "手数料", "閲覧", "写し", "コピー", "見たい", "削除", "消去", "情報公開", "かいじ", "せいきゅう",
+)  # fmt: skip
 Reading = tuple[Query, tuple[str, ...]]  # what is looked for, and the synonyms in it
 
 
@@ -75,12 +80,21 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
         readings.append((found.query, official))
         if is_capped := len(order) >= MOST:
             break
-    hits = []
+    hits = [] if within else _guide(readings)
     for register in [within] if within else open_today(setting):
         places = {identity: place for (kind, identity), place in order.items() if kind == register.found_as}
         hits += sorted(_entries(register, list(places), readings, setting), key=lambda hit: places[hit.identity])
     said = _minutes([pk for kind, pk in order if kind == MINUTES], readings)
     return Results(hits + sorted(said, key=lambda hit: order[MINUTES, hit.identity]), is_capped)
+
+
+def _guide(readings: list[Reading]) -> list[Hit]:
+    name, about = "開示等の請求の手続", "自分の個人情報の開示請求、訂正請求、利用停止請求の方法と請求書"
+    for query, official in readings:
+        if any(key(word) in phrase for word in GUIDE_WORDS for phrase in query.phrases):
+            title = marking.marked(name, query)
+            return [Hit(name, reverse("public_request_guide"), title, about, [], "guide", "手続の案内", 0, official)]
+    return []
 
 
 def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Hit]:

@@ -7,6 +7,7 @@ from django.db.models import Exists
 
 from common import municipality
 from councils.minutes import editions
+from disclosures.letters.defaults import counter_hours
 from file_register.models import FilePolicy
 from incidents.models import PublicationPolicy
 from organization import modules
@@ -35,6 +36,11 @@ class Setting:
         return self.policy is not None and self.policy.keeps_names
 
     @property
+    def hours(self) -> str:
+        """When requests are received: the policy's words, else the hours that the letters name."""
+        return (self.policy.request_hours if self.policy else "") or counter_hours()
+
+    @property
     def has_minutes(self) -> bool:
         """What was published stays within reach after the meetings are switched off."""
         return modules.is_on("meeting_list") or editions.online().exists()
@@ -43,6 +49,11 @@ class Setting:
     def publishes_reports(self) -> bool:
         """Whether the issued 運用状況 may be read."""
         return self.policy is not None and self.policy.publishes_reports
+
+
+def request_hours(day: date) -> str:
+    """A source of `common.counter`."""
+    return PublicPolicy.objects.as_of(day).values_list("request_hours", flat=True).first() or ""
 
 
 def read(today: date) -> Setting:

@@ -32,6 +32,7 @@ class BatchListView(ListView):
     batch: Batch
     list_route = ""
     print_route = ""
+    is_importable = True
 
     def get_print_url(self) -> str:
         """Without a query string."""

@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Callable, Mapping
+from functools import cached_property, partial
 from operator import attrgetter
 from typing import Any
 
@@ -21,6 +22,7 @@ from organization.permissions import RULES
 from web import page_versions
 from web.base import PageMixin
 from web.forms import StepForm
+from web.new_sections import NewSections
 from web.refusals import refusals_as_message, refusals_in
 
 
@@ -168,6 +170,17 @@ class ServiceFormView(ServiceView, generic.FormView):
     http_method_names = ["get", "head", "post"]
 
     differences: list[conflicts.Difference] = []
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """A 課 that the form adds is saved with the step, or not at all."""
+        return self.new_sections.run(partial(super().dispatch, request, *args, **kwargs))
+
+    @cached_property
+    def new_sections(self) -> NewSections:
+        return NewSections(self.request)  # type: ignore[arg-type]
+
+    def get_form(self, form_class: Any = None) -> Any:
+        return self.new_sections.form(partial(super().get_form, form_class))
 
     @property
     def title(self) -> str:

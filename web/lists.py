@@ -10,6 +10,7 @@ from urllib.parse import urlencode
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views import generic
 
@@ -43,6 +44,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     clearable    whether it offers 「条件をすべて解除」
     counts       the rows behind a chip, by its filter's name and its value; set while paginating
     create       the route and the label of the button that adds a row
+    start        the same for an empty list to begin with, where the template draws its own button
     """
 
     template_name = "ui/list.html"
@@ -62,6 +64,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     clearable = True
     counts: Mapping[tuple[str, str], int] = {}
     create: tuple[str, str] | None = None
+    start: tuple[str, str] | None = None
+    is_importable = False
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         """The page; with `?export=` all its pages as a file, and with `?format=json` for a program."""
@@ -185,6 +189,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     def get_frame(self, page: ListPage) -> dict[str, Any]:
         """What ui/list.html shows around the rows."""
         search = next((one for one in self.filters if isinstance(one, SearchFilter)), None)
+        empty = {} if page.rows else self._how_to_begin() | self.get_empty()
         frame = {
             "title": self.title,
             "count": self.get_count(page),
@@ -199,7 +204,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             "keep": [*self.get_hidden_filters(), *self.query.kept],
             "clear_url": "?" if self.query.conditions or (self.clearable and self.is_filtered()) else "",
             "has_rows": bool(page.rows),
-            "empty": {"title": f"{self.title}はありません", "why": "", "url": "", "action": ""} | self.get_empty(),
+            "empty": {"title": f"{self.title}はありません", "why": "", "url": "", "action": ""} | empty,
             "pager": page,
             "create": self.create,
         }
@@ -277,8 +282,20 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         """Other words for a list without rows: `title`, `why`, and `url` and `action` of a link."""
         return {}
 
+    def _how_to_begin(self) -> dict[str, str]:
+        """For a list that is empty without any filter, to a user who may add to it."""
+        route, label = self.start or self.create or ("", "")
+        if self.request.GET or not route or not rules.may(self.user, route):
+            return {}
+        why = f"「{label}」から始められます。"
+        if self.is_importable and rules.may(self.user, "import_list"):
+            why += "Excelの台帳がある場合は、「取込み」で一括して登録できます。"
+        return {"why": why, "url": reverse(route), "action": "新規に登録"}
+
     def nothing_on_the_day(self, title: str) -> dict[str, str]:
         """For `get_empty`, where the 基準日 may be the reason."""
+        if not self.request.GET:
+            return {}
         return {"title": title, "why": f"基準日は{format_date(self.day)}です。", "url": "?", "action": "条件を解除"}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:

@@ -193,7 +193,7 @@ class RowsForm(LetterForm):
             yield name
         if TO_FILL not in line and not (self.fixed_cost and "写しの作成に要する費用" in label):  # it follows the sheets
             self.drafted[name] = line
-            initial = known.policy.place if self.is_new and label == "・場所　" and known.policy.place else said
+            initial = (known.place() or said) if self.is_new and label == "・場所　" else said
             self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
             self.needed |= {name}
             yield name

@@ -6,10 +6,12 @@ from copy import deepcopy
 from dataclasses import replace
 
 from django import forms
+from django.utils import timezone
 
 from common import municipality
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.models import Letter
+from file_register.defaults import typed_counter
 from organization import rules, services
 from organization.models import OrganHead, User, Ward
 from organization.municipality import organ_name
@@ -29,6 +31,7 @@ def fields_for(user: User) -> dict[str, forms.Field]:
     if not (unset and ours.name and rules.may(user, "edit_organization")):
         return {}
     fields = deepcopy(_FIELDS)
+    fields["address"].initial = typed_counter(timezone.localdate())[1]
     fields["head_name"].label = f"{ours.head}の氏名"
     return {name: fields[name] for name in unset + ["head_name"] * (not OrganHead.objects.exists())}
 

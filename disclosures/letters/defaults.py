@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 
+from common import counter
 from common.formfields import WholeDateField
 from common.wareki import format_date
 from disclosures.cases import related_rows
@@ -11,8 +12,10 @@ from disclosures.cases.holders import Holders
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.letters import waiting
 from disclosures.letters.blanks import Blank
+from disclosures.letters.offer import hours_in
 from disclosures.letters.services import words_of
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
+from file_register.defaults import typed_counter
 from file_register.models import PersonalFileVersion
 from organization.models import Department
 from printing.prose.filling import letters
@@ -50,7 +53,25 @@ class Defaults:
         value = None if (name := _setting(blank)) in self.unfit else getattr(self.policy, name, None)
         if value is not None and name.endswith("_day"):
             return format_date(OfficeDays().open_day(self.since + timedelta(days=value)))
+        if not value and name in ("opens", "closes"):
+            return hours_in(counter.given("hours", self.since)).get(name, "")
         return "" if value is None else str(value)
+
+    def place(self) -> str:
+        """The setting, else the counter that the ファイル簿 names."""
+        return self.policy.place or typed_counter(self.since)[0]
+
+
+def counter_place(day: date) -> str:
+    """A source of `common.counter`."""
+    return ExecutionPolicy.objects.values_list("place", flat=True).first() or ""
+
+
+def counter_hours() -> str:
+    """The hours that the letters name, as a sentence for the public; empty where there are none."""
+    times = ExecutionPolicy.objects.exclude(opens="").exclude(closes="").values_list("opens", "closes").first()
+    spelled = [f"{one}時" if one.isdecimal() else one for one in times or ()]
+    return "開庁日の{}から{}まで".format(*spelled) if times else ""
 
 
 def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[str, object]:
@@ -58,7 +79,8 @@ def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[st
     known = Defaults(letter)
     values: dict[str, object] = {}
     for blank, text in filled:
-        if not text or not (name := _setting(blank)) or known.of(blank) or name in known.unfit:
+        name = _setting(blank)
+        if not (text and name) or getattr(known.policy, name) not in (None, "") or name in known.unfit:
             continue
         if name.endswith("_day"):
             values[name] = min(max((WholeDateField().clean(text) - known.since).days, 0), ExecutionPolicy.MOST_DAYS)

@@ -30,6 +30,16 @@ def problems_of(text: str, paper_day: date) -> Iterator[str]:
             yield "終了の時刻を、開始の時刻より後にしてください"
 
 
+def hours_in(text: str) -> dict[str, str]:
+    """`opens` and `closes` as a letter spells them; empty unless `text` names exactly one period."""
+    plain = unicodedata.normalize("NFKC", text)
+    found = _HOURS.findall(re.sub("(?:[~〜]|から)([午前後0-9:時分半]+)(?:まで)?", r"から\1まで", plain))
+    if len(found) != 1:
+        return {}
+    times = {"opens": _minutes(*found[0][:4]), "closes": _minutes(found[0][4] or found[0][0], *found[0][5:])}
+    return {name: f"{at // 60}時{at % 60}分".replace("時0分", "時") for name, at in times.items()}
+
+
 def opening_on(text: str, since: date, day: date) -> str:
     """`text` of a letter that moves from `since` to `day`: a period that would have begun by then begins on `day`."""
     lines = text.split("\n")

@@ -44,7 +44,8 @@ class PersonalFile(DepartmentScoped, TrackedModel):
         """The files with a version of one of `departments`, unless that is a past one or a withdrawn change."""
         lasts = Q(valid_to=None) | Q(valid_to__gt=timezone.localdate()) | Q(valid_to=F("file__abolished_on"))
         own = PersonalFileVersion.objects.filter(lasts, department__in=departments)
-        return Q(pk__in=own.exclude(status=FileStatus.WITHDRAWN, replaces__isnull=False).values("file"))
+        undone = Q(moved=True) | Q(replaces__isnull=False)
+        return Q(pk__in=own.exclude(undone, status=FileStatus.WITHDRAWN).values("file"))
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

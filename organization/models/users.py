@@ -125,6 +125,10 @@ class User(AbstractBaseUser, TrackedWrites):
     def _every_department(self) -> set[int]:
         return set(Department.objects.values_list("pk", flat=True))
 
+    def forget_departments(self) -> None:
+        """After one was added within the request: the only officer acts for it too."""
+        self.__dict__.pop("_every_department", None)
+
     @cached_property
     def _reach_today(self) -> dict[int, set[int]]:
         """Each department of today's charges with its predecessors; a statement only where there are any."""

@@ -33,6 +33,7 @@ from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
+from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 
 STARTED = "started"  # in the query of the second page; the draft's token follows from it, so Back creates no second one
@@ -57,9 +58,10 @@ def find_procedures(request: SignedInRequest) -> HttpResponse:
     return answer_form(request, "records/interview_start.html", context, invalid=is_started)
 
 
-def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind]) -> HttpResponse:
+@adds_sections
+def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewSections) -> HttpResponse:
     data = request.POST if request.method == "POST" else None
-    form = BusinessForm(data, kinds=kinds, actor=request.user, day=timezone.localdate())
+    form = sections.form(lambda: BusinessForm(data, kinds=kinds, actor=request.user, day=timezone.localdate()))
     if NEW_ACTIVITY in request.GET.getlist("kind"):
         form.initial["activity"] = OwnActivityField.NEW
     if form.is_valid():
@@ -90,7 +92,10 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, slug: str) -> HttpResponse:
+@adds_sections
+def answer_questions(
+    request: SignedInRequest, kind: RecordKind, pk: int, slug: str, sections: NewSections
+) -> HttpResponse:
     """One page. Opened from 回答の確認 (`checking`) it has the sheet's shared questions too, and leads back there."""
     data = request.POST if request.method == "POST" else None
     try:
@@ -112,7 +117,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, slug: 
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
     activity = versions.as_of(timezone.localdate()).first()
     asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
-    form, then = asked.form, request.POST.get("then", "")
+    form, then = sections.form(lambda: asked.form), request.POST.get("then", "")
     if asked.is_valid(is_strict=then not in ("back", "pause")):
         try:
             _save(request, asked)

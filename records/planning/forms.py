@@ -17,6 +17,7 @@ from records.proposals.forms.proposals import TokenForm
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.models import ActivityVersion
 from web.forms import ECHO
+from web.new_sections import may_add
 
 INTENTIONS = {
     OUTSOURCING.code: "個人情報を扱う業務を事業者に委託する",
@@ -148,7 +149,7 @@ class QuestionsForm(WardForm):
         fields["providing_activity"].queryset = rows.as_of(day)
         fields["activity"].offer(rows.nameable(day).filter(department__in=self.departments))
         fields["department"].queryset = own
-        if len(self.departments) == 1:
+        if len(self.departments) == 1 and not may_add(actor):
             del self.fields["department"]
 
     def clean(self) -> dict[str, Any]:

@@ -12,4 +12,5 @@ import "./aids.js";
 import "./buffer.js";
 import "./paper.js";
 import "./pick.js";
+import "./choices.js";
 import "./rows.js";

@@ -125,7 +125,7 @@ def test_says_that_a_change_is_under_way_only_to_those_who_may_see_it(ward):
 
 
 def test_without_rows_says_so(ward):
-    assert "条件に該当する個人情報ファイルはありません" in ward.client("担当").get(URL).content.decode()
+    assert "から始められます" in ward.client("担当").get(URL).content.decode()
 
 
 def test_asks_the_same_statements_however_many_rows(ward):

@@ -130,3 +130,21 @@ def test_the_office_edits_the_synonyms_and_each_bad_line_is_named(client, depart
     assert found(client, "ホン") == []
     assert client.post(url, sent | {"text": "ほん\t図書\t書籍\r\n\r\n"}).status_code == 303
     assert (found(client, "ホン"), found(client, "住民税")) == (["図書ファイル"], [])
+
+
+def test_the_front_page_and_the_words_for_a_request_lead_to_the_guide(client, department):
+    published(registered_file(department, name="開示請求受付簿"))
+    guide, name = reverse("public_request_guide"), "開示等の請求の手続"
+    assert f'href="{guide}"' in client.get(reverse("public_front")).text.split("<main")[1]
+    assert f'href="{guide}"' in client.get(reverse("public_search"), {"q": "開示"}).text.split("<main")[1]
+    assert found(client, "開示請求") == [name, "開示請求受付簿"]
+    for text in [
+        "自己情報の開示",
+        "個人情報　請求 方法",
+        "自分の情報を見たい",
+        "訂正請求",
+        "利用停止",
+        "ｺﾋﾟｰ",
+        "委任状",
+    ]:
+        assert found(client, text) == [name], text

@@ -105,7 +105,7 @@ def powers(ward, user):
 
 
 def totals():
-    return [one.standing for one in holdings(fiscal_year.of(TODAY), TODAY)]
+    return [one.standing for one in holdings(fiscal_year.of(TODAY), TODAY) if one]
 
 
 def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
@@ -154,7 +154,7 @@ def test_an_upgrade_follows_the_splits_of_an_earlier_release(ward, monkeypatch):
 
 
 def test_a_transfer_to_the_other_half_and_its_undo_take_the_records_along(ward):
-    first, second = split(ward)
+    _, second = split(ward)
     version = ward.business.activity.versions.as_of(TODAY).get()
     transfer = transfer_activity(version, department=second, on=TODAY, **WHY)
     assert (fresh(ward.outsourcing).owner, now(ward.file).department) == (second, second)

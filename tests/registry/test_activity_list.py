@@ -132,7 +132,11 @@ def test_counts_each_state_in_the_filter_that_leads_to_it(ward):
 
 
 def test_without_rows_says_so(ward):
-    assert "条件に該当する業務はありません" in ward.client("担当").get(URL).content.decode()
+    client = ward.client("担当")
+    assert "「業務を登録」から始められます。</p>" in client.get(URL).text
+    assert "Excelの台帳がある場合は、「取込み」" in ward.client("情報公開課").get(URL).text
+    assert "から始められます" not in ward.client("監査").get(URL).text
+    assert "条件に該当する業務はありません" in client.get(URL, {"q": "税"}).text
 
 
 def test_offers_a_new_business_to_those_who_may_start_one(ward):

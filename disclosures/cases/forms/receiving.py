@@ -8,7 +8,6 @@ from django.db.models import Q
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
-from common import municipality
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
@@ -22,6 +21,7 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
+from organization.modules import is_on
 from web.forms import ReasonForm, day_box, text_box, token_field
 
 _RESIDENT = {"yes": True, "no": False}
@@ -153,7 +153,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     token = token_field()
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
-        "birth_date", "is_resident", "subject", "department", "new_department", "proofs",
+        "birth_date", "is_resident", "subject", "department", "proofs",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:
@@ -162,6 +162,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         today = timezone.localdate()
         self.fields["received_on"].initial = today
         self.fields["kind"].choices = _kinds(today)
+        _hide_unused_kinds(self)
         self.fields["kind"].widget.asks = _ASKED_BY_KIND
         who = self.fields["requester_kind"]
         kinds = list(who.queryset)
@@ -170,20 +171,6 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self.fields["department"] = asked = ReferRequestForm(on=today).fields["first"]
         asked.label, asked.required, asked.help_text = "照会する課", False, "選択すると、受付と同時に照会します。"
         self.order_fields(self.field_order)
-
-    def ask_for_new_department(self) -> None:
-        """One that the chart lacks."""
-        note = f"{municipality.current().head}の下の課として登録します。他の実施機関の課は、先に「組織」で登録します。"
-        self.fields["new_department"] = forms.CharField(
-            label="一覧にない課の名称", max_length=80, required=False, help_text=note
-        )
-        self.order_fields(self.field_order)
-
-    def clean_new_department(self) -> str:
-        """Never guess which of two is meant."""
-        if (name := str(self.cleaned_data["new_department"])) and self.cleaned_data.get("department"):
-            raise forms.ValidationError("「照会する課」の選択と、この欄の入力は、どちらか一方にしてください。")
-        return name
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -210,6 +197,10 @@ class EditRequestForm(RequestForm):
     kind = forms.ChoiceField(label="請求の種類", required=False, choices=lambda: _kinds(timezone.localdate()))
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("received_on", "intake", "kind")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        _hide_unused_kinds(self)
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
@@ -244,6 +235,13 @@ class RequestDayForm(ReasonForm):
 
     received_on = day_box("請求のあった日", help_text="年度が変わるときは、その年度の受付番号を付け直します。")
     field_order = ("received_on",)
+
+
+def _hide_unused_kinds(form: forms.BaseForm) -> None:
+    """Only from the list, and not from a request that has one: a program that sends one is still understood."""
+    *present, (_, earlier) = _kinds(timezone.localdate())
+    if not any(is_on(f"kind={kind}") or kind == form.initial.get("kind") for kind, _ in earlier):
+        form.fields["kind"].widget.choices = present
 
 
 def _kinds(today: Any) -> list[Any]:

@@ -8,7 +8,6 @@ from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from common import municipality
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm, RequestDayForm
 from disclosures.cases.services import receiving as services
@@ -19,8 +18,6 @@ from disclosures.decisions.services.referring import refer_request
 from disclosures.requesters.services.people import NotProven, look_at_requester
 from disclosures.requesters.services.same_person import PerhapsSame, receive_asking
 from disclosures.strike_outs import REQUEST
-from organization import rules
-from organization.services import section_named
 from web.strike_outs import StrikeOutView
 
 # A late request, or one of a person who may be known, gets the box that lets it in with the refusal.
@@ -40,18 +37,10 @@ class ReceiveRequestView(RequestFormView):
     def get_object(self) -> Any:
         return None
 
-    def get_form(self, form_class: Any = None) -> Any:
-        """A small municipality's chart grows by the departments that its requests concern."""
-        form = super().get_form(form_class)
-        if municipality.current().has_one_officer and rules.may(self.user, "edit_organization"):
-            form.ask_for_new_department()
-        return form
-
     @transaction.atomic
     def perform(self, form: Any) -> Any:
         case = receive_asking(on=self.today, actor=self.user, **form.arguments())
-        name = form.cleaned_data.get("new_department")
-        if department := section_named(name, actor=self.user).pk if name else form.cleaned_data["department"]:
+        if department := form.cleaned_data["department"]:
             dates = {"on": self.today, "decide_by": case.due_on}
             asking = ReferRequestForm(
                 {"first": department, "due_on": ReferRequestForm(**dates)["due_on"].value()}, **dates

@@ -25,6 +25,7 @@ class ReferRequestForm(CaseForm):
         help_text="請求の内容は所管課にも表示されます。本人の氏名と住所は、回答までの間、所管課が閲覧できます。",
     )
     due_on = day_box("回答期限")
+    section_fields = _BOXES[:1]
     optional_notes = {"second": "複数の課に照会するとき", "third": "複数の課に照会するとき"}
 
     def __init__(self, *args: Any, on: date, decide_by: date | None = None, **kwargs: Any) -> None:

@@ -76,6 +76,7 @@ class RecordListView(BatchListView):
     ordering = [by_number("activity__number"), "pk"]
     has_as_of = keyset = True
     print_route = "print_records"
+    start = ("find_procedures", "記録票を作成")
     department = OWNER
 
     def setup(self, request: HttpRequest, *, kind: RecordKind) -> None:

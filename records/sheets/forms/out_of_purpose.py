@@ -73,6 +73,8 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
             }
         )
 
+    section_fields = ["providing_department"]
+
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         today = timezone.localdate()

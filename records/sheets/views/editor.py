@@ -38,6 +38,7 @@ from records.sheets.kinds import RecordKind, kind_of
 from records.sheets.previewing import Preview, preview, typed_texts
 from records.sheets.stale import refuse
 from records.sheets.views.closing import answer_closed
+from web.new_sections import NewSections, adds_sections
 
 CLOSED = "この記録票は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 
@@ -58,7 +59,8 @@ def edit_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         return _closed(request, kind, pk, refusal)
 
 
-def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) -> HttpResponse:
+@adds_sections
+def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion, sections: NewSections) -> HttpResponse:
     siblings = record.proposal.records()
     buffer = buffering.find(request.user, record)
     data = buffering.as_form_data(buffer) if buffer else None
@@ -67,7 +69,7 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     form = FORMS[kind.code](data, instance=copy(record), initial=carried, siblings=_beside(record, siblings))
     for name, value in carried.items():
         setattr(record, name, value)  # previewed, like a buffer, until the user saves it
-    offer_comments(form, record)
+    offer_comments(sections.form(lambda: form), record)
     point_at(form, request.GET.getlist("field"))
     if asked(request) == ALONE:
         return render_aids(request, record_aids(request.user, form, record), record.proposal)
@@ -78,10 +80,11 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion) 
     return render(request, "records/edit_record.html", context)
 
 
-def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion) -> HttpResponse:
+@adds_sections
+def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion, sections: NewSections) -> HttpResponse:
     siblings = record.proposal.records()
     form = FORMS[kind.code](request.POST, instance=record, siblings=_beside(record, siblings))
-    offer_comments(form, record)
+    offer_comments(sections.form(lambda: form), record)
     if is_aid_button(request):
         return answer_aid_button(request, record, form, form.input_names)
     stale: list[Difference] = []

@@ -1,0 +1,21 @@
+"""The counter (窓口) for requests: a fact that was typed in one app serves the others, also those below it.
+
+An app reads its own setting first, and asks here where that is empty.
+"""
+
+from collections.abc import Callable
+from datetime import date
+from typing import Literal
+
+Fact = Literal["place", "hours"]
+_SOURCES: dict[Fact, list[Callable[[date], str]]] = {"place": [], "hours": []}
+
+
+def register(fact: Fact, source: Callable[[date], str]) -> None:
+    """Called in `AppConfig.ready`. `source` gives the text for a day, or an empty one."""
+    _SOURCES[fact].append(source)
+
+
+def given(fact: Fact, day: date) -> str:
+    """Empty where nobody has typed it."""
+    return next(filter(None, (source(day) for source in _SOURCES[fact])), "")

@@ -10,13 +10,14 @@ from django.utils.safestring import SafeString
 from common import regime
 from file_register import duties, sheets
 from file_register.kinds import UNDECIDED, FileStatus
-from file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry
+from file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion, PublicEntry
 from file_register.publication import Decision
 from file_register.reading import Line, differences, lines_beside, old_lines, withheld_lines
 from file_register.scans import SCANS
 from file_register.services.corrections import FILES
 from files.scanning import Panel
 from history.conflicts import Difference
+from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
@@ -227,6 +228,13 @@ def visible_versions(user: User, file: PersonalFile) -> QuerySet:
     versions = rules.permitted(rows, user, "view_personalfileversion")
     newest_first = versions.order_by(F("valid_from").desc(nulls_first=True), "-pk")
     return newest_first.select_related("department__parent", "file")
+
+
+def story(user: User, file: PersonalFile) -> Story:
+    """Of the file, the versions that `user` may see, their activities and scans, its counts and public entries."""
+    versions = list(visible_versions(user, file))
+    links = FileActivity.objects.filter(version__in=versions).order_by("pk")
+    return Story(versions, [file, *links, *file.counts.all(), *file.public_entries.all(), *SCANS.every(versions)])
 
 
 def state_of(version: PersonalFileVersion, day: date, file: PersonalFile) -> tuple[str, str]:

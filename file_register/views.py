@@ -21,10 +21,9 @@ from common.views import as_of
 from file_register import duties, listing, presenting, reading, services, sheets
 from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
 from file_register.kinds import UNDECIDED, FileStatus, PublicRegister
-from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from file_register.scans import SCANS
+from file_register.models import PersonalFile, PersonalFileVersion
 from file_register.search import VERSIONS
-from history import changes, conflicts
+from history import conflicts
 from history.conflicts import Difference
 from history.errors import DomainError, StaleEdit
 from organization import rules
@@ -161,12 +160,9 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:
-    """個人情報ファイルの履歴: of the file, its versions that the person may see, their scans, counts and entries."""
+    """個人情報ファイルの履歴."""
     file = rules.find(PersonalFile.objects.all(), request.user, "personal_file_history", pk=pk)
-    versions = list(presenting.visible_versions(request.user, file))
-    links = FileActivity.objects.filter(version__in=versions).order_by("pk")
-    tracked = [file, *versions, *links, *file.counts.all(), *file.public_entries.all(), *SCANS.every(versions)]
-    context = {"file": file, "version": versions[0], "entries": changes.entries(tracked)}
+    context = {"file": file, "story": presenting.story(request.user, file), "trail": (file._meta.label_lower, pk)}
     return render(request, "file_register/personal_file_history.html", context)
 
 

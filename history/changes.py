@@ -26,7 +26,10 @@ class Change:
 
 @dataclass(frozen=True)
 class Entry:
-    """One write: when, who, what, why, and the fields it changed (none for the row's first)."""
+    """One write: when, who, what, why, and the fields it changed (none for the row's first).
+
+    `row` is the tracked row, `before` and `after` are its history rows.
+    """
 
     when: datetime
     actor_name: str
@@ -37,6 +40,10 @@ class Entry:
     reason: str
     subject: str
     changes: list[Change]
+    row: Any = None
+    before: Any = None
+    after: Any = None
+    note: str = ""
 
     @property
     def typed_reason(self) -> str:
@@ -86,6 +93,11 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     return [[change for change in changes if change.before or change.after] for changes in told]
 
 
+def of_row(row: models.Model, before: Any, after: Any, without: Collection[str]) -> list[Change]:
+    """How two history rows differ but for the fields `without`; `row` may have the related rows at hand."""
+    return _changes(before, after, _Names(row), without)
+
+
 def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
     """The history rows of each row, oldest first."""
     keys: dict[Any, list[Any]] = {}
@@ -104,10 +116,10 @@ def _grouped(found: list[tuple[datetime, int, str, Entry]]) -> list[Entry]:
     for number, (when, serial, key, entry) in enumerate(found):
         groups.setdefault(number if key.startswith("/") else key, []).append((when, serial, entry))
     newest_first = sorted(groups.values(), key=lambda group: max(item[:2] for item in group), reverse=True)
-    return [_joined([entry for *_, entry in group]) for group in newest_first]
+    return [joined([entry for *_, entry in group]) for group in newest_first]
 
 
-def _joined(parts: list[Entry]) -> Entry:
+def joined(parts: list[Entry]) -> Entry:
     """The parts as one; a change that is the same on all of them is told once, others with the row's words."""
     if len(parts) == 1:
         return parts[0]
@@ -135,10 +147,13 @@ def _entry(row: models.Model, before: Any, after: Any, names: "_Names", subject:
         reason=after.history_change_reason,
         subject=subject,
         changes=_changes(before, after, names) if before else [],
+        row=row,
+        before=before,
+        after=after,
     )
 
 
-def _changes(before: Any, after: Any, names: "_Names") -> list[Change]:
+def _changes(before: Any, after: Any, names: "_Names", without: Collection[str] = ()) -> list[Change]:
     changed = []
     is_deleted = after.history_type == "-"  # such a row repeats the last values
     for field in after.tracked_fields:
@@ -148,7 +163,7 @@ def _changes(before: Any, after: Any, names: "_Names") -> list[Change]:
             new = old if after.status in states else new
         if is_deleted:
             old, new = new, None
-        if old != new and field.name not in UNREAD_FIELDS and not field.primary_key:
+        if old != new and field.name not in UNREAD_FIELDS and field.name not in without and not field.primary_key:
             changed.append(Change(str(field.verbose_name), names.shown(field, old), names.shown(field, new)))
     return changed
 

@@ -8,13 +8,14 @@ from django.urls import reverse
 
 from common import municipality, regime
 from files.scanning import Panel
+from history.changes import Entry
 from history.conflicts import Difference
+from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry import links
 from registry.coming import through
 from registry.corrections import ACTIVITIES
-from registry.events import Event, events
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.procedure import menu
 from registry.reading import Line, differences, lines
@@ -82,7 +83,7 @@ class ActivityPage:
     undecided: ActivityVersion | None
     differences: list[Difference]
     registered: list[ActivityVersion]
-    events: list[Event]
+    events: list[Entry]
     deceased_article: str
     links: list[links.LinkCount]
     buttons: list[Button]
@@ -121,7 +122,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         undecided=changing,
         differences=differences(replaced, changing) if changing else [],
         registered=registered,
-        events=events(versions),
+        events=Story(versions).outcomes,
         deceased_article=regime.on(day).living_only if shown.has_deceased else "",
         links=links.counts([activity.pk], day)[activity.pk],
         buttons=_open_buttons(user, undecided, registered, today),
@@ -173,6 +174,12 @@ def visible_versions(user: User, activity: Activity) -> QuerySet:
     versions = rules.permitted(rows, user, "view_activityversion")
     newest_first = versions.order_by(F("valid_from").desc(nulls_first=True), "-pk")
     return newest_first.select_related("department__parent", "activity").prefetch_related("collecting_forms")
+
+
+def story(user: User, activity: Activity) -> Story:
+    """Of the activity, the versions that `user` may see, its transfers and its scans."""
+    versions = list(visible_versions(user, activity))
+    return Story(versions, [activity, *(transfers_of(versions[0]) if versions else []), *SCANS.every(versions)])
 
 
 def state_of(version: ActivityVersion, day: date) -> tuple[str, str]:

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.views import as_of
-from history import changes, conflicts
+from history import conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
@@ -24,7 +24,6 @@ from registry.impact_subjects import of_activity
 from registry.misfits import leftovers
 from registry.models import Activity, ActivityVersion
 from registry.procedure import views as steps
-from registry.scans import SCANS
 from web.editing import ServiceFormView
 
 
@@ -44,12 +43,10 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def activity_history(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の履歴: of the business, of each version that the person may see, and of their scans."""
+    """業務登録の履歴."""
     activity = rules.find(Activity.objects.all(), request.user, "activity_history", pk=pk)
-    versions = list(presenting.visible_versions(request.user, activity))
-    transfers = presenting.transfers_of(versions[0])
-    entries = changes.entries([activity, *versions, *transfers, *SCANS.every(versions)])
-    context = {"activity": activity, "version": versions[0], "entries": entries}
+    story = presenting.story(request.user, activity)
+    context = {"activity": activity, "story": story, "trail": (activity._meta.label_lower, pk)}
     return render(request, "registry/activity_history.html", context)
 
 

@@ -8,7 +8,7 @@ import json
 import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -17,7 +17,7 @@ from django.db import models
 from audits.trail import codes, registers
 from common.wareki import format_date
 from history import changes
-from history.changes import UNREAD_FIELDS, Change
+from history.changes import UNREAD_FIELDS, Change, Entry
 from history.links import Link
 from history.sealed import SealedField
 from printing import catalog, parts
@@ -43,9 +43,18 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     pairs, layouts = list(pairs), codes.Layouts()
     fields = fields_by_label(pairs[0][1]) if pairs else {}
     return [
-        [named for change in found for named in _named(change, fields.get(change.label), before, after, layouts)]
+        [one for change in found for one in _named(change, fields.get(change.label), before, after, layouts)]
         for (before, after), found in zip(pairs, changes.between(pairs), strict=True)
     ]
+
+
+def named(writes: Sequence[Entry]) -> list[Entry]:
+    """The entries with such changes; some queries for each table."""
+    found: dict[models.Model, list[Change]] = {}
+    for model in {type(write.after) for write in writes}:
+        pairs = [(write.before, write.after) for write in writes if write.before and type(write.after) is model]
+        found |= {after: told for (_, after), told in zip(pairs, between(pairs), strict=True)}
+    return [replace(write, changes=found.get(write.after, [])) for write in writes]
 
 
 def fields_by_label(history: Any) -> dict[str, Any]:
@@ -116,9 +125,14 @@ class StoredValues:
     values: list[tuple[str, str, str]]
 
 
-def stored_values(rows: Sequence[Any], links: Iterable[Link]) -> list[StoredValues]:
-    """For the history `rows` of a record, newest first. Encrypted personal data is left out."""
-    by_row = {link.row: link for link in links}
+def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
+    """For the history rows of each part of a record, newest first. Encrypted personal data is left out."""
+    by_row = {(link.table, link.row): link for link in links}
+    found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]
+    return sorted(found, key=lambda one: -one.sequence)
+
+
+def _stored_values(rows: Sequence[Any], by_row: dict[tuple[str, int], Link]) -> list[StoredValues]:
     fields = [
         field
         for field in rows[0].tracked_fields
@@ -129,7 +143,7 @@ def stored_values(rows: Sequence[Any], links: Iterable[Link]) -> list[StoredValu
     for row in rows:
         # A row without a readable link is among the page's faults.
         with suppress(*_UNREADABLE):
-            link = by_row[row.pk]
+            link = by_row[row._meta.db_table, row.pk]
             now = json.loads(link.content)["values"]
             values = [
                 (str(field.verbose_name), field.attname, json.dumps(now[field.attname], ensure_ascii=False))
@@ -138,4 +152,4 @@ def stored_values(rows: Sequence[Any], links: Iterable[Link]) -> list[StoredValu
             ]
             found.append(StoredValues(link.sequence, row, values))
             was = now
-    return found[::-1]
+    return found

@@ -5,7 +5,7 @@ the chain), `anchor.txt`, `keys.txt`, `verify.py`, and `files.txt` with the dige
 """
 
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache
@@ -31,7 +31,7 @@ from history.sealed_rows import SealableRow
 from history.verifying import Fault
 from printing import output, pdf
 
-# More changes than anybody reads on paper; a search is narrowed first.
+# More changes than anybody reads on paper; a search is narrowed first. A record's evidence has all of its changes.
 MOST = 500
 VERIFIER = Path(__file__).with_name("verify.py")
 
@@ -47,6 +47,7 @@ class Evidence:
     faults: Sequence[Fault]
     made_at: datetime
     made_by: str
+    versions: Mapping[tuple[str, int], str]  # their names, by register and key
 
     @property
     def made_on(self) -> date:
@@ -88,7 +89,8 @@ def printed(evidence: Evidence) -> bytes:
     numbers = {change.sequence for change in evidence.changes}
     changes = indexing.told([link for link in evidence.links if link.sequence in numbers], display.between)
     for change in changes:
-        change.subject = display.subject(change.register, change.subject)
+        name = evidence.versions.get((change.register, change.record))
+        change.subject = name or display.subject(change.register, change.subject)
     fragment = render_to_string("audits/_sheet_evidence.html", {"evidence": evidence, "changes": changes})
     return pdf.render(output.checked([fragment], allow_missing=True), title=f"変更履歴 {evidence.title}")
 

@@ -1,61 +1,124 @@
-"""記録別の変更履歴: one record of any register on any day, as its history tells it."""
+"""記録別の変更履歴: one record of any register with all its versions, as in force on a day and as entered by a day."""
 
+from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from datetime import date, timedelta
-from itertools import pairwise
+from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from django.http import Http404
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
-from audits.trail import display
-from audits.trail.searching import begin_of
+from audits.trail import display, registers
+from common.wareki import format_date
+from file_register import presenting as files
+from file_register.models import PersonalFile, PersonalFileVersion
 from history import deleted
 from history.chain import tables
-from history.changes import Change, Entry, entries
+from history.changes import Change, trails_of
 from history.links import Link
+from history.stories import Story
 from history.verifying import INSERTED, Fault, check
+from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
-from records.sheets.kinds import KINDS
+from records.models import RecordVersion
+from records.register import stories
+from records.sheets.kinds import KINDS, kind_of
+from registry import presenting as activities
+from registry.models import Activity, ActivityVersion
 
 # The official sheets that print nothing but the columns of their own row, so that an old row prints as it was.
 _SHEETS = {kind.model: kind.sheet_code for kind in KINDS.values()}
+_RECORDS = tuple(kind.model._meta.get_field(kind.identity).related_model for kind in KINDS.values())
 
 
 @dataclass(frozen=True)
 class State:
-    """あるときの姿: what the last history row until `day` says; `number` counts the changes from 1."""
+    """The history row that answers a question, and the question in words; without an answer `row` is None."""
 
     day: date
     row: Any
-    number: int
+    words: str
+
+
+def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
+    """The story that `row` belongs to, and the rows that its evidence holds besides."""
+    if isinstance(row, Activity | ActivityVersion):
+        story = activities.story(user, getattr(row, "activity", row))
+        return story, [form for version in story.versions for form in version.collecting_forms.all()]
+    if isinstance(row, PersonalFile | PersonalFileVersion) and not getattr(row, "is_published_copy", False):
+        return files.story(user, getattr(row, "file", row)), []
+    if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
+        story = stories.story(user, record)
+        return story, [getattr(record, record.IDENTITY), *dict.fromkeys(one.proposal for one in story.versions)]
+    return Story([], [row]), []
 
 
 class Recorded:
-    """A record with all its history rows, oldest first."""
+    """The whole record that a row belongs to, with the history rows of all its parts."""
 
-    def __init__(self, register: str, pk: int) -> None:
+    def __init__(self, register: str, pk: int, user: User) -> None:
         """Raises Http404 for a register or a row that never was."""
         models = {history.instance_type._meta.label_lower: history for history in tables().values()}
         if register not in models:
             raise Http404
-        self.register, self.history = register, models[register]
-        self.model = self.history.instance_type
-        self.record = deleted.in_bulk(self.model, [pk]).get(pk)
-        self.rows = list(self.history.objects.filter(id=pk).order_by("history_id"))
-        if self.record is None or not self.rows:
+        self.register, self.record = register, deleted.in_bulk(models[register].instance_type, [pk]).get(pk)
+        last = models[register].objects.filter(id=pk).order_by("history_id").last()
+        if self.record is None or last is None:
             raise Http404
-        self.is_struck_out = self.rows[-1].history_type == "-"
-        self.title = display.subject(register, str(self.record))
-        self.days = list(dict.fromkeys(timezone.localdate(row.history_date) for row in self.rows))
+        self.is_struck_out = last.history_type == "-"
+        self.story, besides = (Story([], [self.record]), []) if self.is_struck_out else _whole(user, self.record)
+        self.story.writes = display.named(self.story.writes)
+        self.trails = trails_of([*self.story.rows, *besides])
+        # What the page shows where no 基準日 is given.
+        self.main = (
+            self.story.current if self.story.versions and self.record not in self.story.versions else self.record
+        )
+        self.title = display.subject(register, str(self.main))
+        self.days = {timezone.localdate(write.when) for write in self.story.writes}
 
-    def on(self, day: date) -> State | None:
-        """基準日の姿: as it stood at the end of `day`; None before it was first written."""
-        rows = [row for row in self.rows if row.history_date < begin_of(day + timedelta(days=1))]
-        return State(day, rows[-1], len(rows)) if rows else None
+    def on(self, in_force_on: date | None, entered_by: date) -> State:
+        """The version in force on a day, by what had been entered at the end of another."""
+        words = f"入力時点 {format_date(entered_by)}"
+        known = {row: last for row in self.story.versions or [self.main] if (last := self._last(row, entered_by))}
+        if in_force_on:
+            words = f"基準日 {format_date(in_force_on)}、{words}"
+        if not known:
+            return State(entered_by, None, f"{words}：この記録は、まだシステムに入力されていません。")
+        if in_force_on:
+            row = next((last for last in known.values() if last.instance.in_force(in_force_on)), None)
+        else:
+            row = known.get(self.main) or [*known.values()][-1]
+        if row is None:
+            return State(entered_by, None, f"{words}：基準日に効力のある版はありません。")
+        names = [chapter.name for chapter in self.story.chapters if chapter.version.pk == row.id]
+        return State(in_force_on or entered_by, row, "".join([words, *(f"（{name}）" for name in names)]))
+
+    def _last(self, row: Any, day: date) -> Any:
+        rows = [one for one in self.trails[type(row), row.pk] if timezone.localdate(one.history_date) <= day]
+        return rows[-1] if rows else None
+
+    def cover(self) -> list[tuple[str, str]]:
+        """What tells it from every other record, and its versions."""
+        lines = [("台帳", registers.label_of(self.register))]
+        current = self.story.current if self.story.versions else None
+        if isinstance(current, RecordVersion):
+            lines += [
+                ("種類", kind_of(current).label),
+                ("件名", getattr(current, "subject", "")),
+                ("相手方", getattr(current, "partner_name", "") or getattr(current, "providing_department_name", "")),
+                ("業務登録番号", current.activity_number or (current.activity and current.activity.number)),
+                ("諮問番号", current.consultation_number),
+            ]
+        elif isinstance(current, ActivityVersion):
+            lines.append(("業務登録番号", current.activity.number))
+        for chapter in reversed(self.story.chapters):
+            version = chapter.version
+            proposal = f"　案件「{version.proposal}」" if isinstance(version, RecordVersion) else ""
+            lines.append((chapter.name, f"{chapter.state}　{chapter.period}{proposal}"))
+        return [(label, words) for label, words in lines if words]
 
     def changed_before(self, day: date) -> date | None:
         """前の変更: the last day before `day` on which it was changed."""
@@ -67,9 +130,9 @@ class Recorded:
 
     def sheet(self, state: State, than: State | None = None) -> SafeString | None:
         """The official sheet of that day, what differs from `than` marked; None where there is none."""
-        if self.model not in _SHEETS:
+        if type(self.main) not in _SHEETS:
             return None
-        sheet, row = sheets.get(_SHEETS[self.model]), state.row.instance
+        sheet, row = sheets.get(_SHEETS[type(self.main)]), state.row.instance
         try:
             layout = sheets.layout_for(sheet, row, today=state.day)
         except NoLayout:
@@ -81,19 +144,18 @@ class Recorded:
         """Every box that was filled in on that day; with `than`, those that differ."""
         return display.between([(than.row if than else None, state.row)])[0]
 
-    def entries(self) -> list[Entry]:
-        """Each write, newest first."""
-        named = [[], *display.between(pairwise(self.rows))]
-        oldest_first = zip(reversed(entries([self.record])), named, strict=False)  # one may have been written since
-        return [replace(entry, changes=changes) for entry, changes in oldest_first][::-1]
-
     def links(self) -> list[Link]:
         """Its part of the chain."""
-        keys = [row.pk for row in self.rows]
-        return list(Link.objects.filter(table=self.history._meta.db_table, row__in=keys).order_by("sequence"))
+        keys = defaultdict(list)
+        for row in self._rows():
+            keys[row._meta.db_table].append(row.pk)
+        found = [link for table, rows in keys.items() for link in Link.objects.filter(table=table, row__in=rows)]
+        return sorted(found, key=lambda link: link.sequence)
 
     def faults(self, links: Sequence[Link]) -> list[Fault]:
         """What is wrong with its history rows or with their links."""
-        linked = {link.row for link in links}
-        unlinked = [row.pk for row in self.rows if row.pk not in linked]
-        return [*check(list(links)), *(Fault(self.history._meta.db_table, row, INSERTED) for row in unlinked)]
+        unlinked = {(row._meta.db_table, row.pk) for row in self._rows()} - {(link.table, link.row) for link in links}
+        return [*check(list(links)), *(Fault(table, row, INSERTED) for table, row in sorted(unlinked))]
+
+    def _rows(self) -> list[Any]:
+        return [row for trail in self.trails.values() for row in trail]

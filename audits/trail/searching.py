@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.db.models import Count, Max, Q, QuerySet
+from django.db.models import Count, Max, Min, Q, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -16,14 +16,20 @@ from audits.trail.field_labels import changed_field
 from common.exporting import Column
 from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
-from common.text import row_number, search_key
+from common.text import name_key, row_number, search_key
 from common.views import url_with
+from common.wareki import format_date
 from history import keyed_texts
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
 COUNTED = 1_000
 # How many changes one file takes; who wants more narrows the search, by months for example.
 MOST_IN_A_FILE = 20_000
+_SCOPES = {
+    "q": "キーワードは、対象の名称と変更された値から探しました。理由、操作者、暗号化された内容は対象外です。",
+    "field": "変更項目は、項目の名称から探しました。",
+    "department": "所属は、操作した時点の名称から探しました。",
+}
 
 
 def begin_of(day: date) -> datetime:
@@ -35,9 +41,9 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     """The changes that fit every condition, newest first; `asked` is what ChangeSearchForm gives."""
     rows = IndexedChange.objects.order_by("-sequence")
     exact = {"record": "record", "actor": "actor"}
-    parts = {"who": "actor_name", "department": "actor_department"}
     conditions: dict[str, Any] = {column: asked[name] for name, column in exact.items() if asked.get(name)}
-    conditions |= {f"{column}__contains": asked[name] for name, column in parts.items() if asked.get(name)}
+    if asked.get("who"):
+        rows = rows.filter(asked["who"].condition)
     if asked.get("register"):
         conditions["register__in"] = registers.models_of(asked["register"])
     if asked.get("since"):
@@ -49,16 +55,32 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     for word in search_key(asked.get("q") or "").split():
         rows = rows.filter(key__contains=word)
     rows = rows.filter(**conditions)
-    return _with_reason(rows, asked["reason"]) if asked.get("reason") else rows
+    for name, column in (("department", "actor_department"), ("reason", "reason")):
+        rows = _with_words(rows, column, asked[name]) if asked.get(name) else rows
+    return rows
 
 
-def _with_reason(rows: QuerySet[IndexedChange], words: str) -> QuerySet[IndexedChange]:
-    """Encrypted reasons are decrypted to be searched."""
-    is_keyed = Q(reason__startswith=keyed_texts.PREFIX)
-    tokens = dict(rows.filter(is_keyed).values_list("pk", "reason"))
-    texts = keyed_texts.decrypted(tokens.values())
-    hits = [pk for pk, token in tokens.items() if words in texts.get(token, token)]
-    return rows.filter(Q(reason__contains=words) & ~is_keyed | Q(pk__in=hits))
+def _with_words(rows: QuerySet[IndexedChange], column: str, words: str) -> QuerySet[IndexedChange]:
+    """In any spelling, for a column of few different values; encrypted ones are decrypted to be searched."""
+    stored = list(rows.order_by().values_list(column, flat=True).distinct())
+    texts, wanted = keyed_texts.decrypted(stored), search_key(words).split()
+    keys = {one: name_key(texts.get(one, one)) for one in stored}
+    return rows.filter(Q((f"{column}__in", [one for one in stored if all(word in keys[one] for word in wanted)])))
+
+
+def not_searched(asked: Mapping[str, Any], left: int) -> str:
+    """What an empty result does not rule out; `left` changes are not indexed yet."""
+    said = [not_indexed(left)] if left else []
+    first = IndexedChange.objects.aggregate(first=Min("written_at"))["first"]
+    if first and (asked["since"] or date.min) < (day := timezone.localdate(first)):
+        said.append(f"{format_date(day)}より前の変更は、このシステムに記録がありません。")
+    said += [words for name, words in _SCOPES.items() if asked[name]]
+    return "".join([*said, "閲覧とログインは、変更履歴に含まれません。"])
+
+
+def not_indexed(left: int) -> str:
+    """As a result and its files say it."""
+    return f"新しい変更{left:,}件は、検索していません。"
 
 
 def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:

@@ -5,25 +5,23 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from audits.forms.changes import ChangeSearchForm, PeriodForm
+from audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import display, evidence, indexing, registers, searching, unusual
+from audits.trail import actors, display, evidence, indexing, registers, searching, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from audits.views.change_columns import COLUMNS
 from common import exporting
-from common.formfields import WholeDateField
 from common.paging import ListPage
-from common.views import answer_form, as_of, download
+from common.views import answer_form, download
 from history import keyed_texts
 from history.links import Link
+from history.stories import Chapter
 from history.verifying import Fault, check
 from web.lists import ListView
 
@@ -36,12 +34,12 @@ class ChangeListView(ListView):
     caption = "変更履歴。新しい順。"
     exportable = False  # its files have other columns than its page
     columns = COLUMNS
-    form: Any = None
     refusal = ""
+    left = 0  # changes that are not indexed yet
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        self.form = self.form or ChangeSearchForm(request.GET)
+        self.form = ChangeSearchForm(request.GET)
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         self.left, is_json = indexing.catch_up(), exporting.asks_json(request)
@@ -66,6 +64,7 @@ class ChangeListView(ListView):
         return [
             *self.form.conditions(),
             *(("条件", one.describe(in_full=True)) for one in self.query.conditions.values()),
+            *([("未検索", searching.not_indexed(self.left))] if self.left else []),
         ]
 
     def get_conditions(self) -> list[tuple[str, str]]:
@@ -79,23 +78,27 @@ class ChangeListView(ListView):
         own = {"count": searching.count_in_words(page.total), "exports": exporting.menu(self.request)}
         return super().get_frame(page) | own
 
+    def get_empty(self) -> dict[str, str]:
+        if not self.form.is_valid():
+            return {"title": "検索していません", "why": "検索条件を修正してください。"}
+        why = searching.not_searched(self.form.cleaned_data, self.left)
+        return {"title": "該当する変更はありません", "why": why, "url": "?", "action": "条件をすべて解除"}
+
     def get_status(self) -> int:
         return 422 if self.refusal or not self.form.is_valid() else 200
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        actor = self.form.is_valid() and self.form.cleaned_data["actor"]
+        who = self.form.is_valid() and self.form.cleaned_data["who"]
         return {
             "form": self.form, "left": self.left, "refusal": self.refusal, "query": self.request.GET.urlencode(),
-            "activity": searching.activity_of(self.listed) if actor else [],
-            "person": page.rows[0].actor_name if actor and page.rows else "",
+            "activity": searching.activity_of(self.listed) if who else [], "accounts": actors.choices(),
         }  # fmt: skip
 
 
 @require_GET
 def change_evidence(request: HttpRequest) -> HttpResponse:
     """検索の結果の証拠ファイル, with what stood before each of the changes."""
-    indexing.catch_up()
-    view = ChangeListView()
+    view = ChangeListView(left=indexing.catch_up())
     view.setup(request)
     rows = _few(view.listed, evidence.MOST)
     if rows is None or view.errors:
@@ -118,58 +121,46 @@ def _too_many(most: int) -> str:
 
 @require_GET
 def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpResponse:
-    """記録別の変更履歴: a record as it was on a day, what differs from another day, and each change."""
-    recorded, asked = Recorded(register, pk), as_of(request)
-    other, error = _other_day(request)
-    state, than = recorded.on(asked.day), recorded.on(other) if other else None
-    links = recorded.links()
+    """記録別の変更履歴: a record's story, its state on a pair of days, and what differs from another pair."""
+    recorded = Recorded(register, pk, request.user)
+    form, links = RecordDaysForm(request.GET, has_versions=bool(recorded.story.versions)), recorded.links()
     context = {
         "recorded": recorded,
-        "as_of": asked,
-        "than_text": request.GET.get("than", ""),
-        "than_error": error,
-        "other": other,
-        "state": state,
-        "than": than,
-        "previous": recorded.changed_before(asked.day),
-        "next": recorded.changed_after(asked.day),
-        "sheets": _sheets(recorded, state, than),
-        "boxes": recorded.boxes(state, than) if state else [],
-        "entries": recorded.entries(),
-        "stored": display.stored_values(recorded.rows, links),
+        "form": form,
+        "story": recorded.story,
+        "stored": display.stored_values(recorded.trails.values(), links),
         "links": links,
         "faults": registers.labelled(recorded.faults(links)),
         "register": registers.label_of(register),
     }
-    return render(request, "audits/recorded_changes.html", context, status=422 if error else 200)
+    if form.is_valid():
+        context |= _states(recorded, form.days(timezone.localdate()))
+    return answer_form(request, "audits/recorded_changes.html", context, invalid=not form.is_valid())
 
 
-def _sheets(recorded: Recorded, state: Any, than: Any) -> list[tuple[date, Any]]:
-    """The official sheet of the day; with another day first that one, then this with the differences marked."""
-    if state is None:
-        return []
-    shown = [(than.day, recorded.sheet(than))] if than else []
-    shown.append((state.day, recorded.sheet(state, than)))
-    return [(day, sheet) for day, sheet in shown if sheet is not None]
-
-
-def _other_day(request: HttpRequest) -> tuple[date | None, str]:
-    try:
-        return WholeDateField(required=False).clean(request.GET.get("than", "")), ""
-    except ValidationError as refusal:
-        return None, " ".join(refusal.messages)
+def _states(recorded: Recorded, days: list[tuple[date | None, date]]) -> dict[str, Any]:
+    """The official sheet of the days; with another pair first that one's, then this with the differences marked."""
+    asked = [recorded.on(*pair) for pair in days]
+    state, than = (one if one and one.row else None for one in [*asked, None][:2])
+    sheets = [(than, recorded.sheet(than))] if state and than else []
+    sheets += [(state, recorded.sheet(state, than))] if state else []
+    return {
+        "state": state,
+        "than": than,
+        "unanswered": [one.words for one in asked if one.row is None],
+        "previous": recorded.changed_before(days[0][1]),
+        "next": recorded.changed_after(days[0][1]),
+        "sheets": [(one, sheet) for one, sheet in sheets if sheet is not None],
+        "boxes": recorded.boxes(state, than) if state else [],
+    }
 
 
 @require_GET
 def record_evidence(request: HttpRequest, register: str, pk: int) -> HttpResponse:
-    """記録別の変更履歴の証拠ファイル: all changes of one record."""
-    recorded = Recorded(register, pk)
-    links = recorded.links()
-    if len(links) > evidence.MOST:
-        form = ChangeSearchForm({"register": register, "record": pk})
-        return ChangeListView.as_view(form=form, refusal=_too_many(evidence.MOST))(request)
-    about = [("台帳", registers.label_of(register))]
-    return _answer_evidence(request, recorded.title, about, links, links, recorded.faults(links))
+    """記録別の変更履歴の証拠ファイル: all changes of one record, however many."""
+    recorded = Recorded(register, pk, request.user)
+    links, chapters = recorded.links(), recorded.story.chapters
+    return _answer_evidence(request, recorded.title, recorded.cover(), links, links, recorded.faults(links), chapters)
 
 
 def _answer_evidence(
@@ -179,10 +170,12 @@ def _answer_evidence(
     shown: Sequence[Link],
     links: Sequence[Link],
     faults: Sequence[Fault],
+    chapters: Sequence[Chapter] = (),
 ) -> HttpResponse:
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
     changes_told, made_by = indexing.told(shown), f"{actor.department}　{actor.name}".strip()
-    made = Evidence(title, conditions, changes_told, links, registers.labelled(faults), now, made_by)
+    names = {(one.version._meta.label_lower, one.version.pk): one.name for one in chapters}
+    made = Evidence(title, conditions, changes_told, links, registers.labelled(faults), now, made_by, names)
     return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Model, QuerySet
+from django.db.models import Model
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
@@ -205,13 +205,6 @@ def print_changes(record: RecordVersion, allow_missing: bool) -> bytes:
     """変更箇所を示した印刷: the sheet with its changes marked. Raises MissingGlyphs."""
     fragments = output.checked([sheet_fragment(record, marks_changes=True, on_paper=True)], allow_missing=allow_missing)
     return pdf.render(fragments, title=f"{sheets.get(kind_of(record).sheet_code).title} {record}（変更箇所）")
-
-
-def earlier_versions(record: RecordVersion) -> QuerySet:
-    """All versions of the same record that were in force, newest first."""
-    kind = kind_of(record)
-    same = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
-    return same.filter(valid_from__isnull=False, is_superseded=False).order_by("-valid_from", "-pk")
 
 
 def trail_subjects(proposal: Proposal) -> dict[Model, str]:

@@ -139,7 +139,7 @@ def test_of_a_requester_nothing_is_told_but_that_something_was_written(auditor):
 
 
 @pytest.mark.both_engines
-def test_a_record_is_shown_as_it_was_on_a_day_and_beside_another(auditor):
+def test_a_record_is_shown_as_entered_by_a_day_and_beside_another(auditor):
     seed_layouts(SYSTEM)
     record = the_record(decided())
     was = record.purpose
@@ -150,7 +150,7 @@ def test_a_record_is_shown_as_it_was_on_a_day_and_beside_another(auditor):
     today = auditor.get(url)
     assert was in today.context["sheets"][0][1]
     assert "検証済" in today.content.decode()
-    both = auditor.get(url, {"as_of": "2099-04-01", "than": timezone.localdate().isoformat()}).context
+    both = auditor.get(url, {"entered_by": "2099-04-01", "than": timezone.localdate().isoformat()}).context
     assert [box.after for box in both["boxes"]] == ["あとで書いた目的"]
     assert ["あとで書いた目的" in sheet for _, sheet in both["sheets"]] == [False, True]
     assert '<b class="chg">' in both["sheets"][1][1]

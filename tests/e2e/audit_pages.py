@@ -95,6 +95,7 @@ def changes():
         Page("change_list", "kansa"),
         Page("change_list", "kansa", query=f"?actor={person('shuno-tanto').pk}&since=R3.4.1"),
         Page("recorded_changes", "kansa", ["records.linkageversion", record.pk], query=f"?than={today}"),
+        Page("recorded_changes", "kansa", ["registry.activity", record.activity_id]),
         Page("recorded_changes", "kansa", ["organization.user", person("kansa").pk], query="?as_of=H1.1.8"),
         Page("unusual_changes", "kansa"),
     ]

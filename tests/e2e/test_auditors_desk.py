@@ -1,9 +1,12 @@
 """監査 finds a change that somebody made, sees the sheet before and after it, takes the proof along, plans an audit."""
 
+from contextlib import contextmanager
+from datetime import timedelta
 from zipfile import ZipFile
 
 import pytest
 from django.db.models import Max, Min
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from audits.models import IndexedChange
@@ -12,6 +15,7 @@ from history.links import Link
 from records.models import LinkageVersion
 from tests.e2e.drafts import person
 from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_out, task_row
+from tests.e2e.leading import Walk, follow
 from tests.e2e.test_mutual_audit import plan
 
 pytestmark = pytest.mark.main_flow
@@ -41,7 +45,7 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     page.get_by_role("rowheader").get_by_role("link").click()
     expect(heading(page)).to_have_text(str(record))
     expect(page.locator(".chip", has_text="検証済")).to_be_visible()
-    expect(page.get_by_role("region", name="基準日の印刷プレビュー")).to_contain_text("あとで直した目的")
+    expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text("あとで直した目的")
     with page.expect_download() as found:
         page.get_by_role("link", name="証拠ファイル").click()
     assert "verify.py" in ZipFile(found.value.path()).namelist()
@@ -51,3 +55,52 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     open_from_the_menu(page, "ホーム")
     expect(task_row(page, "監査を実施する").last).to_contain_text("区民部 収納課")
     sign_out(page)
+
+
+def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
+    index_a_sample()
+    record = LinkageVersion.objects.as_of(timezone.localdate()).exclude(partner_name="").earliest("pk")
+    last = timezone.localdate().replace(day=1) - timedelta(days=1)
+    record._history_date = timezone.now() - (timezone.localdate() - last)
+    record.store_as(person("kokai-tanto"), action="correct_record", reason="誤記のため", purpose="先月直した目的")
+    page = ward.window()
+    sign_in(page, "kansa")
+    main, walk = page.get_by_role("main"), Walk(page, start=None)
+
+    @contextmanager
+    def question():
+        page.goto("/")
+        home = walk.loads
+        yield
+        assert walk.loads - home <= 3
+
+    def open_the_record():
+        open_from_the_menu(page, "電算結合")
+        follow(main.locator(f"a[href='{record.get_absolute_url()}']"))
+
+    with question():  # who changed it, when and why
+        open_the_record()
+        step = page.get_by_role("list", name="操作（新しい順）").get_by_role("listitem").filter(has_text="誤記のため")
+        expect(step).to_contain_text(person("kokai-tanto").name)
+        expect(step.locator("time")).to_contain_text(f".{last.month}.{last.day} ")
+    with question():  # what was in force on a day
+        open_from_the_menu(page, "電算結合")
+        field(page, "基準日").fill(record.valid_from.isoformat())
+        follow(main.get_by_role("button", name="絞り込む").first)
+        expect(main.locator(f"a[href='{record.get_absolute_url()}']")).to_be_visible()
+    with question():  # what one user did last month
+        walk.start("変更履歴")
+        page.get_by_text("検索条件", exact=True).click()
+        for label, text in {"操作者": "kokai-tanto", "開始日": last.replace(day=1), "終了日": last}.items():
+            page.get_by_role("search", name="変更履歴").get_by_label(label, exact=True).fill(str(text))
+        walk.next("絞り込む")
+        expect(main.get_by_role("row").filter(has_text="先月直した目的")).to_be_visible()
+    with question():  # what took effect without a second person
+        walk.start("変更履歴")
+        walk.start("要確認操作")
+        expect(main.get_by_role("heading", name="別の職員の確認を経ていない操作")).to_be_visible()
+    with question():  # the evidence of one record
+        open_the_record()
+        with page.expect_download() as found:
+            main.get_by_role("link", name="証拠ファイル").click()
+        assert "先月直した目的" in ZipFile(found.value.path()).read("changes.csv").decode()

@@ -140,7 +140,7 @@ def test_history_has_every_write_of_the_file_newest_first(ward):
     version = counted(ward.versions["registered"], "1,000人")
     published(version)
     abolish_personal_file(version, on=date(2026, 4, 1), reason="事業の終了", actor=SYSTEM)
-    entries = ward.client("担当").get(url(version, "personal_file_history")).context["entries"]
+    entries = ward.client("担当").get(url(version, "personal_file_history")).context["story"].steps
     assert entries[0].action_label == "個人情報ファイルの廃止"
     assert {"個人情報ファイルの起案", "本人の数の記入", "個人情報ファイル簿への掲載"} <= {
         entry.action_label for entry in entries

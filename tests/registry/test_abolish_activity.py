@@ -155,8 +155,8 @@ def test_page_abolishes_and_the_business_says_so_with_day_actor_and_reason(sign_
     assert page.context["page"].state == ("ended", "廃止")
     assert page.context["page"].buttons == []
     event = page.context["page"].events[0]
-    assert (event.kind, event.day, event.reason) == ("廃止", ON, "事業の終了のため")
-    assert event.actor.startswith("公開 太郎")
+    assert (event.action_label, event.actor_name, event.reason) == ("業務の廃止", "公開 太郎", "事業の終了のため")
+    assert page.context["page"].shown.abolished_on == ON
     assert "事業の終了のため" in page.content.decode()
 
 

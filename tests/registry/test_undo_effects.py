@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from history.stories import Story
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
@@ -16,7 +17,6 @@ from records.sheets.kinds import LINKAGE
 from records.states import Route, Status
 from registry import corrections, services
 from registry.collecting import FormEntry
-from registry.events import events
 from registry.procedure.effects import BuiltUpon
 from tests.assessments.factories import work
 from tests.file_register.factories import file_draft
@@ -55,7 +55,8 @@ def test_the_number_outlasts_every_undo_and_correction(business):
     corrections.undo_activity_abolition(services.abolish_activity(business, on=ENDED, **WHY), **WHY)
     business = register(corrections.undo_activity_registration(business, **WHY), ENDED)
     assert business.activity.number == NUMBER
-    assert {event.kind for event in events([business])} == {"登録", "登録の取消し", "廃止の取消し"}
+    told = [event.action_label for event in Story([business]).outcomes]
+    assert told == ["業務の登録", "業務の登録の取消し", "業務の廃止の取消し", "業務の廃止", "業務の登録"]
     with refused(ValidationError, "番号は変更できません"):
         corrections.correct_activity(business, values={"number_as_printed": "9004-07"}, lock=business.lock, **WHY)
 

@@ -11,7 +11,6 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
 
-from history import changes
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
@@ -23,7 +22,7 @@ from records.importing.services.completing import missing_labels
 from records.misfits import ChangedFacts
 from records.models import RecordVersion
 from records.proposals.late_filings import late_filing
-from records.proposals.presenting import earlier_versions, print_changes, row_tables, sheet_fragment
+from records.proposals.presenting import print_changes, row_tables, sheet_fragment
 from records.proposals.progress import editor_url
 from records.proposals.services.conditions import conditions_on
 from records.proposals.services.errors import ChangeTooEarly
@@ -33,6 +32,7 @@ from records.register.forms.revisions import BeginChangeForm
 from records.register.impact import partner_slug
 from records.register.present_names import name_changes, with_present_names
 from records.register.services import amending, refreshes
+from records.register.stories import story
 from records.register.views import reversals
 from records.review.services.remarks import remarks
 from records.sheets.forms.by_kind import FORMS
@@ -48,7 +48,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     rows = misfits.with_marks(with_present_names(records_of(kind), kind, today), today)
     record = rules.find(rows, request.user, kind.view_page, pk=pk)
     marks = request.GET.get("changes") == "1"
-    entries = changes.entries([record])
+    history = story(request.user, record)
+    entries = history.writes_of(record)
     actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
@@ -69,9 +70,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
-        "entries": entries,
+        "story": history,
         "errata": errata(entries, kind.box_labels),
-        "versions": earlier_versions(record),
         "late": late_filing(record.proposal, [record]),
         "name_changes": name_changes(record),
         "reversals": reversals.offered(record, allowed, entries, today),
@@ -83,8 +83,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_complete": "complete_record" in allowed,
         "missing": missing_labels(record) if record.is_migrated else [],
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
-        "trail": _trail(record) if rules.may(request.user, "recorded_changes") else "",
-        "may_open_proposal": rules.may_on(request.user, "view_proposal", record.proposal),
+        "trail": (record._meta.label_lower, record.pk),
+        "may_open_proposal": any(one.may_open_proposal for one in history.versions if one == record),
     }
     return render(request, "records/record.html", context)
 
@@ -93,11 +93,6 @@ def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
     """What is still to be entered of an outsourcing's contract, by stage."""
     stages = {"signing": contracts.SIGNING, "ending": contracts.ENDING} if contracts.has_contract(record) else {}
     return {stage: contracts.open_fields(record, names) for stage, names in stages.items()}
-
-
-def _trail(record: RecordVersion) -> str:
-    """The page on which an auditor sees the record day by day."""
-    return reverse("recorded_changes", args=[record._meta.label_lower, record.pk])
 
 
 def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:

@@ -1,0 +1,163 @@
+"""A record's history through all its versions: what brought each, and one entry for each step."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from functools import cached_property
+from itertools import groupby
+
+from django.db.models import Model
+
+from common.templatetags.ui import moment_text
+from common.wareki import format_date
+from history import changes
+from history.changes import Change, Entry
+from history.versions import VersionModel
+
+_DRAFT = "draft"
+# Writes outside a request have no id to tie them together; a command's all have the same.
+_ONE_STEP = timedelta(minutes=1)
+# What the procedure writes on every version, and so says nothing of how two of them differ.
+_PROCEDURAL = {
+    "replaces", "valid_from", "valid_to", "status", "proposal", "position", "registered_on", "reported_on", "moved",
+    "return_reason", "end_reason", "abolished_on", "abolition_reason", "is_migrated", "is_superseded", "answers",
+    "filed_with", "ends_on",
+}  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Chapter:
+    """One version: `procedure` is its first write and the steps since it was last handed on, oldest first."""
+
+    name: str
+    version: VersionModel
+    reason: str
+    procedure: list[Entry]
+    changes: list[Change]  # against the version that it replaces
+
+    @property
+    def state(self) -> str:
+        """A granted request for 廃止 is stored as withdrawn, since it is never in force."""
+        last = self.procedure[-1]
+        return "登録済" if last.action.startswith("register_") else str(last.after.get_status_display())
+
+    @property
+    def period(self) -> str:
+        """In words; empty unless it is in force on some day."""
+        first, last = self.version.valid_from, self.version.last_day
+        if first is None or first == self.version.valid_to:
+            return ""
+        return f"{format_date(first)}から" + (f"{format_date(last)}まで" if last else "")
+
+
+class Story:
+    """Of the `versions` that the reader may see and of `parts`, the record's other rows; one query for each table."""
+
+    def __init__(self, versions: Iterable[VersionModel], parts: Iterable[Model] = ()) -> None:
+        self.versions = sorted(versions, key=lambda one: (one.valid_from or date.max, one.pk))
+        self.rows = [*parts, *self.versions]
+        self.writes = changes.entries(self.rows)
+
+    @property
+    def current(self) -> VersionModel:
+        """The last version that took effect, else the newest."""
+        return ([one for one in self.versions if one.valid_from] or self.versions)[-1]
+
+    def writes_of(self, row: Model) -> list[Entry]:
+        """Newest first."""
+        return [write for write in self.writes if write.row == row]
+
+    @cached_property
+    def chapters(self) -> list[Chapter]:
+        """Newest first. Only versions that took effect are numbered, so every reader has the same numbers."""
+        found, last = [], {write.row: write.after for write in reversed(self.writes)}
+        last_by_key = {version.pk: last.get(version) for version in self.versions}
+        for number, version in enumerate(self.versions, start=1):
+            if not (writes := self.writes_of(version)[::-1]):
+                continue  # put in around the application, which the verification reports
+            replaced = version.serializable_value("replaces")
+            unnumbered = "終了・廃止" if getattr(version, "ends_on", None) else "変更案" if replaced else "新規"
+            reason = getattr(version, "end_reason", "") or writes[0].typed_reason
+            before = last_by_key.get(replaced)
+            changed = changes.of_row(version, before, last[version], _PROCEDURAL) if before else []
+            name = f"第{number}版" if version.valid_from else unnumbered
+            found.append(Chapter(name, version, reason, _procedure(writes), changed))
+        return found[::-1]
+
+    @cached_property
+    def steps(self) -> list[Entry]:
+        """Newest first; a person's run of edits of a draft is one."""
+        return [self._step(writes) for writes in self._writes_by_step()]
+
+    @cached_property
+    def outcomes(self) -> list[Entry]:
+        """The steps that concerned a version in force, or a withdrawn one."""
+        return [self._step(writes) for writes in self._writes_by_step() if any(map(self._is_outcome, writes))]
+
+    def _is_outcome(self, write: Entry) -> bool:
+        sides = (write.before, write.after) if write.row in self.versions else ()
+        return any(side and (side.valid_from or side.status == "withdrawn") for side in sides)
+
+    def _writes_by_step(self) -> list[list[Entry]]:
+        names: dict[Model, str] = {chapter.version: chapter.name for chapter in self.chapters}
+        steps: list[list[Entry]] = []
+        for write in reversed(self.writes):
+            if not (steps and _is_same_step(steps[-1], write)):
+                steps.append([])
+            steps[-1].append(replace(write, subject=names.get(write.row, write.subject)))
+        # Each new object() differs from the one before, so only edits run together.
+        runs = groupby(steps, key=lambda step: (_actor(step[0]), self._edited_drafts(step) or object()))
+        return [[write for step in run for write in step] for _, run in runs][::-1]
+
+    def _edited_drafts(self, writes: Sequence[Entry]) -> set[Model]:
+        """Empty if the writes did anything else to a version."""
+        own = [write for write in writes if write.row in self.versions]
+        are_edits = all(one.before and one.before.status == one.after.status == _DRAFT for one in own)
+        return {one.row for one in own} if are_edits and not any(one.typed_reason for one in writes) else set()
+
+    def _step(self, writes: Sequence[Entry]) -> Entry:
+        rows = list(dict.fromkeys(write.row for write in writes))
+        step = changes.joined([_net([write for write in writes if write.row == row]) for row in rows])
+        saves = [write for write in writes if write.row in self.versions]
+        if len(saves) > 1 and self._edited_drafts(writes):
+            note = f"{moment_text(saves[0].when)}から{len(saves)}回の保存"
+            return replace(step, when=writes[-1].when, action_label="下書きの編集", reason="", note=note)
+        touched = [chapter for chapter in self.chapters if chapter.version in rows]
+        if len(touched) > 1 and touched[0].reason not in ("", step.reason):  # a version ends because of the next
+            return replace(step, note=f"{touched[0].name}の理由：{touched[0].reason}")
+        return step
+
+
+def _procedure(writes: Sequence[Entry]) -> list[Entry]:
+    steps: list[Entry] = []
+    for write in writes[1:]:
+        if write.before.status == _DRAFT != write.after.status:
+            steps = []  # a return has made the earlier approvals void
+        if write.before.status != write.after.status or write.action.startswith("approve_"):
+            steps.append(write)
+    return [*writes[:1], *(next(same) for _, same in groupby(steps, key=lambda step: step.action))]
+
+
+def _actor(write: Entry) -> tuple[int | None, str]:
+    return write.after.history_user_id, write.actor_name
+
+
+def _is_same_step(step: Sequence[Entry], write: Entry) -> bool:
+    first = step[0]
+    if (_actor(first), first.action, first.after.request_id) != (_actor(write), write.action, write.after.request_id):
+        return False
+    written = {change.label for one in step if one.row == write.row for change in one.changes}
+    overwrites = any(change.label in written for change in write.changes)
+    is_tied = write.after.request_id or (first.reason == write.reason and not overwrites)
+    return bool(is_tied) and abs(write.when - first.when) < _ONE_STEP
+
+
+def _net(writes: Sequence[Entry]) -> Entry:
+    """Writes of one row as one, with each field's first and last value."""
+    net: dict[str, Change] = {}
+    for change in (change for write in writes for change in write.changes):
+        net[change.label] = replace(net.get(change.label, change), after=change.after)
+    told = next((write for write in writes if write.typed_reason), writes[0])
+    return replace(
+        told, changes=[change for change in net.values() if len(writes) == 1 or change.before != change.after]
+    )

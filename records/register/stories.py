@@ -1,0 +1,18 @@
+"""A record's history through all its versions."""
+
+from django.db.models import Exists, OuterRef
+
+from history.stories import Story
+from organization import rules
+from organization.models import User
+from records.models import Proposal, RecordVersion
+from records.sheets.kinds import kind_of
+
+
+def story(user: User, record: RecordVersion) -> Story:
+    """Of the versions that `user` may see; each knows whether they `may_open_proposal`."""
+    kind = kind_of(record)
+    proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
+    versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
+    versions = versions.select_related("proposal", *kind.related).annotate(may_open_proposal=Exists(proposal))
+    return Story(rules.permitted(versions, user, kind.view_page))

@@ -1,7 +1,6 @@
 """回答の確認: every answer of a sheet, printed or not, beside last time's."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import cast
 
 from records.interview.script import page_url, pages_of
@@ -15,25 +14,10 @@ from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONF
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
+from web.interview import Answer
 
 # The names printed beside these links say the same.
 _LINKS = ("activity", "providing_activity", "providing_department")
-
-
-@dataclass(frozen=True)
-class Answer:
-    """`text` is empty while it is unanswered; `before` is None unless last time's differs."""
-
-    label: str
-    text: str
-    before: str | None
-    url: str
-    is_printed: bool = False
-    doubt: str = ""  # a word among the sheet's items that speaks against it
-
-    @property
-    def is_open(self) -> bool:
-        return self.text == UNCONFIRMED or not (self.text or self.before)
 
 
 def answers_of(record: RecordVersion, records: Sequence[RecordVersion], *, may_edit: bool) -> list[Answer]:

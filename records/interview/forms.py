@@ -3,12 +3,10 @@
 import re
 from collections.abc import Sequence
 from copy import copy, deepcopy
-from dataclasses import dataclass
 from datetime import date
 from typing import cast
 
 from django import forms
-from django.forms import BoundField
 from django.http import QueryDict
 
 from common.forms import WardForm
@@ -25,11 +23,11 @@ from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind, is_judged_by_act, kind_of
-from records.sheets.kinds.base import is_empty, partner_named
+from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import open_families
+from web.interview import CHIPS, Block
 
 NEW_ACTIVITY = "activity"
-_CHIPS = {"class": "chips"}
 _EXAMPLES = {
     "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付",
     "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
@@ -77,10 +75,10 @@ class BusinessForm(QuestionsForm):
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
         self.fields["purpose"] = deepcopy(FORMS[kinds[0].code].base_fields["purpose"])
         self.fields["purpose"].required = True
-        self.fields["makes_file"].widget.attrs |= _CHIPS
+        self.fields["makes_file"].widget.attrs |= CHIPS
         for field in self.fields.values():
             field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
-        _word(self["purpose"], pages()[kinds[0].code][0].questions[-1])
+        pages()[kinds[0].code][0].questions[-1].word(self["purpose"])
 
     def clean(self) -> dict[str, object]:
         self.cleaned_data["kind"] = [kind.code for kind in self.kinds]
@@ -92,28 +90,12 @@ class BusinessForm(QuestionsForm):
         return super().plan()
 
 
-def _word(field: BoundField, question: Question) -> None:
-    """The field's own label stays in its messages."""
-    field.label, field.help_text = localize(question.ask), localize(question.example)
-
-
 def _with_codes(data: QueryDict, choices: Sequence[Question]) -> QueryDict:
     """Release 0.4.0's forms sent a choice's label."""
     data = data.copy()
     for key in data.keys() & {one.key for one in choices}:
         data.setlist(key, [stored.released_codes(key).get(value, value) for value in data.getlist(key)])
     return data
-
-
-@dataclass(frozen=True)
-class Block:
-    """A question as it is drawn. `heading` is empty where its first field bears the question."""
-
-    question: Question
-    heading: str
-    fields: list[BoundField]
-    more: list[BoundField]
-    other: BoundField | None
 
 
 class PageForm:
@@ -132,12 +114,12 @@ class PageForm:
         self.form = form = FORMS[kind_of(record).code](data and _with_codes(data, self.choices), instance=copy(record))
         if {*CATEGORIES} <= {*self.names}:
             for name in CATEGORIES:
-                form.fields[name].widget = forms.RadioSelect(_CHIPS, form.fields[name].widget.choices)
+                form.fields[name].widget = forms.RadioSelect(CHIPS, form.fields[name].widget.choices)
             show_suggestions(form, record)
         form.fields = {name: form.fields[name] for name in ("lock", *self.names, *targets)}
         self.texts = [form[name] for name in targets]
         for name in {"kinds", "use_forms"} & {*self.names}:
-            form.fields[name].widget.attrs |= _CHIPS
+            form.fields[name].widget.attrs |= CHIPS
         if "grounds" in self.names and is_judged_by_act(record):
             self._narrow_grounds()
         if "partner_name" in self.names:
@@ -148,7 +130,7 @@ class PageForm:
                 label="業務登録の項目",
                 choices=dict.fromkeys((one, one) for one in items).keys(),
                 required=False,
-                widget=forms.CheckboxSelectMultiple(_CHIPS),
+                widget=forms.CheckboxSelectMultiple(CHIPS),
             )
         for question in self.choices:
             self._offer(question)
@@ -176,7 +158,7 @@ class PageForm:
             choices=list(labels.items()),
             required=False,
             initial=ticked if question.multiple else next(iter(ticked), ""),
-            widget=(forms.CheckboxSelectMultiple if question.multiple else forms.RadioSelect)(_CHIPS),
+            widget=(forms.CheckboxSelectMultiple if question.multiple else forms.RadioSelect)(CHIPS),
         )
         self.form.fields[f"{question.key}_other"] = forms.CharField(
             label=f"{question.label}（その他の内容）", required=False, max_length=100, initial=own
@@ -187,7 +169,7 @@ class PageForm:
         form, names = self.form, present(self.record, question.fields)
         fields = [form[name] for name in names or [question.key]]
         if is_single := len(fields) == 1:
-            _word(fields[0], question)
+            question.word(fields[0])
         if self.items in names and "registered_items" in form.fields:
             fields.insert(0, form["registered_items"])
             fields[1].label, fields[1].help_text, is_single = "ほかの項目", "", False
@@ -243,8 +225,3 @@ class PageForm:
             for one, ticked in writing
             for code, choice in one.choices.items()
         ]
-
-    @property
-    def open_folds(self) -> list[Block]:
-        """The blocks whose folded fields have a value or an error."""
-        return [one for one in self.blocks if any(field.errors or not is_empty(field.value()) for field in one.more)]

@@ -1,7 +1,7 @@
 """The pages and questions of fixtures/interview.toml, and what a record has answered to a choice."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from functools import cache
 
 from django.urls import reverse
@@ -11,30 +11,13 @@ from organization import modules
 from records.interview import stored
 from records.models import RecordVersion
 from records.sheets.kinds import kind_of
-
-
-@dataclass(frozen=True)
-class Choice:
-    """The file explains the attributes."""
-
-    label: str
-    sentence: str = ""
-    calls_for: str = ""
+from web import interview
 
 
 @dataclass(frozen=True, eq=False)
-class Question:
-    """Fields of the editor's form, or a choice. The file explains the attributes."""
+class Question(interview.Question):
+    """A question about a 記録票. The file explains the attributes."""
 
-    key: str
-    ask: str
-    example: str = ""
-    fields: Sequence[str] = ()
-    more: Sequence[str] = ()
-    more_label: str = ""
-    when: str = ""
-    label: str = ""
-    choices: Mapping[str, Choice] = field(default_factory=dict)
     into: Sequence[str] = ()
     settles: Sequence[str] = ()
     check: str = ""
@@ -88,34 +71,19 @@ class Question:
         return stored.words(self.key, self.answer(record))
 
 
-@dataclass(frozen=True)
-class Page:
-    """Up to four questions."""
-
-    slug: str
-    name: str
-    title: str
-    questions: Sequence[Question]
+Page = interview.Page[Question]
 
 
 @cache
 def questions() -> dict[str, Question]:
     """By key."""
-    known = {}
-    for key, values in stored.fixture("interview")["questions"].items():
-        choices = {code: Choice(**one) for code, one in values.get("choices", {}).items()}
-        known[key] = Question(key, **values | {"choices": choices})
-    return known
+    return interview.read_questions("interview", Question)
 
 
 @cache
 def pages() -> dict[str, list[Page]]:
     """By the code of the kind."""
-    data, known = stored.fixture("interview"), questions()
-    return {
-        code: [Page(**page | {"questions": [known[key] for key in page["questions"]]}) for page in rows]
-        for code, rows in data["pages"].items()
-    }
+    return interview.read_pages("interview", questions())
 
 
 def pages_of(record: RecordVersion) -> list[Page]:

@@ -1,23 +1,16 @@
 """How the answers to choices are stored: {key of the question: [codes]}. It imports no model."""
 
-import tomllib
 from collections.abc import Mapping, Sequence
-from functools import cache
-from typing import Any
 
-from django.conf import settings
 from django.db import models
+
+from web.interview import fixture
 
 Stored = Mapping[str, Sequence[str]]
 
 OTHER, UNCONFIRMED = "other", "unconfirmed"
 OWN = f"{OTHER}:"  # leads the clerk's own words
 ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # to the choices of every question
-
-
-@cache
-def fixture(name: str) -> dict[str, Any]:
-    return tomllib.loads((settings.BASE_DIR / "fixtures" / f"{name}.toml").read_text(encoding="utf-8"))
 
 
 def released_codes(key: str) -> dict[str, str]:

@@ -33,6 +33,7 @@ from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
+from web.interview import paused
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 
@@ -77,7 +78,7 @@ def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], section
                 proposal = services.start_interview(
                     plan, title=title, purpose=given["purpose"], token=token, actor=request.user
                 )
-            return go_to(request, _paused(request) or resume_url(request.user, proposal))
+            return go_to(request, paused(request) or resume_url(request.user, proposal))
     steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])
     context = {"form": form, "steps": steps, "current": steps[0], "kinds": kinds, "ticked": request.GET.getlist("kind")}
     return answer_form(request, "records/interview_business.html", context, invalid=form.is_bound)
@@ -127,7 +128,7 @@ def answer_questions(
         except (DomainError, ValidationError) as refusal:
             form.add_error(None, refusal.messages if isinstance(refusal, ValidationError) else str(refusal))
         else:
-            return go_to(request, _paused(request) or _next_url(request, record, page, then))
+            return go_to(request, paused(request) or _next_url(request, record, page, then))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
     similar = examples(request.user, record, names) if names else {}
     context = {
@@ -167,13 +168,6 @@ def _save(request: SignedInRequest, asked: PageForm) -> None:
             request,
             f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
         )
-
-
-def _paused(request: SignedInRequest) -> str:
-    if request.POST.get("then") != "pause":
-        return ""
-    messages.success(request, "一時保存しました。要対応の一覧から再開できます。")
-    return "home"
 
 
 def _next_url(request: SignedInRequest, record: RecordVersion, page: Page, then: str) -> str:

@@ -1,0 +1,131 @@
+"""What every interview has: pages of plain questions over an editor's form, and the lines of 回答の確認.
+
+A file in fixtures/ declares the pages and questions; the head of fixtures/interview.toml explains their attributes.
+"""
+
+import tomllib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any, Generic, TypeVar
+
+from django.conf import settings
+from django.contrib import messages
+from django.forms import BoundField
+from django.http import HttpRequest
+
+from common.municipality import localize
+
+CHIPS = {"class": "chips"}
+
+
+@dataclass(frozen=True)
+class Choice:
+    label: str
+    sentence: str = ""
+    calls_for: str = ""
+
+
+@dataclass(frozen=True, eq=False)
+class Question:
+    """Fields of the editor's form, or a choice."""
+
+    key: str
+    ask: str
+    example: str = ""
+    fields: Sequence[str] = ()
+    more: Sequence[str] = ()
+    more_label: str = ""
+    when: str = ""
+    label: str = ""
+    choices: Mapping[str, Choice] = field(default_factory=dict)
+
+    def word(self, field: BoundField) -> None:
+        """Put the question above the field, whose own label stays in its messages."""
+        field.label, field.help_text = localize(self.ask), localize(self.example)
+
+
+Asked = TypeVar("Asked", bound=Question)
+
+
+@dataclass(frozen=True)
+class Page(Generic[Asked]):
+    slug: str
+    name: str
+    title: str
+    questions: Sequence[Asked]
+
+
+@dataclass(frozen=True)
+class Block:
+    """A question as it is drawn. `heading` is empty where its first field bears the question.
+
+    `said`: its present answer, under which the whole question is folded away.
+    """
+
+    question: Question
+    heading: str
+    fields: list[BoundField]
+    more: list[BoundField]
+    other: BoundField | None = None
+    said: str = ""
+
+    @property
+    def has_more(self) -> bool:
+        """Whether a folded field has a value or an error."""
+        return any(one.errors or (one.value() and str(one.value()).strip()) for one in self.more)
+
+    @property
+    def is_touched(self) -> bool:
+        """Whether something was typed into it, or refused."""
+        return any(one.form.is_bound and (one.errors or one.name in one.form.changed_data) for one in self.all_fields)
+
+    @property
+    def all_fields(self) -> list[BoundField]:
+        return [*self.fields, *self.more]
+
+
+@dataclass(frozen=True)
+class Answer:
+    """`text` is empty while it is unanswered; `before` is None unless last time's differs."""
+
+    label: str
+    text: str
+    before: str | None
+    url: str
+    is_printed: bool = False
+    doubt: str = ""  # a word among the sheet's items that speaks against it
+
+    @property
+    def is_open(self) -> bool:
+        return self.text == "未確認" or not (self.text or self.before)
+
+
+@cache
+def fixture(name: str) -> dict[str, Any]:
+    return tomllib.loads((settings.BASE_DIR / "fixtures" / f"{name}.toml").read_text(encoding="utf-8"))
+
+
+def read_questions(name: str, kind: type[Asked]) -> dict[str, Asked]:
+    """Those of a fixture, by key."""
+    known = {}
+    for key, values in fixture(name)["questions"].items():
+        choices = {code: Choice(**one) for code, one in values.get("choices", {}).items()}
+        known[key] = kind(key, **values | {"choices": choices})
+    return known
+
+
+def read_pages(name: str, known: Mapping[str, Asked]) -> dict[str, list[Page[Asked]]]:
+    """Those of a fixture, by the code of their kind of sheet."""
+    return {
+        code: [Page(**page | {"questions": [known[key] for key in page["questions"]]}) for page in rows]
+        for code, rows in fixture(name)["pages"].items()
+    }
+
+
+def paused(request: HttpRequest) -> str:
+    """The route to go to after 一時保存して中断; empty after any other button."""
+    if request.POST.get("then") != "pause":
+        return ""
+    messages.success(request, "一時保存しました。要対応の一覧から再開できます。")
+    return "home"

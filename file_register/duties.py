@@ -169,6 +169,11 @@ def decision_on(file: PersonalFile, day: date) -> Decision | None:
     return judged(version, day=day)[0] if version is not None else None
 
 
+def decision_of(version: PersonalFileVersion, day: date) -> Decision:
+    """掲載の要否 if `version` were in force on `day`."""
+    return judged(with_facts(PersonalFileVersion.objects.filter(pk=version.pk), day).get(), day=day)[0]
+
+
 def open_duty(day: date) -> Q:
     """要対応: of rows of `with_facts` that are in force on `day`, those for which `judged` names a duty."""
     law, to_rename = regime.files_on(day), Q(section_ends__lte=day)

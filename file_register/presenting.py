@@ -35,7 +35,7 @@ _VERSION_BUTTONS = {
     "register_personal_file": ("登録", "btn-p", "check"),
     "rename_file_section": ("名称を変更", "btn-n", "pen"),
     "abolish_personal_file": ("廃止", "btn-d", "x"),
-    "revise_personal_file": ("変更を起案", "btn-n", "pen"),
+    "revise_personal_file": ("変更する", "btn-n", "pen"),
 }
 _UNDECIDED_STEPS = [
     "edit_personal_file", "withdraw_personal_file", "return_personal_file", "submit_personal_file",

@@ -63,14 +63,6 @@ class FileStepView(VersionStepView):
         return self.file
 
 
-class SubmitPersonalFileView(steps.SubmitView, VersionStepView):
-    pass
-
-
-class ApprovePersonalFileView(steps.ApproveView, VersionStepView):
-    pass
-
-
 class ReturnPersonalFileView(steps.ReturnView, VersionStepView):
     pass
 
@@ -90,11 +82,6 @@ class LinkFileActivityView(VersionStepView):
     submit_label = "業務に関連付け"
     explanation = "このファイルを利用する業務を選択します。その業務登録票の「個人情報ファイル」が「有」になります。"
     success_message = "業務に関連付けました。"
-
-
-class RevisePersonalFileView(steps.ReviseView, VersionStepView):
-    service = services.revise_personal_file
-    edit_route = "edit_personal_file"
 
 
 class RenameFileSectionView(VersionStepView):

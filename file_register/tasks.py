@@ -134,6 +134,6 @@ class FilesToRegister(FiledFiles):
 @register
 class FileDrafts(FiledFiles, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
-    verb, button, form = "ファイルを作成して提出する", "編集", "edit_personal_file"
+    verb, button, form = "ファイルを作成して提出する", "再開", "resume_personal_file"
     actions = ("submit_personal_file",)
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.DRAFT})

@@ -9,7 +9,6 @@ urlpatterns = in_menu(
     "personal_file_list",
     path("", views.PersonalFileListView.as_view(), name="personal_file_list"),
     path("print/", views.PersonalFileListView.as_view(), name="print_file_entries"),
-    path("new/", views.CreatePersonalFileView.as_view(), name="create_personal_file"),
     path("publish-migrated/", publication_views.PublishMigratedFilesView.as_view(), name="publish_migrated_files"),
     path("<int:pk>/", views.view_personalfile, name="view_personalfile"),
     path("<int:pk>/history/", views.personal_file_history, name="personal_file_history"),
@@ -28,8 +27,6 @@ urlpatterns = in_menu(
     path("versions/<int:pk>/scans/new/", scan_views.AttachFileScanView.as_view(), name="attach_file_scan"),
     path("scans/<int:pk>/remove/", scan_views.RemoveFileScanView.as_view(), name="remove_file_scan"),
     path("versions/<int:pk>/edit/", views.EditPersonalFileView.as_view(), name="edit_personal_file"),
-    path("versions/<int:pk>/submit/", step_views.SubmitPersonalFileView.as_view(), name="submit_personal_file"),
-    path("versions/<int:pk>/approve/", step_views.ApprovePersonalFileView.as_view(), name="approve_personal_file"),
     path("versions/<int:pk>/link/", step_views.LinkFileActivityView.as_view(), name="link_file_activity"),
     path(
         "versions/<int:pk>/request-abolition/",
@@ -39,7 +36,6 @@ urlpatterns = in_menu(
     path("versions/<int:pk>/return/", step_views.ReturnPersonalFileView.as_view(), name="return_personal_file"),
     path("versions/<int:pk>/withdraw/", step_views.WithdrawPersonalFileView.as_view(), name="withdraw_personal_file"),
     path("versions/<int:pk>/register/", step_views.RegisterPersonalFileView.as_view(), name="register_personal_file"),
-    path("versions/<int:pk>/revise/", step_views.RevisePersonalFileView.as_view(), name="revise_personal_file"),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),
     path("versions/<int:pk>/abolish/", step_views.AbolishPersonalFileView.as_view(), name="abolish_personal_file"),
     path(

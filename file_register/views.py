@@ -19,7 +19,7 @@ from common.templatetags.ui import chip
 from common.templatetags.wording import wareki_plain
 from common.views import as_of
 from file_register import duties, listing, presenting, reading, services, sheets
-from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm
+from file_register.forms import EditPersonalFileForm
 from file_register.kinds import UNDECIDED, FileStatus, PublicRegister
 from file_register.models import PersonalFile, PersonalFileVersion
 from file_register.search import VERSIONS
@@ -164,24 +164,6 @@ def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:
     file = rules.find(PersonalFile.objects.all(), request.user, "personal_file_history", pk=pk)
     context = {"file": file, "story": presenting.story(request.user, file), "trail": (file._meta.label_lower, pk)}
     return render(request, "file_register/personal_file_history.html", context)
-
-
-class CreatePersonalFileView(ServiceFormView):
-    form_class = CreatePersonalFileForm
-    form_takes = {"actor": "user"}
-    service = services.create_personal_file
-    template_name = "file_register/create_personal_file.html"
-    success_message = "個人情報ファイルの下書きを作成しました。"
-
-    def get_initial(self) -> dict[str, Any]:
-        return {name: self.request.GET[name] for name in ("activities", "department") if name in self.request.GET}
-
-    def perform(self, form: Any) -> Any:
-        given = {name: form.cleaned_data[name] for name in ("department", "token")}
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), together=True, **given)
-
-    def get_next_url(self, result: Any) -> Any:
-        return reverse("edit_personal_file", args=[result.pk])
 
 
 class EditPersonalFileView(ServiceFormView):

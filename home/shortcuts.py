@@ -6,12 +6,18 @@ from datetime import date
 from common import fiscal_year
 from organization import rules
 from organization.models import Role, User
+from organization.paper_approvals import works_alone
 from records.planning.forms import intentions
 from records.sheets.kinds import KINDS
 from reports.models import AnnualReport
 from web.routes import url_of
 
 _ICONS = {"outsourcing": "out", "linkage": "link", "out-of-purpose": "flow", "provision": "people"}
+_FILINGS = [
+    ("create_activity", "個人情報を扱う業務を始める", "docs", "業務登録"),
+    ("create_personal_file", "名簿やデータベースを作る", "plus", "個人情報ファイル"),
+    ("choose_change", "登録した内容を変更する", "pen", "業務登録などの変更"),
+]
 
 
 @dataclass(frozen=True)
@@ -45,13 +51,14 @@ def buttons(user: User, today: date) -> list[Shortcut]:
 
 def starts(user: User) -> list[Shortcut]:
     """Named by what the department intends, with the form that it takes; none for other roles."""
-    if not rules.may(user, "find_procedures"):
+    if user.roles_today.isdisjoint([Role.CLERK, Role.HEAD]) and not works_alone(user):
         return []
-    guide, activities = url_of("find_procedures"), url_of("activity_list")
-    if len(user.department_ids_today) == 1:
-        activities += f"?department={min(user.department_ids_today)}"
+    filings = [Shortcut(words, url_of(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
+    if not rules.may(user, "find_procedures"):
+        return filings
+    guide = url_of("find_procedures")
     return [
-        Shortcut("個人情報を扱う業務を始める・変更する", activities, "docs", "業務登録"),
+        *filings,
         *(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label) for code, words in intentions()),
         Shortcut("必要な手続を調べる", guide, "info", "複数に該当する場合、分からない場合"),
     ]

@@ -9,6 +9,7 @@ urlpatterns = [
     path("impact/", include("registry.impact_views")),
     path("misfits/", include("registry.misfits.views")),
     path("personal-files/", include("file_register.urls")),
+    path("", include("file_register.interview.urls")),
     path("council/", include("councils.urls")),
     path("incidents/", include("incidents.urls")),
     path("requests/", include("disclosures.urls")),

@@ -49,7 +49,7 @@ _BUTTONS = {
     "number_activity": ("業務登録番号を付ける", "btn-n", "pen"),
     "return_activity": ("差戻し", "btn-d", "back"),
     "register_activity": ("登録", "btn-p", "check"),
-    "revise_activity": ("変更を起案", "btn-n", "pen"),
+    "revise_activity": ("変更する", "btn-n", "pen"),
     "edit_collecting_forms": ("帳票を編集", "btn-n", "docs"),
     "abolish_activity": ("廃止", "btn-d", "x"),
 }

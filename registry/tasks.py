@@ -38,7 +38,7 @@ class ActivitiesToRegister(Activities):
 @register
 class ActivityDrafts(Activities, Drafts):
     code, title, order = "activity_drafts", "作成中の業務登録", 73
-    verb, button, form = "業務登録を作成して提出する", "編集", "edit_activity"
+    verb, button, form = "業務登録を作成して提出する", "再開", "resume_activity"
     actions = ("submit_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
 

@@ -16,7 +16,6 @@ from organization import rules
 from registry import impact_paper, offers, presenting, reading, services
 from registry.forms import (
     AbolishActivityForm,
-    CreateActivityForm,
     EditActivityForm,
     NumberForm,
 )
@@ -65,24 +64,6 @@ class VersionFormView(ServiceFormView):
         return reverse("view_activity", args=[self.object.activity_id])
 
 
-class CreateActivityView(ServiceFormView):
-    form_class = CreateActivityForm
-    form_takes = {"actor": "user"}
-    service = services.create_activity
-    template_name = "registry/create_activity.html"
-    success_message = "業務登録の下書きを作成しました。"
-
-    def get_initial(self) -> dict[str, Any]:
-        return {name: self.request.GET[name] for name in ("name", "department") if name in self.request.GET}
-
-    def perform(self, form: Any) -> Any:
-        given = form.cleaned_data
-        return self.call_service(department=given["department"], values=form.values(), token=given["token"])
-
-    def get_next_url(self, result: Any) -> Any:
-        return reverse("view_activity", args=[result.activity_id])
-
-
 class EditActivityView(VersionFormView):
     form_class = EditActivityForm
     service = services.edit_activity
@@ -112,14 +93,6 @@ class ActivityStepView(VersionFormView):
         return {"lines": reading.lines(self.object), "impact": impact}
 
 
-class SubmitActivityView(steps.SubmitView, ActivityStepView):
-    pass
-
-
-class ApproveActivityView(steps.ApproveView, ActivityStepView):
-    pass
-
-
 class ReturnActivityView(steps.ReturnView, ActivityStepView):
     pass
 
@@ -141,11 +114,6 @@ class NumberActivityView(ActivityStepView):
     explanation = "この業務のすべての版と記録票に、業務登録番号を記入します。付けた番号は、変更できません。"
     success_message = "業務登録番号を付けました。"
     error_fields = {services.NumberTaken: "number"}
-
-
-class ReviseActivityView(steps.ReviseView, ActivityStepView):
-    service = services.revise_activity
-    edit_route = "edit_activity"
 
 
 class AbolishActivityView(steps.AbolishView, ActivityStepView):

@@ -23,7 +23,7 @@ def answer_field(label: str, choices: list[tuple[str, str]], help_text: str = ""
     return forms.TypedChoiceField(
         label=label,
         choices=[("", "未記入"), *choices],
-        coerce=lambda value: value == "True",
+        coerce=lambda value: str(value) == "True",
         empty_value=None,
         widget=forms.RadioSelect,
         required=False,

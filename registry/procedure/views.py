@@ -6,7 +6,7 @@ from typing import Any
 from django.http import HttpResponse
 from django.urls import reverse
 
-from common.municipality import localize, localize_lazy
+from common.municipality import localize
 from organization.models import User
 from organization.paper_approvals import works_alone
 from registry.forms import FilingRegistrationForm
@@ -50,40 +50,11 @@ class FilingView(ServiceFormView):
         return super().get_context_data(**kwargs) | {"filing": filings.summaries(self.get_parts())}
 
 
-class SubmitView(FilingView):
-    service = filings.hand_on
-    submit_label = "提出"
-    explanation = localize_lazy("情報公開課へ提出します。登録または差戻しまで、内容は変更できません。")
-
-    def get_object(self) -> Any:
-        if works_alone(self.user):
-            self.submit_label, self.explanation = "登録へ進む", "内容を確認してください。"
-        elif filings.goes_to_head(self.user):
-            self.explanation = localize_lazy(
-                "課長の承認を経て、情報公開課へ提出します。提出後は、内容を変更できません。"
-            )
-        return super().get_object()
-
-    def get_success_message(self, result: Any) -> str:
-        return handed_on_message(self.user, result)
-
-    def get_next_url(self, result: Any) -> Any:
-        register_url = reverse(filings.action(result, "register"), args=[result.pk])
-        return register_url if works_alone(self.user) else self.get_back_url()
-
-
 def handed_on_message(user: User, version: Any) -> str:
     """Who has it now."""
     if version.status == Status.AWAITING_HEAD:
         return "課長に承認を依頼しました。"
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
-
-
-class ApproveView(FilingView):
-    service = filings.approve
-    submit_label = "承認"
-    explanation = localize_lazy("承認し、情報公開課へ提出します。")
-    success_message = localize_lazy("承認し、情報公開課へ提出しました。")
 
 
 class ReturnView(FilingView):
@@ -137,18 +108,6 @@ class RegisterView(FilingView):
         return reverse(filings.action(self.object, "send_back"), args=[self.object.pk])
 
 
-class ReviseView(ServiceFormView):
-    form_class = ReasonForm
-    submit_label = "変更を起案"
-    explanation = "現在の内容を複写した下書きを作成します。登録されるまでは、現在の内容が有効です。"
-    success_message = "変更の下書きを作成しました。"
-    shows_impact = True
-    edit_route: str
-
-    def get_next_url(self, result: Any) -> Any:
-        return reverse(self.edit_route, args=[result.pk])
-
-
 class AbolishView(ServiceFormView):
     form_takes = {"version": "object"}
     submit_label = "廃止"
@@ -169,7 +128,7 @@ class CorrectView(ServiceFormView):
     heading = "誤記の訂正"
     explanation = (
         "誤記を、効力発生日に遡って訂正します。同じ誤りを引き継いだ版と手続中の変更も訂正します。"
-        "内容が実際に変わった場合は、「変更を起案」を使用してください。"
+        "内容が実際に変わった場合は、「変更する」を使用してください。"
     )
     success_message = "誤記を訂正しました。"
 

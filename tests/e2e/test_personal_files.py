@@ -7,18 +7,19 @@ from playwright.sync_api import expect
 
 from file_register.models import PersonalFile, PublicEntry
 from tests.e2e.access import axe_findings
-from tests.e2e.filing import field, heading, task_row
+from tests.e2e.filing import field, fill, heading, task_row
+from tests.e2e.leading import follow
 
 pytestmark = pytest.mark.sweep
 
 
 NAME = "納税相談ファイル"
 ENTRY = {
-    "個人情報ファイルの利用目的": "納税の相談に応じるため",
-    "記録項目": "1氏名、2住所、3電話番号、4相談の内容",
-    "記録範囲": "納税の相談をした人",
-    "記録情報の収集方法": "本人からの聴取り",
-    "開示請求等を受理する組織の名称および所在地": "総務部情報公開課",
+    "何のために利用しますか": "納税の相談に応じるため",
+    "どの項目を記録しますか": "1氏名、2住所、3電話番号、4相談の内容",
+    "誰の情報を記録しますか": "納税の相談をした人",
+    "どのように収集しますか": "本人からの聴取り",
+    "開示請求は、どこで受け付けますか": "総務部情報公開課",
 }
 
 
@@ -42,14 +43,13 @@ def draft(clerk):
     """起案, and what the law demands of an entry."""
     clerk.goto("/personal-files/")
     clerk.get_by_role("link", name="ファイルを登録").click()
-    field(clerk, "個人情報ファイルの名称").fill(NAME)
-    clerk.get_by_role("button", name="下書き作成").click()
-    for label, text in ENTRY.items():
-        field(clerk, label).fill(text)
-    clerk.get_by_role("group", name=re.compile("^要配慮個人情報")).get_by_label("含まない").check()
-    clerk.get_by_label(re.compile("第1号（電算処理ファイル）")).check()
-    with clerk.expect_navigation():
-        clerk.get_by_role("button", name="保存").click()
+    fill(clerk, {"名簿・データベースの名称は何ですか": NAME, "何人分の情報ですか": "不明"})
+    clerk.get_by_label("システムやExcelで探せる").check()
+    follow(clerk.get_by_role("button", name="次へ"))
+    fill(clerk, ENTRY)
+    clerk.get_by_label("含まない").check()
+    follow(clerk.get_by_role("button", name="次へ"))
+    follow(clerk.get_by_role("link", name="キャンセル"))
     expect(heading(clerk)).to_have_text(NAME)
 
 

@@ -96,8 +96,8 @@ def test_offers_each_person_the_steps_that_are_open_to_them(ward):
         ("担当", "submitted", ["取下げ"]),
         ("担当", "withdrawn", []),
         ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
-        ("担当", "registered", ["変更を起案"]),
-        ("情報公開課", "registered", ["廃止", "変更を起案", "公表を記録"]),
+        ("担当", "registered", ["廃止を申請", "変更する"]),
+        ("情報公開課", "registered", ["廃止", "変更する", "公表を記録"]),
         ("他課の担当", "registered", []),
         ("監査", "registered", []),
     ]:

@@ -44,6 +44,7 @@ def test_no_number_in_a_path_is_a_server_error(username):
     # The permission table refuses the others before any view reads a number.
     patterns = {pattern for name, pattern in named if name not in RULES or name in PUBLISHED or rules.may(user, name)}
     words = {"<kind:kind>": "linkage", "<slug:kind>": "activity", "<slug:day>": DAYS[0], "<slug:rule>": "K8"}
+    words["<slug:slug>"] = "items"
     urls = set()
     for pattern in patterns:
         path = re.sub("|".join(words), lambda found: words[found[0]], pattern)

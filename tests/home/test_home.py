@@ -98,7 +98,7 @@ def test_of_a_department_shows_its_businesses_that_came_back(department):
     return_activity(version, reason="対象者が広すぎます。", actor=person(Role.OFFICE))
     (task,) = listed(opened(person(Role.CLERK, department)))["activity_drafts"]
     assert (task.title, task.verb) == ("差し戻された業務", "差戻しに対応する")
-    assert task.step_url == reverse("edit_activity", args=[version.pk])
+    assert task.step_url == reverse("resume_activity", args=[version.pk])
 
 
 @pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])

@@ -165,7 +165,8 @@ def test_each_role_finds_its_ways_to_start(client):
 
     clerk, office = person(Role.CLERK), person(Role.OFFICE)
     assert buttons(clerk) == {"事故を報告": "btn-d"}
-    assert [tile.url for tile in shortcuts.starts(clerk)][1:] == [
+    assert [tile.url for tile in shortcuts.starts(clerk)] == [
+        *map(reverse, ["create_activity", "create_personal_file", "choose_change"]),
         *(
             f"{reverse('find_procedures')}?kind={code}"
             for code in ("outsourcing", "linkage", "out-of-purpose", "provision")

@@ -235,7 +235,7 @@ def test_a_town_reads_of_no_module_that_is_off_in_manual_search_settings_and_adm
     [
         ("report_incident", "activities", {"activity", "outsourcing", "provision", "partner"}),
         ("report_incident", "files", {"personal_file"}),
-        ("create_personal_file", "activities", {"activities"}),
+        ("create_personal_file", "activities", {"activity", "activities"}),
         ("register_assessed_work", "activities", {"activity"}),
         ("register_assessed_work", "files", {"files"}),
     ],

@@ -177,8 +177,8 @@ def test_offers_the_steps_of_the_permission_table(ward):
         ("担当", "submitted", ["取下げ"]),
         ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
         ("担当", "withdrawn", []),
-        ("担当", "registered", ["変更を起案"]),
-        ("情報公開課", "registered", ["変更を起案", "廃止"]),
+        ("担当", "registered", ["変更する", "廃止を申請"]),
+        ("情報公開課", "registered", ["業務登録番号を付ける", "変更する", "廃止"]),
         ("他課の担当", "registered", []),
     ]:
         assert labels(ward.client(who).get(url(ward.versions[status]))) == expected, (who, status)
@@ -186,7 +186,7 @@ def test_offers_the_steps_of_the_permission_table(ward):
 
 def test_offers_no_second_change_and_no_change_of_what_was_replaced(changed, ward):
     client = ward.client("担当")
-    assert labels(client.get(url(changed), {"as_of": "R3.4.1"})) == ["変更を起案"]
+    assert labels(client.get(url(changed), {"as_of": "R3.4.1"})) == ["変更する", "廃止を申請"]
     change_of(changed)
     assert labels(client.get(url(changed))) == ["編集", "帳票を編集", "取下げ", "情報公開課へ提出"]
 

@@ -187,7 +187,7 @@ def one_of_its_activities_abolished(w):
 
 
 REGISTERS = [
-    Case("registry.ActivityDrafts", drafts, "clerk"),
+    Case("registry.ActivityDrafts", drafts, "clerk", typed={"keeping": "none"}),
     Case("registry.ActivitiesToRegister", submissions, "office"),
     Case("registry.Misfits", its_only_activity_abolished, "office", press=["ファイルを廃止"]),
     Case("registry.Misfits", one_of_its_activities_abolished, "clerk", press=["ファイルの変更を起案"]),

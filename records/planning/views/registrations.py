@@ -2,25 +2,25 @@
 
 from typing import Any
 
+from file_register.interview.views import CreateActivityView
 from records.planning.services import linking
 from records.proposals.views.base import PROPOSALS
-from registry.views import CreateActivityView
 from web.editing import ActionView
 
 
 class StartRegistrationView(CreateActivityView):
     queryset = PROPOSALS
-    service = linking.start_registration  # type: ignore[assignment]
+    service = linking.start_registration
     list_page = ("案件", "proposal_list")
 
     def get_initial(self) -> dict[str, Any]:
         return {"department": self.object.department_id} | super().get_initial()
 
     def get_next_url(self, result: Any) -> Any:
-        return self.get_back_url()
+        return self.get_back_url() if self.is_released else super().get_next_url(result)
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"proposal": self.object}
+        return super().page_context(form) | {"proposal": self.object}
 
 
 class LinkActivityView(ActionView):

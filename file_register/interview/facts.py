@@ -1,0 +1,76 @@
+"""What a 業務 and its files both say, and which of them follow when one of them changes."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, TypeAlias
+
+from django.db.models import F, QuerySet
+from django.utils import timezone
+
+from file_register.kinds import FileKind
+from file_register.models import PersonalFileVersion
+from registry.models import ActivityStatus, ActivityVersion
+
+Version: TypeAlias = ActivityVersion | PersonalFileVersion
+
+# By the answer to 保有の方法: the file's 種別, and whether it has a twin on paper.
+KEEPING = {"computer": (FileKind.COMPUTER, False), "both": (FileKind.COMPUTER, True), "manual": (FileKind.MANUAL, None)}
+# The fields of a 業務, by the file's field that says the same.
+_OF_ACTIVITY = {"scope": "subjects"} | {name: name for name in ("purpose", "items", "has_sensitive", "persons")}
+
+
+def keeping_of(file: PersonalFileVersion) -> str:
+    return "both" if file.kind == FileKind.COMPUTER and file.has_manual_twin else file.kind
+
+
+def facts_of(version: Version) -> dict[str, Any]:
+    """Under the names of the file's fields; `persons` is its newest count."""
+    if isinstance(version, ActivityVersion):
+        sources = "、".join(version.collected_from_labels)
+        note = f"（{version.collection_note}）" if version.collection_note else ""
+        facts = {name: getattr(version, own) for name, own in _OF_ACTIVITY.items()}
+        return facts | {"collection_method": f"{sources}収集{note}" if sources else version.collection_note}
+    count = version.file.counts.as_of(timezone.localdate()).first()
+    facts = {name: getattr(version, name) for name in [*_OF_ACTIVITY, "collection_method"] if name != "persons"}
+    return facts | {"persons": count.text if count else ""}
+
+
+def is_same(one: object, other: object) -> bool:
+    """But for the order of ticks, blanks and the kind of line break, which a browser changes."""
+    if isinstance(one, list) and isinstance(other, list):
+        return {*one} == {*other}
+    return str(one).split() == str(other).split()
+
+
+def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+    """The changed facts that `version` held as they were before, under the names of its own fields."""
+    held = facts_of(version)
+    changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]
+    if isinstance(version, ActivityVersion):
+        return {_OF_ACTIVITY[name]: after[name] for name in changed if name in _OF_ACTIVITY}
+    return {name: after[name] for name in changed}
+
+
+def current(rows: QuerySet[Any], identity: str) -> list[Any]:
+    """Of each 業務 or file that has not ended: its version under way, else the one that a change starts from."""
+    today = timezone.localdate()
+    rows = rows.exclude(status=ActivityStatus.WITHDRAWN).exclude(moved=True, valid_from__gt=today)
+    newest = {getattr(one, identity): one for one in rows.order_by(F("valid_from").asc(nulls_last=True))}
+    return [one for one in newest.values() if one.valid_to is None or one.valid_to > today]
+
+
+def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
+    """The current versions of the files that these 業務 use, oldest file first."""
+    rows = PersonalFileVersion.objects.filter(is_published_copy=False)
+    linked = rows.filter(activity_links__activity__in=list(activities), activity_links__is_linked=True)
+    serving = set(linked.values_list("pk", flat=True))
+    found = current(rows.filter(file__in=linked.values("file")), "file_id")
+    return sorted((one for one in found if one.pk in serving), key=lambda one: one.file_id)
+
+
+def related_to(version: Version) -> list[Version]:
+    """The files of a 業務; the 業務 of a file, and then their other files."""
+    if isinstance(version, ActivityVersion):
+        return [*files_of([version.activity_id])]
+    activities = current(ActivityVersion.objects.filter(activity__in=version.activities), "activity_id")
+    files = files_of(one.activity_id for one in activities)
+    return [*activities, *(one for one in files if one.file_id != version.file_id)]

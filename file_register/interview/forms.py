@@ -1,0 +1,139 @@
+"""The editors' forms, cut down to the questions of a page."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.http import QueryDict
+
+from common import persons
+from common.forms import WardForm, WardModelForm
+from common.municipality import localize
+from file_register.activity_lines import names_of
+from file_register.interview.facts import KEEPING, Version, current, facts_of, files_of, keeping_of
+from file_register.interview.steps import ACTIVITY, FILE, is_new, kind_of, needed_of, questions
+from file_register.models import PersonalFileVersion
+from file_register.reading import shown
+from organization import modules, rules
+from organization.models import Department, User
+from registry import reading
+from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
+from web.interview import CHIPS, Block, Question
+from web.routes import link_to
+
+MARK = "interview"  # a hidden field of every page; a released form does not send it
+
+
+class PersonsField(forms.CharField):
+    """Cleans to the spelling in which a file's count is stored."""
+
+    def to_python(self, value: object) -> str:
+        text = super().to_python(value)
+        try:
+            return persons.parse(text).text if text else ""
+        except persons.PersonsTextError as error:
+            raise forms.ValidationError(str(error)) from error
+
+
+def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
+    """What the fields of these names hold, those that are no column too."""
+    if isinstance(version, ActivityVersion):
+        files = files_of([version.activity_id]) if version.pk and "keeping" in names else []
+        unsaid = "none" if version.is_searchable is False else ""
+        own = {"keeping": keeping_of(files[0]) if files else unsaid}
+    elif version.pk:
+        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"]}
+    else:
+        own = {"keeping": "", "persons": ""}
+    return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
+        name: value for name, value in own.items() if name in names
+    }
+
+
+def text_of(version: Version, question: Question) -> str:
+    """The answer as a person reads it."""
+    if question.key == "business":
+        return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
+    values = answers_of(version, question.fields)
+    if question.choices:
+        return question.choices[values["keeping"]].label if values["keeping"] else ""
+    texts = [(shown if kind_of(version) is FILE else reading.shown)(name, value) for name, value in values.items()]
+    return "／".join(filter(None, texts)) or ("なし" if question.key in ("recipients", "exclusions") else "")
+
+
+def applies(question: Question, version: Version) -> bool:
+    if question.key == "business":
+        return modules.is_on("activities")
+    return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
+
+
+def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_strict: bool = False) -> list[Block]:
+    """Word the fields of `form` as the questions. `is_strict`: what is needed may not be left for later."""
+    asked = [one for one in asked if applies(one, version)]
+    added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
+    if "keeping" in added:
+        offered = questions()["keeping"].choices
+        choices = [(code, offered[code].label) for code in offered if code in KEEPING or kind_of(version) is ACTIVITY]
+        widget = forms.RadioSelect(CHIPS)
+        form.fields["keeping"] = forms.ChoiceField(label="保有の方法", choices=choices, widget=widget, required=False)
+    if "persons" in added:
+        field = PersonsField if kind_of(version) is FILE else forms.CharField
+        form.fields["persons"] = field(label="人数", max_length=60, required=False)
+    form.initial.update(answers_of(version, added))
+    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])])
+    for name in form.needed & form.fields.keys():
+        form.fields[name].required |= is_strict
+    return [_block(form, version, one) for one in asked]
+
+
+def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
+    """A registered one's are all folded away, since only a few of them change."""
+    fields = [form[name] for name in question.fields if name in form.fields]
+    more = [form[name] for name in question.more if name in form.fields]
+    if len(fields) == 1:
+        question.word(fields[0])
+    if version.status == ActivityStatus.REGISTERED:
+        said = text_of(version, question) or "未記入"
+    else:
+        said = text_of(version, question) if question.when == "drafted" else ""
+    heading = "" if len(fields) == 1 else localize(question.ask)
+    return Block(question, heading, fields or more, more if fields else [], said=said)
+
+
+def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
+    """Drop the fields that the page does not ask, so that their values stay as they are."""
+    names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
+    if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
+        names.add("number_as_printed")  # the model's refusal names it
+        form.fields["number_as_printed"].disabled = True
+    form.fields = {name: field for name, field in form.fields.items() if name in names}
+
+
+def label_of(version: Version) -> str:
+    return f"{kind_of(version).short}「{version.name}」"
+
+
+def activity_field(user: User) -> forms.ModelChoiceField:
+    """The 業務 for which `user` may file a file, also those that are not registered yet."""
+    own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")
+    own = own.filter(department__in=rules.permitted(Department.objects.all(), user, "create_personal_file"))
+    own = own.only("name", "activity", "valid_to").order_by("name")
+    rows = own.filter(pk__in=[one.pk for one in current(own, "activity_id")])
+    return forms.ModelChoiceField(rows, label="業務", required=False, empty_label="選択してください")
+
+
+class SubjectForm(WardForm):
+    """変更する: which 業務 or file. Its choices are the URLs of their pages."""
+
+    subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")
+
+    def __init__(self, data: QueryDict | None, user: User) -> None:
+        super().__init__(data)
+        groups = []
+        for kind, model, identity in ((ACTIVITY, ActivityVersion, "activity"), (FILE, PersonalFileVersion, "file")):
+            if rules.may(user, action := f"revise_{kind.code}"):
+                rows = rules.permitted(model.objects.only("name", identity, "valid_to"), user, action)
+                rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
+                found = sorted(current(rows, f"{identity}_id"), key=str)
+                groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))
+        self.fields["subject"].choices = [("", "選択してください"), *groups]  # type: ignore[attr-defined]

@@ -1,0 +1,158 @@
+"""Saves the answers through the services of both registers, and carries them to what said the same."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+from uuid import UUID, uuid4
+
+from django.db import transaction
+from django.utils import timezone
+
+from file_register import services as files
+from file_register.interview.facts import (
+    KEEPING,
+    Version,
+    carried,
+    current,
+    facts_of,
+    files_of,
+    is_same,
+    keeping_of,
+)
+from file_register.interview.steps import kind_of, questions
+from file_register.models import PersonalFileVersion
+from history.writing import Actor
+from organization import rules
+from organization.models import Department
+from registry import services as activities
+from registry.models import Activity, ActivityStatus, ActivityVersion
+
+
+def may_change(actor: Actor, version: Version) -> bool:
+    """Whether `actor` can edit this draft, or begin a change of this registration."""
+    verb = "revise" if version.status == ActivityStatus.REGISTERED else "edit"
+    return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
+
+
+@transaction.atomic
+def start_file(
+    *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], token: UUID, actor: Actor
+) -> PersonalFileVersion:
+    """A file's draft, with what its first 業務 says where `values` are silent. The same `token` gives it back."""
+    given = _with_kind(values)
+    for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
+        given = facts_of(activity) | {name: value for name, value in given.items() if value not in ("", None)}
+    file = files.create_personal_file(
+        department=department, values=given, activities=used_by, together=True, token=token, actor=actor
+    )
+    _count(file, given.get("persons", ""), actor)
+    return file
+
+
+@transaction.atomic
+def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, actor: Actor) -> list[Version]:
+    """Save a page of a draft. Returns the files that followed their 業務. Raises what the editors' services do."""
+    if isinstance(version, PersonalFileVersion):
+        _save(version, values, lock, actor)
+        return []
+    before, used = facts_of(version), files_of([version.activity_id])
+    keeping = values.get("keeping", "")
+    if keeping:
+        choices = questions()["keeping"].choices
+        if values["media"] in {one.sentence for one in choices.values()} and choices[keeping].sentence:
+            values = {**values, "media": choices[keeping].sentence}
+    saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
+    followers = [one for one in used if may_change(actor, one)]
+    followed = _carry(saved, before, followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    if keeping:
+        _keep(saved, keeping, actor)
+    return followed
+
+
+@transaction.atomic
+def change_filing(
+    version: Version, *, values: Mapping[str, Any], followers: Iterable[Version], reason: str, actor: Actor
+) -> tuple[Version, list[Version]]:
+    """The draft of a change with `values`, and the drafts of those `followers` that held a value which changes."""
+    before, draft = facts_of(version), _change(version, values, reason, None, actor)
+    return draft, _carry(draft, before, followers, reason, actor)
+
+
+def _carry(
+    source: Version, before: Mapping[str, Any], followers: Iterable[Version], reason: str, actor: Actor
+) -> list[Version]:
+    """`followers`: a 業務 before the files, which then travel with it."""
+    after, drafts = facts_of(source), []
+    lead = source if isinstance(source, ActivityVersion) else None
+    for follower in followers:
+        if values := carried(follower, before, after):
+            drafts.append(draft := _change(follower, values, reason, lead, actor))
+            if lead is None and isinstance(draft, ActivityVersion):
+                lead = draft
+    for file in (one for one in [source, *drafts] if isinstance(one, PersonalFileVersion)):
+        if lead and file.status == ActivityStatus.DRAFT and file.replaces_id and not file.filed_with_id:
+            file.store_as(actor, action="edit_personal_file", filed_with=lead)
+    return drafts
+
+
+def _change(
+    version: Version, values: Mapping[str, Any], reason: str, lead: ActivityVersion | None, actor: Actor
+) -> Version:
+    """Its draft with `values`. A file's count alone is no 変更, and needs none."""
+    if isinstance(version, PersonalFileVersion) and values.keys() == {"persons"}:
+        _count(version, values["persons"], actor)
+        return version
+    if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
+        version = activities.revise_activity(version, reason=reason, actor=actor)
+    elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
+        version = files.revise_personal_file(version, reason=reason, filed_with=lead, actor=actor)
+    return _save(version, values, version.lock, actor) if values else version
+
+
+def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) -> Version:
+    if isinstance(draft, ActivityVersion):
+        return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
+    used_by = values.get("activities")
+    saved = files.edit_personal_file(
+        draft, values=_with_kind(values), activities=used_by, together=True, lock=lock, actor=actor
+    )
+    _count(saved, values.get("persons", ""), actor)
+    return saved
+
+
+def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:
+    if values.get("keeping") not in KEEPING:
+        return dict(values)
+    kind, has_twin = KEEPING[values["keeping"]]
+    return {**values, "kind": kind, "has_manual_twin": has_twin}
+
+
+def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
+    """Today's count; another figure on the same day corrects it."""
+    today = timezone.localdate()
+    last = file.file.counts.as_of(today).first()
+    if not text or (last and is_same(last.text, text)):
+        return
+    if last and last.counted_on == today:
+        files.correct_file_count(last, counted_on=today, text=text, note=last.note, reason="回答の変更", actor=actor)
+    else:
+        files.count_personal_file(file.file, counted_on=today, text=text, actor=actor)
+
+
+def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
+    """Draft the file of a 業務 in which a person can be looked up, and withdraw the drafts of one in which not."""
+    is_searchable = None if keeping == "unconfirmed" else keeping in KEEPING
+    if is_searchable != activity.is_searchable:
+        activity.store_as(actor, action="edit_activity", is_searchable=is_searchable)
+    used = files_of([activity.activity_id])
+    own = [one for one in used if one.filed_with_id == activity.pk and not one.replaces_id]
+    if is_searchable is False:
+        for file in own:
+            files.withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
+    elif is_searchable and not used:
+        name = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
+        values = {"name": f"{name}ファイル", "keeping": keeping, "held_from": activity.started_on}
+        start_file(
+            department=activity.department, values=values, used_by=[activity.activity], token=uuid4(), actor=actor
+        )
+    elif is_searchable and own and keeping_of(own[0]) != keeping:
+        _save(own[0], {"keeping": keeping}, own[0].lock, actor)

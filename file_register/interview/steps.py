@@ -1,0 +1,120 @@
+"""Which pages a filing is asked, and where a draft goes on."""
+
+from dataclasses import dataclass
+from functools import cache
+
+from django.urls import reverse
+from django.utils import timezone
+
+from file_register.interview.facts import Version
+from file_register.services.steps import required_on
+from organization import modules
+from registry.models import ActivityStatus, ActivityVersion
+from registry.procedure import filings
+from registry.services import REQUIRED_TO_SUBMIT
+from web.interview import Page, Question, read_pages, read_questions
+
+
+@dataclass(frozen=True)
+class Kind:
+    """`code` ends the names of its routes."""
+
+    code: str
+    short: str
+    print_route: str
+
+    @property
+    def pages(self) -> list[Page[Question]]:
+        return _pages()[self.code]
+
+
+ACTIVITY = Kind("activity", "業務", "print_activity")
+FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry")
+
+
+@cache
+def questions() -> dict[str, Question]:
+    return read_questions("filing", Question)
+
+
+@cache
+def _pages() -> dict[str, list[Page[Question]]]:
+    return read_pages("filing", questions())
+
+
+def kind_of(version: Version) -> Kind:
+    return ACTIVITY if isinstance(version, ActivityVersion) else FILE
+
+
+def url_for(verb: str, version: Version, *args: str) -> str:
+    """Of the route that does `verb` to this kind."""
+    return reverse(f"{verb}_{kind_of(version).code}", args=[version.pk, *args])
+
+
+def is_new(version: Version) -> bool:
+    """Whether it is a first draft."""
+    return version.status != ActivityStatus.REGISTERED and not version.replaces_id
+
+
+def needed_of(version: Version) -> list[str]:
+    """The fields without which a page is not left. A new 業務 must say what its file is drafted from."""
+    if kind_of(version) is FILE:
+        return required_on(timezone.localdate())
+    return [*REQUIRED_TO_SUBMIT, *(["items", "has_sensitive", "collected_from"] if is_new(version) else [])]
+
+
+def lacks_keeping(version: Version) -> bool:
+    """Whether nobody has said yet if this new 業務 has a file."""
+    is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
+    return is_unsaid and is_new(version) and modules.is_on("files")
+
+
+@dataclass(frozen=True)
+class Step:
+    """A page of one sheet."""
+
+    record: Version
+    page: Page[Question]
+
+    @property
+    def kind(self) -> Kind:
+        return kind_of(self.record)
+
+    @property
+    def url(self) -> str:
+        return url_for("answer", self.record, self.page.slug)
+
+    @property
+    def is_done(self) -> bool:
+        if not self.record.pk:
+            return False
+        if self.page.slug == "keeping":
+            return not lacks_keeping(self.record) or len(filings.parts_of(self.record)) > 1
+        if self.page.slug == "entry" and not (self.record.lock or self.record.replaces_id):  # drafted, and never seen
+            return False
+        needed = {*needed_of(self.record)} & {name for one in self.page.questions for name in one.fields}
+        return all(getattr(self.record, name) not in (None, "", []) for name in needed)
+
+
+def steps_of(version: Version) -> list[Step]:
+    """Those of its whole filing. The 業務 has answered the first page of its files."""
+    parts = filings.parts_of(version) if version.pk else [version]
+    return [
+        Step(part, page)
+        for part in parts
+        if part.status == ActivityStatus.DRAFT
+        for page in kind_of(part).pages
+        if page.slug != "file" or kind_of(parts[0]) is FILE
+    ]
+
+
+def check_url(version: Version) -> str:
+    """Of 回答の確認."""
+    drafts = (one for one in filings.parts_of(version) if one.status == ActivityStatus.DRAFT)
+    return url_for("submit", next(drafts, version))
+
+
+def resume_url(version: Version) -> str:
+    """The first page that is not done, else 回答の確認, where a returned draft, a change and a 廃止 open."""
+    is_asked = not (version.return_reason or version.replaces_id)
+    return next((one.url for one in steps_of(version) if is_asked and not one.is_done), "") or check_url(version)

@@ -1,0 +1,27 @@
+"""The same pages for a 業務 and for a file, each among its own register's."""
+
+from django.urls import URLPattern, path
+
+from file_register.interview import review, views
+from file_register.interview.steps import ACTIVITY, FILE, Kind
+from web.menu import in_menu
+
+
+def _pages(kind: Kind, prefix: str, create: type[views.QuestionsView]) -> list[URLPattern]:
+    version, code = f"{prefix}/versions/<int:pk>", kind.code
+    return in_menu(
+        f"{code}_list",
+        path(f"{prefix}/new/", create.as_view(), name=f"create_{code}"),
+        path(f"{version}/questions/<slug:slug>/", views.AnswerView.as_view(kind=kind), name=f"answer_{code}"),
+        path(f"{version}/resume/", views.ResumeView.as_view(kind=kind), name=f"resume_{code}"),
+        path(f"{version}/submit/", review.HandOnView.as_view(kind=kind), name=f"submit_{code}"),
+        path(f"{version}/approve/", review.ApproveView.as_view(kind=kind), name=f"approve_{code}"),
+        path(f"{version}/revise/", views.ChangeView.as_view(kind=kind), name=f"revise_{code}"),
+    )
+
+
+urlpatterns = [
+    *_pages(ACTIVITY, "activities", views.CreateActivityView),
+    *_pages(FILE, "personal-files", views.CreatePersonalFileView),
+    *in_menu("activity_list", path("activities/change/", views.choose_change, name="choose_change")),
+]

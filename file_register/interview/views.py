@@ -1,0 +1,252 @@
+"""The pages of questions, and of a change."""
+
+from collections.abc import Iterable
+from copy import copy
+from typing import Any
+
+from django.contrib import messages
+from django.forms import BaseForm, CheckboxSelectMultiple, HiddenInput, MultipleChoiceField
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.views import View
+from django.views.decorators.http import require_safe
+
+from common.forms import WardModelForm
+from common.views import answer_form, go_to
+from file_register import duties
+from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm, PersonalFileForm
+from file_register.impact import of_file
+from file_register.interview import forms, services
+from file_register.interview.facts import Version, is_same, related_to
+from file_register.interview.steps import ACTIVITY, FILE, Kind, Step, check_url, resume_url, steps_of, url_for
+from file_register.models import PersonalFileVersion
+from organization import modules, rules
+from organization.http import SignedInRequest
+from organization.models import Department, Role
+from registry import impact_paper
+from registry.forms import ActivityForm, CreateActivityForm, EditActivityForm
+from registry.impact_subjects import of_activity
+from registry.models import ActivityStatus, ActivityVersion
+from registry.procedure import filings
+from registry.services import create_activity
+from web.base import PageMixin
+from web.editing import ServiceFormView
+from web.forms import text_box
+from web.interview import Block, paused
+
+MODELS: dict[Kind, Any] = {ACTIVITY: ActivityVersion, FILE: PersonalFileVersion}
+
+
+class QuestionsView(ServiceFormView):
+    """A form that is drawn as questions."""
+
+    kind = ACTIVITY
+    template_name = "file_register/interview_page.html"
+    success_message = ""
+    blocks: list[Block]
+
+    @property
+    def is_released(self) -> bool:
+        """Whether a program has sent the form that this route had before the interview."""
+        return self.request.method == "POST" and forms.MARK not in self.request.POST
+
+    @property
+    def is_strict(self) -> bool:
+        return not self.is_released and self.request.POST.get("then") not in ("back", "pause")
+
+    def tell_followers(self, followers: Iterable[Version]) -> None:
+        if names := "、".join(map(forms.label_of, followers)):
+            messages.info(self.request, f"同じ内容だった{names}も、併せて変更しました。")
+
+
+class CreateActivityView(QuestionsView):
+    """The first page, which creates the draft."""
+
+    form_class: Any = CreateActivityForm
+    form_takes = {"actor": "user"}
+    service: Any = create_activity
+
+    def get_initial(self) -> dict[str, Any]:
+        given = ("name", "department", "activities", "activity")
+        initial = {name: self.request.GET[name] for name in given if name in self.request.GET}
+        sections = Department.objects.sections().as_of(self.today)
+        self.own = list(rules.permitted(sections, self.user, f"create_{self.kind.code}")[:2])
+        return initial | {"department": self.own[0].pk} if len(self.own) == 1 else initial
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
+            form.fields["department"].widget = HiddenInput()
+            form.initial["responsible"] = self.own[0].head_title
+        self.add_fields(form)
+        self.blocks = forms.ask(form, MODELS[self.kind](), self.kind.pages[0].questions, is_strict=self.is_strict)
+        forms.narrow(form, self.blocks, "department", "token", *self.request.POST)
+        return form
+
+    def add_fields(self, form: BaseForm) -> None:
+        """Those that the editor does not have."""
+
+    def perform(self, form: BaseForm) -> Version:
+        given = form.cleaned_data
+        return self.call_service(department=given["department"], values=given, token=given["token"])
+
+    def get_next_url(self, result: Version) -> str:
+        if self.is_released:
+            return filings.page_of(result) if self.kind is ACTIVITY else url_for("edit", result)
+        return paused(self.request) or Step(result, self.kind.pages[1]).url
+
+    def get_back_url(self) -> str:
+        return super().get_back_url() if self.object else reverse(f"{self.kind.code}_list")
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        steps, asked = steps_of(MODELS[self.kind]()), {field.name for one in self.blocks for field in one.all_fields}
+        unasked = [field for field in form.visible_fields() if field.name not in asked]
+        return {"steps": steps, "current": steps[0], "unasked": unasked, "takes_files": modules.is_on("files")}
+
+
+class CreatePersonalFileView(CreateActivityView):
+    kind = FILE
+    form_class = CreatePersonalFileForm
+    service = services.start_file
+
+    def add_fields(self, form: BaseForm) -> None:
+        form.fields["activity"] = forms.activity_field(self.user)
+
+    def perform(self, form: BaseForm) -> Version:
+        given = form.cleaned_data
+        used_by = [*([given["activity"].activity] if given.get("activity") else []), *given.get("activities", [])]
+        return self.call_service(department=given["department"], values=given, used_by=used_by, token=given["token"])
+
+
+class AnswerView(QuestionsView):
+    """One page of a draft. Opened from 回答の確認 (`checking`), it leads back there."""
+
+    object: Version
+    service = services.answer_questions
+
+    def get_object(self) -> Version:
+        version: Version = self.find(MODELS[self.kind].objects.filter(ends_on=None))
+        if not (page := next((one for one in self.kind.pages if one.slug == self.kwargs["slug"]), None)):
+            raise Http404
+        self.step = Step(version, page)
+        return version
+
+    def get_form_class(self) -> type[BaseForm]:
+        return EditActivityForm if self.kind is ACTIVITY else EditPersonalFileForm
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        self.blocks = forms.ask(form, self.object, self.step.page.questions, is_strict=self.is_strict)
+        forms.narrow(form, self.blocks, "lock")
+        return form
+
+    def perform(self, form: BaseForm) -> None:
+        self.tell_followers(self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"]))
+
+    def get_next_url(self, result: None) -> str:
+        """By the steps as they are now: an answer may have added or dropped a file."""
+        urls = [one.url for one in steps_of(self.object)]
+        if "checking" in self.request.GET or self.step.url not in urls:
+            return paused(self.request) or resume_url(self.object)
+        at = urls.index(self.step.url) + (-1 if self.request.POST.get("then") == "back" else 1)
+        return paused(self.request) or (urls[max(at, 0)] if at < len(urls) else check_url(self.object))
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        decision = None
+        if isinstance(self.object, PersonalFileVersion) and self.step.page.slug == "entry":
+            decision = duties.decision_of(self.object, self.today)
+        return {"steps": steps_of(self.object), "current": self.step, "decision": decision}
+
+
+class ResumeView(PageMixin, View):
+    """To where the draft goes on; to its page for those who cannot edit it now."""
+
+    kind = ACTIVITY
+
+    def get(self, request: SignedInRequest, pk: int) -> HttpResponse:
+        version = self.find(MODELS[self.kind].objects.all())
+        may_edit = rules.may_on(request.user, f"submit_{self.kind.code}", version)
+        return go_to(request, resume_url(version) if may_edit else filings.page_of(version))
+
+
+@require_safe
+def choose_change(request: SignedInRequest) -> HttpResponse:
+    """変更する, from the home. With JavaScript the chosen one's questions appear in place."""
+    form = forms.SubjectForm(request.GET or None, request.user)
+    if form.is_valid():
+        return redirect(form.cleaned_data["subject"])
+    return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)
+
+
+class ChangeView(QuestionsView):
+    """変更する: every question folded under its present answer, and what is to change with it."""
+
+    object: Version
+    template_name = "file_register/change.html"
+    service = services.change_filing
+
+    def get_object(self) -> Version:
+        version: Version = self.find(MODELS[self.kind].objects.all())
+        related = related_to(version)
+        visible = (one for one in related if rules.may_on(self.user, f"view_{one._meta.model_name}", one))
+        self.related = {one: services.may_change(self.user, one) for one in visible}
+        return version
+
+    def get_form_class(self) -> type[BaseForm]:
+        return ActivityForm if self.kind is ACTIVITY else PersonalFileForm
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        asked = [one for page in self.kind.pages for one in page.questions if one.key != "entry_name"]
+        self.blocks = forms.ask(form, self.object, [] if self.is_released else asked)
+        forms.narrow(form, self.blocks)
+        choices = [(url_for("edit", one), forms.label_of(one)) for one, is_open in self.related.items() if is_open]
+        if choices:
+            form.fields["followers"] = MultipleChoiceField(
+                label="併せて変更するもの",
+                choices=choices,
+                initial=[key for key, _ in choices],
+                required=False,
+                widget=CheckboxSelectMultiple({"class": "boxes-v"}),
+                help_text="変更する項目の内容が同じ場合に限り、併せて変更します。つぎの画面で確認できます。",
+            )
+        form.fields["reason"] = text_box("変更の理由", 2)
+        return form
+
+    def perform(self, form: BaseForm) -> Version:
+        given = form.cleaned_data
+        names = [field.name for one in self.blocks for field in one.all_fields]
+        before = forms.answers_of(self.object, names)
+        values = {name: given[name] for name in names if not is_same(given[name], before[name])}
+        followers = [one for one in self.related if url_for("edit", one) in given.get("followers", [])]
+        draft, followed = self.call_service(values=values, followers=followers, reason=given["reason"])
+        self.tell_followers(followed)
+        return next((one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT), draft)
+
+    def get_next_url(self, result: Version) -> str:
+        if result.status != ActivityStatus.DRAFT:
+            messages.success(self.request, "本人の数を登録しました。")
+            return self.get_back_url()
+        return url_for("edit", result) if self.is_released else check_url(result)
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        version = self.object
+        if isinstance(version, ActivityVersion):
+            touched = of_activity(version.activity, version.name)
+        else:
+            touched = of_file(version.file, version.name, self.today)
+        closed = [forms.label_of(one) for one, is_open in self.related.items() if not is_open]
+        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed}

@@ -1,0 +1,109 @@
+"""A 業務 and its file from each role's home to the public ファイル簿, with the page loads counted."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from history.writing import SYSTEM
+from organization.models import Ward
+from tests.e2e.access import axe_findings
+from tests.e2e.filing import field, fill
+from tests.e2e.leading import Walk, follow
+from tests.e2e.test_moving_in import PASSWORD, today
+from tests.e2e.test_small_town import answer_the_questions, town
+
+__all__ = ["town"]
+pytestmark = pytest.mark.sweep
+
+ACTIVITY, FILE = "補聴器購入費の助成に関する業務", "補聴器購入費の助成ファイル"
+ITEMS = "氏名、住所、聴力"
+OFFICE = "総務課\n見本町1番地"
+
+
+def group(page, name):
+    return page.get_by_role("group", name=re.compile(f"^{name}"))
+
+
+def take_task(page):
+    """From the home, by the button of the filing's task."""
+    walk = Walk(page)
+    follow(page.get_by_role("listitem").filter(has_text=ACTIVITY).locator("a.btn").first)
+    return walk
+
+
+def approve_and_register(ward, seen):
+    """The office's walk, and the head's loads."""
+    head = take_task(ward.window("shuno-kacho"))
+    for sheet in ("1枚目", "2枚目"):
+        expect(head.page.get_by_role("region", name=f"印刷プレビュー（{sheet}）")).to_contain_text(seen)
+    assert axe_findings(head.page) == []
+    head.next("承認")
+    office = take_task(ward.window("kokai-tanto"))
+    office.next("登録")
+    return office, head.loads
+
+
+def test_an_activity_with_its_file_is_published_in_fourteen_pages_and_changed_in_ten(ward):
+    Ward.objects.get().store_as(SYSTEM, action="edit_master", reason="見本", head_approves_filings=True)
+    clerk = Walk(page := ward.window("shuno-tanto"))
+    clerk.start("個人情報を扱う業務を始める")
+    fill(page, {"業務の名称は何ですか": ACTIVITY, "何のために個人情報を扱いますか": "助成金を支給するため"})
+    clerk.next("次へ")
+    fill(page, {"誰の情報を扱いますか": "助成の申請者"})
+    page.get_by_role("textbox", name="記録項目").fill(ITEMS)
+    group(page, "要配慮個人情報").get_by_label("あり").check()
+    page.get_by_label("本人から").check()
+    clerk.next("次へ")
+    page.get_by_label("システムやExcelで探せる").check()
+    fill(page, {"何人分の情報ですか": "12,000人"})
+    clerk.next("次へ")
+    expect(page.get_by_role("region", name="掲載の要否")).to_contain_text("個人情報ファイル簿に掲載")
+    fill(page, {"開示請求は、どこで受け付けますか": OFFICE})
+    assert axe_findings(page) == []
+    clerk.next("次へ")
+    clerk.next("承認依頼")
+    office, heads = approve_and_register(ward, ITEMS)
+    office.start("公表ページ")
+    expect(office.page.get_by_role("main")).to_contain_text(FILE)
+    assert "/public/" in office.page.url
+    assert clerk.loads + heads + office.loads <= 14
+
+    clerk = Walk(page := ward.window("shuno-tanto"))
+    clerk.start("登録した内容を変更する")
+    field(page, "変更する業務・個人情報ファイル").select_option(label=ACTIVITY)
+    clerk.primary("選択").click()
+    page.locator("summary", has_text="記録項目").click()
+    page.get_by_role("textbox", name="記録項目").fill(f"{ITEMS}、電話番号")
+    fill(page, {"変更の理由": "連絡先を追加するため"})
+    assert axe_findings(page) == []
+    clerk.next("次へ")
+    clerk.next("承認依頼")
+    office, heads = approve_and_register(ward, "電話番号")
+    assert clerk.loads + heads + office.loads <= 10
+
+
+def test_the_only_officer_of_a_town_publishes_a_file_in_six_pages(town):
+    start = Walk(page := town.window())
+    fill(page, {"利用者名": "kanri", "パスワード": PASSWORD})
+    start.next("ログイン")
+    start.next("初期設定を続ける")
+    answer_the_questions(page)
+    start.next("この内容で開始")
+
+    walk = Walk(page)
+    walk.start("名簿やデータベースを作る")
+    fill(page, {"名簿・データベースの名称は何ですか": FILE, "何人分の情報ですか": "1,200人"})
+    page.get_by_label("システムやExcelで探せる").check()
+    walk.next("次へ")
+    fill(page, {"何のために利用しますか": "助成のため", "誰の情報を記録しますか": "申請者"})
+    fill(page, {"どの項目を記録しますか": ITEMS, "どのように収集しますか": "本人からの申請"})
+    fill(page, {"開示請求は、どこで受け付けますか": OFFICE})
+    page.get_by_label("含む", exact=True).check()
+    walk.next("次へ")
+    fill(page, {"決裁日": today(), "決裁者": "総務課長"})
+    walk.next("登録")
+    walk.start("公表ページ")
+    expect(page.get_by_role("main")).to_contain_text(FILE)
+    assert "/public/" in page.url
+    assert walk.loads <= 6, walk.visited

@@ -1,0 +1,150 @@
+"""A 業務 and its files are filed and changed by questions, and nothing is typed twice."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from file_register.models import PersonalFileVersion
+from history.writing import SYSTEM
+from organization.models import Role
+from registry.models import ActivityVersion
+from registry.procedure import filings
+from tests.file_register.factories import registered_file
+from tests.organization.factories import person
+from tests.registry.factories import VALUES, registered_activity
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.usefixtures("layouts")
+
+PURPOSE = {"name": "補聴器の助成に関する業務", "purpose": "助成のため", "responsible": "福祉課長"}
+ITEMS = {"subjects": "申請者", "items": "氏名、聴力", "has_sensitive": "True", "collected_from": ["person"]}
+KEEPING = {"keeping": "both", "persons": "12,000人"}
+
+
+@pytest.fixture
+def clerk(department, sign_in):
+    return sign_in(person(Role.CLERK, department))
+
+
+def followed(client, response):
+    return followed(client, client.get(response["Location"])) if response.status_code == 303 else response
+
+
+def send(client, page, **typed):
+    """As a browser does: with all that the page's form holds, and on to the next page."""
+    form = html.fromstring(page.text).xpath("//main//form[@method='post']")[0]
+    for unanswered in form.xpath(".//input[@type='radio'][@value='']"):  # lxml would send "on"
+        unanswered.drop_tree()
+    data = {}
+    for name, value in form.form_values():
+        data.setdefault(name, []).append(value.removeprefix("\n").replace("\n", "\r\n"))
+    url = f"{page.request['PATH_INFO']}?{page.request['QUERY_STRING']}"
+    return followed(client, client.post(url, data | typed))
+
+
+def answer(client, *pages):
+    page = client.get(reverse("create_activity"))
+    for typed in pages:
+        page = send(client, page, **typed)
+        assert page.status_code == 200, page.context["form"].errors
+    return page
+
+
+def open_page(client, route, version, *args):
+    return client.get(reverse(route, args=[version.pk, *args]))
+
+
+def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
+    page = answer(clerk, PURPOSE, ITEMS, KEEPING)
+    assert page.context["decision"].outcome == "required"
+    page = send(clerk, page, request_office="総務課", recipients="国保連合会")
+    assert (page.context["doubts"], len(page.context["filing"])) == ([], 2)
+    send(clerk, page)
+    activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
+    assert (activity.status, file.status, file.activities) == ("submitted", "submitted", [activity.activity])
+    assert (file.name, file.purpose, file.scope) == ("補聴器の助成ファイル", "助成のため", "申請者")
+    assert (file.items, file.has_sensitive, file.collection_method) == ("氏名、聴力", True, "本人から収集")
+    assert (file.kind, file.has_manual_twin, activity.media) == ("computer", True, "電子計算組織、文書")
+    assert file.file.counts.get().lowest == 12000
+
+
+def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_otherwise(clerk):
+    send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), request_office="総務課", items="氏名")
+    activity = ActivityVersion.objects.get()
+    send(clerk, open_page(clerk, "answer_activity", activity, "items"), subjects="受給者", items="氏名、住所")
+    page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), persons="900人", keeping="manual")
+    file = PersonalFileVersion.objects.get()
+    assert (file.scope, file.items, file.kind, file.file.counts.get().text) == ("受給者", "氏名", "manual", "900人")
+    assert page.context["decision"].outcome == "not_required"
+    page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), keeping="none")
+    assert (PersonalFileVersion.objects.get().status, page.context["doubts"]) == ("withdrawn", [])
+
+
+def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_without_it(clerk):
+    answer(clerk, PURPOSE, ITEMS | {"then": "pause"})
+    activity = ActivityVersion.objects.get()
+    assert open_page(clerk, "resume_activity", activity)["Location"].endswith("/questions/keeping/")
+    assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", activity).text
+    page = open_page(clerk, "answer_activity", activity, "keeping")
+    with nothing_written():
+        refused = send(clerk, page, persons="たくさん")
+    assert (refused.status_code, {*refused.context["form"].errors}) == (422, {"keeping", "persons"})
+    assert "たくさん" in refused.text
+
+
+def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
+    page = answer(clerk, PURPOSE)
+    send(clerk, page, **ITEMS)
+    refused = send(clerk, page, **ITEMS | {"subjects": "受給者"})
+    assert [(one.before, one.after) for one in refused.context["differences"]] == [("申請者", "受給者")]
+
+
+def test_a_file_alone_takes_what_its_activity_says(clerk, department):
+    activity = registered_activity(department)
+    page = clerk.get(reverse("create_personal_file"))
+    page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人")
+    page = send(clerk, page, request_office="総務課")
+    (part,) = page.context["filing"]
+    assert (part["version"].scope, part["version"].activities) == (VALUES["subjects"], [activity.activity])
+    assert part["decision"].outcome == "not_required"
+
+
+@pytest.fixture
+def registered(department):
+    """A 業務, two files with its items, and one with other items."""
+    activity = registered_activity(department, items="氏名\n住所")
+    texts = {"甲": "氏名\n住所", "乙": "氏名\n住所", "丙": "氏名"}
+    used = {"activities": [activity.activity]}
+    return activity, *(registered_file(department, name=name, items=items, **used) for name, items in texts.items())
+
+
+@pytest.mark.parametrize(("route", "at"), [("revise_activity", 0), ("revise_personal_file", 1)])
+def test_a_change_is_carried_to_all_that_held_the_same_value(clerk, registered, route, at):
+    page = send(clerk, open_page(clerk, route, registered[at]), items="氏名、電話番号", reason="項目の追加")
+    parts = page.context["filing"]
+    assert [one["version"].replaces for one in parts] == list(registered[:3])
+    assert [[one.after for one in part["differences"]] for part in parts] == [["氏名、電話番号"]] * 3
+    send(clerk, page)
+    filings.register(parts[0]["version"], on=timezone.localdate(), actor=SYSTEM)
+    in_force = PersonalFileVersion.objects.as_of(timezone.localdate()).order_by("file")
+    assert [one.items for one in in_force] == ["氏名、電話番号", "氏名、電話番号", "氏名"]
+
+
+def test_a_file_that_is_unticked_stays_as_it_is(clerk, registered):
+    page = open_page(clerk, "revise_activity", registered[0])
+    second = page.context["form"].fields["followers"].choices[1][0]
+    page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", followers=[second])
+    assert [one["version"].name for one in page.context["filing"][1:]] == ["乙"]
+
+
+def test_a_count_alone_needs_no_change(clerk, registered):
+    file = registered[3]
+    send(clerk, open_page(clerk, "revise_personal_file", file), persons="1,500人", reason="数え直し")
+    assert (file.file.versions.count(), file.file.counts.get().lowest) == (1, 1500)
+
+
+def test_the_home_offers_what_has_no_change_under_way(clerk, registered):
+    send(clerk, open_page(clerk, "revise_activity", registered[0]), items="氏名、電話番号", reason="項目の追加")
+    offered = dict(clerk.get(reverse("choose_change")).context["form"].fields["subject"].choices)
+    assert (offered["業務"], [name for _, name in offered["個人情報ファイル"]]) == ([], ["丙"])

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Q
 
 from common import municipality
+from common.repeated_reads import read_once
 from common.validators import reason_text
 from common.wareki import format_date
 from dispatches import kinds
@@ -46,6 +47,7 @@ class ApprovalPolicy(TrackedModel):
         return self.get_mode_display() or "未選択"
 
 
+@read_once
 def approval_mode() -> Mode:
     """None until the municipality has chosen. The only officer has nobody to approve in the application."""
     if municipality.last_read().has_one_officer:

@@ -3,6 +3,7 @@
 from django.urls import path
 
 from incidents.cases.views import case, closing, dates, log, measures, similar
+from incidents.desk import views as desk
 from incidents.duties.views import duties, tellings
 from incidents.publication.views import counts, publication, years
 from incidents.spreading.views import spread_answers, spreading
@@ -22,7 +23,9 @@ urlpatterns = [
         path("years/<int:year>/publish/", years.PublishYearlyTableView.as_view(), name="publish_yearly_table"),
         path("publish/", publication.publish_batch, name="publish_batch"),
         path("report/", case.ReportIncidentView.as_view(), name="report_incident"),
-        path("<int:pk>/", case.view_incident, name="view_incident"),
+        path("<int:pk>/", desk.view_incident, name="view_incident"),
+        path("<int:pk>/desk/", desk.advance_incident, name="advance_incident"),
+        path("<int:pk>/wording/", publication.WordIncidentView.as_view(), name="word_incident"),
         path("<int:pk>/similar/", similar.SimilarIncidentListView.as_view(), name="similar_incident_list"),
         path("<int:pk>/edit/", case.EditIncidentView.as_view(), name="edit_incident"),
         path("<int:pk>/accept/", case.AcceptIncidentView.as_view(), name="accept_incident"),

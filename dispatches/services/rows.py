@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from common.repeated_reads import read_once
 from dispatches.kinds import Options, PaperKind
 from dispatches.models import Dispatch, Status
 from history.writing import Actor
@@ -18,9 +19,13 @@ def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any
 
 def of_draft(kind: PaperKind, row: Any) -> Dispatch:
     """That of a paper which is yet to go out; unsaved where nothing was noted about it."""
-    key = kind.key_of(row)
-    found: Dispatch | None = Dispatch.objects.of(kind.code, key).filter(status=Status.DRAFT).first()
-    return found or Dispatch(kind=kind.code, row=key)
+    return _of_draft(kind.code, kind.key_of(row))
+
+
+@read_once
+def _of_draft(code: str, key: int) -> Dispatch:
+    found: Dispatch | None = Dispatch.objects.of(code, key).filter(status=Status.DRAFT).select_related("key").first()
+    return found or Dispatch(kind=code, row=key)
 
 
 def describe(dispatch: Dispatch, row: Any, options: Options) -> None:

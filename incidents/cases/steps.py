@@ -45,6 +45,11 @@ def tab_url(incident: Incident, tab: str) -> str:
     return f"{incident.get_absolute_url()}?tab={tab}"
 
 
+def paper_url(incident: Incident, statement: Statement) -> str:
+    """The incident's page with this paper beside the steps."""
+    return f"{incident.get_absolute_url()}?paper={statement.pk}"
+
+
 @dataclass(frozen=True)
 class Progress:
     """An incident with `shares` and `counts`, as it stands today; `may`: the user's actions."""
@@ -67,6 +72,7 @@ class Progress:
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
             self._notice(),
+            *self._release(),
             self._publication(),
             *self._reports(StatementKind.FINAL),
             *self._follow_ups(),
@@ -287,15 +293,27 @@ class Progress:
         links = []
         for row in [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on][-1:]:
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
-            links = [Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", row.get_absolute_url()), Link("PDF出力", pdf)]
+            links = [
+                Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", paper_url(self.incident, row)),
+                Link("PDF出力", pdf),
+            ]
         return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
 
+    @staticmethod
+    def code_of(kind: str, law: str) -> str:
+        """Of the step that a paper is to take."""
+        return f"{kind} {law}"
+
     def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+        return replace(self._paper_step(title, note, kind, law), code=self.code_of(kind, law))
+
+    def _paper_step(self, title: str, note: str, kind: StatementKind, law: str) -> Step:
         begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
         for row in begun[-1:]:
             issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
             shown = {"paper": _PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
-            return paper_step(Step(title, note=note), row.stage, row.dispatch_key, **shown)
+            step = paper_step(Step(title, note=note), row.stage, row.dispatch_key, **shown)
+            return replace(step, links=[replace(link, url=paper_url(self.incident, row)) for link in step.links])
         if "draft_statement" not in self.may:
             return Step(title, note=f"{note}{self._waiting}")
         if kind == StatementKind.FINAL and self.duties.undecided:
@@ -311,16 +329,28 @@ class Progress:
         button = Button(f"{_PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
         return Step(title, note=note, button=button)
 
+    def _release(self) -> Iterator[Step]:
+        """Of an incident that is published at once; one that went out is always shown."""
+        incident, kind = self.incident, StatementKind.PRESS_RELEASE
+        if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
+            yield self._sent(_PAPERS[kind], max(days), [kind])
+        elif incident.publication == Publication.AT_ONCE and not (is_published(incident) or self._is_closed):
+            step = self._to_send(_PAPERS[kind], "", kind)
+            yield replace(step, links=[*step.links, *self._links("発表せずに公表日を登録", "publish_incident")])
+
     def _publication(self) -> Step:
         incident, title = self.incident, "公表"
         if is_published(incident):
             return self._published(title)
         if incident.publication == Publication.WITHHELD:
             return Step(title, unneeded=True, note="公表しないことに決定しています。")
-        # Closing does not wait for it, and the reports that the law asks for come first.
+        # Closing does not wait for it. Only what is due at once comes before the 確報.
         duties, is_due = self.duties, self._is_due_to_publish
-        waits = bool(duties.running) or duties.lacks_guideline_report if is_due else bool(duties.open_points)
-        step = Step(title, optional=self._is_closed or waits, due=duties.day if is_due else None)
+        step = Step(
+            title,
+            optional=self._is_closed or (bool(duties.open_points) and not is_due),
+            due=duties.day if is_due else None,
+        )
         decide = self._button("公表方法を決定", "decide_publication")
         if changed := publishing.overtaken(incident, self.policy, self.duties):
             return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
@@ -328,18 +358,15 @@ class Progress:
             links = [Link("一括公表", reverse("publish_batch"))] if decide else []
             return replace(step, note="期間の終了後に、一括して公表します。", links=links)
         if incident.publication == Publication.AT_ONCE:
-            url = f"{self._url('draft_statement')}?kind={StatementKind.PRESS_RELEASE}"
-            links = [Link("プレスリリースを作成", url)] if "draft_statement" in self.may else []
-            links += self._links("公表方法・内容を変更", "decide_publication")
             button = self._button("公表日を登録", "publish_incident")
-            return replace(step, note="直ちに公表することに決定しています。", links=links, button=button)
+            return replace(step, note="直ちに公表することに決定しています。", button=button)
         told = publishing.suggestion(incident, self.policy, self.duties)
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
         if decide and is_due:
             # The 確報 tells how the case is published, so this one click comes before it.
             fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
             at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
-            return replace(step, note=note, links=[Link(decide.label, decide.url)], button=at_once, optional=False)
+            return replace(step, note=note, links=[Link(decide.label, decide.url)], button=at_once)
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
 
     def _published(self, title: str) -> Step:

@@ -9,6 +9,7 @@ from django.db.models.functions import Coalesce
 
 from common import municipality
 from common.regime import Body
+from common.repeated_reads import read_once
 from incidents.models import Incident, Part
 from organization.models.departments import body_of
 
@@ -29,11 +30,16 @@ def holders_of(incidents: Collection[int]) -> dict[int, list[Holder]]:
     """
     holding: dict[int, list[Holder]] = {}
     supervising: dict[int, list[Holder]] = {}
-    for pk, part, *columns in _shares().filter(pk__in=incidents):
+    for pk, part, *columns in _holder_rows(tuple(incidents)):
         department, body, organ = columns[:3] if columns[0] else columns[3:]
         found = supervising if part == Part.SUPERVISES else holding
         found.setdefault(pk, []).append(Holder(department, Body(body), organ_key(organ) if organ else ""))
     return supervising | holding
+
+
+@read_once
+def _holder_rows(incidents: tuple[int, ...]) -> list[tuple]:
+    return list(_shares().filter(pk__in=incidents))
 
 
 @cache

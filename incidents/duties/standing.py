@@ -11,6 +11,7 @@ from datetime import date, datetime
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from dispatches.models import Dispatch, Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
@@ -221,6 +222,7 @@ class Duties:
         return found
 
 
+@read_once
 def duties_of(incident: Incident, day: date) -> Duties:
     """報告義務 of one case on `day`."""
     return duties_of_all([incident], day)[0]

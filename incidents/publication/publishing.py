@@ -14,6 +14,7 @@ from incidents.duties import found_heads
 from incidents.duties.asking import likely
 from incidents.duties.standing import Duties
 from incidents.models import Counted, Incident, IncidentStatus, Publication, PublicationPolicy
+from incidents.publication.wording import public_words
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 _HANDLED = (IncidentStatus.OPEN, IncidentStatus.CLOSED)
@@ -93,11 +94,6 @@ def overtaken(incident: Incident, policy: PublicationPolicy | None, duties: Duti
         return None
     told = suggestion(incident, policy, duties)
     return told if told is not None and told.way != incident.publication else None
-
-
-def public_words(incident: Incident) -> str:
-    """公表する内容: the words for the public, else those of the case."""
-    return incident.public_summary or incident.summary
 
 
 def public_texts(

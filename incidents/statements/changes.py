@@ -36,7 +36,7 @@ def head_facts(statement: Statement, facts: Sequence[Facts] = ()) -> list[Fact]:
     """Those outside its sections, on the day of the paper. `issuer` and `title` are named as the fields they fill."""
     wording = wording_of(statement)
     facts = facts or [facts_of(one, statement.paper_day) for one in incidents_of(statement)]
-    title = composition.title_of(facts[0], statement.law, wording)
+    title = composition.title_of(facts[0], statement.law, wording, statement.kind)
     issuer = composition.issuer_of(*facts)
     # Outside the municipality a 課 alone names nobody: the 実施機関 reports, and a notice says whose 課 it is.
     if wording.get("letterhead"):

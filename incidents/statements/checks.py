@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from common.repeated_reads import read_once
 from common.wareki import PartialDate, format_date
 from dispatches import kinds, register
 from history import facts as stored_facts
@@ -27,7 +28,7 @@ from incidents.models import (
 from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.comparison import numbers_in
 from incidents.statements.facts import Facts, facts_of
-from incidents.statements.sheets import code_of
+from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
 from printing import sheets
 from printing.models import SheetLayout
@@ -175,6 +176,8 @@ def has_letterhead(statement: Statement) -> bool:
 
 def sections_to_edit(statement: Statement) -> list[StatementSection]:
     """The sections of a draft and, unsaved and each after its predecessor, those that its layout has gained since."""
+    if statement.pk is None:
+        return [section_of(statement, one) for one in drafted_now(statement)]
     stored = list(statement.sections.all())
     rows = [row for row in stored if not row.is_removed]
     if {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
@@ -260,5 +263,23 @@ def known_day(incident: Incident) -> PartialDate:
 
 def wording_of(statement: Statement) -> Mapping:
     """The wording of the layout of the paper's day. Raises NoLayout."""
-    layout: SheetLayout = sheets.layout_for(sheets.get(code_of(statement)), statement, today=statement.paper_day)
-    return layout.wording
+    return layout_of(statement).wording
+
+
+def finished_page(statement: Statement, sections: Sequence[StatementSection] | None = None) -> str:
+    """Its sheet without the mark of a draft; with other `sections` for a preview."""
+    sheet = sheets.get(code_of(statement))
+    return sheets.render_fragment(sheet, {**values(statement, sections), "mark": ""}, layout_of(statement))
+
+
+def layout_of(statement: Statement) -> SheetLayout:
+    """That of the paper's day. Raises NoLayout."""
+    if statement.status == StatementStatus.DRAFT:
+        return _draft_layout(statement.kind, statement.paper_day)
+    return sheets.layout_for(sheets.get(code_of(statement)), statement, today=statement.paper_day)
+
+
+@read_once
+def _draft_layout(kind: str, day: date) -> SheetLayout:
+    draft = Statement(kind=kind, paper_day=day)
+    return sheets.layout_for(sheets.get(code_of(draft)), draft, today=day)

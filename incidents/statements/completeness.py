@@ -57,7 +57,7 @@ def missing_parts(
         field, label = f"text_{row.key}", row.heading or UNHEADED.get(row.key, "本文")
         if row.is_removed or field in empty:
             continue
-        if row.pk is None:
+        if statement.pk and row.pk is None:
             if statement.kind != StatementKind.PRESS_RELEASE:  # no law asks for its items: it goes out as drafted
                 found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):

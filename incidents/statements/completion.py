@@ -1,13 +1,16 @@
 """Filling the gaps of a draft. What is typed there and is a fact of the case is stored in the case too."""
 
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
 from datetime import date
+from itertools import takewhile
+from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.formfields import WholeDateField
-from common.wareki import PartialDate, format_date
+from common.wareki import BLANK, PartialDate, format_date
 from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
@@ -16,29 +19,69 @@ from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, St
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements import completeness
-from incidents.statements.checks import require_known, sections_to_edit
-from incidents.statements.composition import DETAILS
-from incidents.statements.services import Words, edit_statement, redraft_section
+from incidents.statements.checks import known_day, require_known, sections_to_edit, wording_of
+from incidents.statements.composition import PENDING
+from incidents.statements.facts import facts_of
+from incidents.statements.joint_releases import incidents_of
+from incidents.statements.services import Words, draft_statement, edit_statement, redraft_section, refresh_statement
+from incidents.timeline.chronicle_reading import Line, read, starts_with_date
+from incidents.timeline.services import edit_timeline
 from organization import rules
+from printing.prose.cleaning import BAR
+
+# By the key of a section, the column of the incident that it prints.
+COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
+EVENTS, MEASURES = ("events", "course"), ("measures", "after")
 
 
 def unknown_facts(statement: Statement) -> set[str]:
     """The keys of the sections whose fact the case still lacks and takes from the draft."""
     incident = statement.incident
-    if incident.status == IncidentStatus.CANCELLED:  # it takes no more facts
+    if incident.status == IncidentStatus.CANCELLED or incidents_of(statement)[1:]:  # it takes none; or whose are they?
         return set()
-    # What everybody has read is corrected only with a reason.
-    is_unpublished = not is_published(incident)
+    facts = facts_of(incident, statement.paper_day)
     is_unknown = {
-        "cause": not incident.cause and is_unpublished,
-        "data_items": not incident.data_items,
+        **{key: not getattr(incident, column) for key, column in COLUMNS.items()},
+        **dict.fromkeys(EVENTS, not any(facts.strands.values())),
+        **dict.fromkeys(MEASURES, not facts.measures),
         "discovered": not incident.first_known_on,
-        "persons": is_unpublished and not _affected(incident),
+        "persons": not facts.figures[Counted.AFFECTED],
         "secondary_damage": not incident.secondary_damage and not incident.secondary_damage_note,
-        "measures": not incident.measures.in_use().exists(),
+        "contact": not incident.contact and statement.kind not in LEAK_REPORTS,  # the Commission's is the office
     }
-    asked = [*completeness.ITEMS.get(statement.kind, ()), *(DETAILS if statement.kind in LEAK_REPORTS else ())]
-    return {key for key, is_so in is_unknown.items() if is_so and key in asked}
+    return {spec["key"] for spec in wording_of(statement)["sections"] if is_unknown.get(spec["key"])}
+
+
+def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
+    """Those of `texts`, by key of section, that the case takes."""
+    told = {key: text for key, text in texts.items() if completeness.states_a_fact(text) and text != PENDING.get(key)}
+    if secondary_damage:
+        told["secondary_damage"] = texts.get("secondary_damage", "")
+    facts = {key: told[key] for key in sorted(unknown_facts(statement) & told.keys())}
+    if statement.incident.publication in PUBLISHING:  # a name for the public is confirmed on the case's own form
+        facts = {key: text for key, text in facts.items() if key not in ("cause", "persons") or not names_in(text)}
+    return facts
+
+
+def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, object]:
+    """The incident's values for `typed_facts`."""
+    values: dict[str, object] = {
+        name: facts[key] for key, name in (COLUMNS | {"contact": "contact"}).items() if key in facts
+    }
+    if "secondary_damage" in facts:
+        values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
+    return values
+
+
+def event_lines(text: str, incident: Incident) -> list[Line]:
+    """Typed lines of the course of events. Those above the first date are kept without one. Raises ValidationError."""
+    lines = [line.replace(BAR, " ").strip().removeprefix("・") for line in text.splitlines() if line.strip()]
+    after = known_day(incident)
+    undated = list(takewhile(lambda line: not starts_with_date(line, after), lines))
+    told = read("\n" * len(undated) + "\n".join(lines[len(undated) :]), after)
+    if told.faults:
+        raise ValidationError(list(told.faults))
+    return [*(Line(BLANK, "", line) for line in undated), *told.lines]
 
 
 def _affected(incident: Incident) -> list[figures.Figure]:
@@ -58,8 +101,14 @@ def complete_statement(
     number: str | None = None,
     seal: str | None = None,
     secondary_damage: str = "",
+    values: Mapping[str, object] | None = None,
+    events: Sequence[Line] = (),
+    measures_due_on: date | None = None,
 ) -> Statement:
-    """`edit_statement` for the sections in `texts`, by key; `secondary_damage` is the case's choice."""
+    """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
+
+    `secondary_damage` is the case's choice, `values` are other columns of it, and `events` are added to its timeline.
+    """
     rules.require(actor, "complete_statement", statement.incident)
     headings = {section.key: section.heading for section in sections_to_edit(statement)}
     words = {key: Words(headings[key], text) for key, text in texts.items() if key in headings}
@@ -74,46 +123,81 @@ def complete_statement(
         number=number,
         seal=seal,
     )
-    row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
-    told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
-    if secondary_damage:
-        told["secondary_damage"] = texts.get("secondary_damage", "")
-    facts = {key: told[key] for key in sorted(unknown_facts(row) & told.keys())}
-    if row.incident.publication in PUBLISHING:  # a name for the public is confirmed on the case's own form
-        facts = {key: text for key, text in facts.items() if key not in ("cause", "persons") or not names_in(text)}
-    _store(row.incident, facts, secondary_damage, on, actor)
-    if "discovered" in facts:
-        require_known(Incident.objects.get(pk=row.incident_id), paper_day)
-    for key in facts:
-        row = redraft_section(row, key=key, actor=actor)
-    return row
+    row = store_facts(
+        row, texts, on=on, actor=actor, secondary_damage=secondary_damage, values=values, due_on=measures_due_on
+    )
+    if events:
+        edit_timeline(row.incident, lines=events, actor=actor)
+    return refresh_statement(row, on=on, actor=actor)
 
 
-def _store(incident: Incident, facts: Mapping[str, str], secondary_damage: str, on: date, actor: Actor) -> None:
-    values: dict[str, object] = {key: facts[key] for key in ("cause", "data_items") if key in facts}
-    if "secondary_damage" in facts:
-        values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
+@transaction.atomic
+def write_statement(unsaved: Statement, *, token: UUID, on: date, actor: Actor, **typed: object) -> Statement:
+    """`draft_statement` and `complete_statement` as one: a refusal leaves no draft."""
+    row = draft_statement(unsaved.incident, kind=unsaved.kind, law=unsaved.law, paper_day=on, token=token, actor=actor)
+    return complete_statement(row, on=on, actor=actor, **typed | {"lock": row.lock})  # type: ignore[arg-type]
+
+
+@transaction.atomic
+def rewrite_statement(
+    statement: Statement, *, words: Mapping[str, Words], on: date, actor: Actor, **head: object
+) -> Statement:
+    """`edit_statement`; the case takes the changed texts that tell what it lacks. Other wording stays the paper's."""
+    before = {section.key: section.text for section in sections_to_edit(statement)}
+    row = edit_statement(statement, words=words, actor=actor, **head)  # type: ignore[arg-type]
+    # A date or a count is asked where it can be checked.
+    typed = {key: one.text for key, one in words.items() if one.text != before.get(key)}
+    return store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
+
+
+def store_facts(
+    row: Statement,
+    texts: Mapping[str, str],
+    *,
+    on: date,
+    actor: Actor,
+    secondary_damage: str = "",
+    values: Mapping[str, object] | None = None,
+    due_on: date | None = None,
+) -> Statement:
+    """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
+    incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
+    facts = typed_facts(row, texts, secondary_damage)
+    columns = {**(values or {}), **columns_of(facts, secondary_damage)}
     if "discovered" in facts:
-        values["noticed_on"] = _noticed_on(incident, facts["discovered"], on)
-    if values or "persons" in facts:
-        counted = _figures(facts["persons"]) if "persons" in facts else _affected(incident)
+        columns["noticed_on"] = _noticed_on(incident, facts["discovered"], on)
+    if columns or "persons" in facts:
         try:
-            edit_incident(
+            incident = edit_incident(
                 incident,
-                values=values,
-                figures=counted,
+                values=columns,
+                figures=_figures(facts["persons"]) if "persons" in facts else _affected(incident),
                 departments=None,
                 lock=incident.lock,
                 on=on,
                 actor=actor,
+                reason=f"{row.get_kind_display()}の作成時に判明" if is_published(incident) else "",
                 names_checked=True,  # what looks like a name was left out of `facts`
             )
         except ValidationError as refusal:
             if "noticed_on" in getattr(refusal, "error_dict", {}):
                 raise ValidationError({"text_discovered": refusal.messages}) from refusal
             raise
-    for line in filter(str.strip, facts.get("measures", "").splitlines()):
-        edit_measures(incident, values={"text": line.strip()}, on=on, actor=actor)
+        require_known(incident, row.paper_day)
+    for key, text in facts.items():
+        if key in EVENTS:
+            edit_timeline(incident, lines=event_lines(text, incident), actor=actor)
+        for line in measure_lines(text) if key in MEASURES else ():
+            edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
+    for key in facts:
+        row = redraft_section(row, key=key, actor=actor)
+    return row
+
+
+def measure_lines(text: str) -> list[str]:
+    """Without typed bullets and numbers: the layout adds its own."""
+    lines = filter(None, map(str.strip, text.replace(PENDING["after"], "").splitlines()))
+    return [re.sub(r"^(・|[（(]\d+[）)])\s*", "", line) for line in lines]
 
 
 def _noticed_on(incident: Incident, text: str, on: date) -> PartialDate:

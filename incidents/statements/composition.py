@@ -21,11 +21,13 @@ from incidents.models import (
     NoticeExemption,
     Publication,
     Reach,
+    Recovery,
     SecondaryDamage,
     StatementKind,
     Strand,
     Telling,
 )
+from incidents.publication.wording import LETTER_TITLE, is_worded, public_title, public_words
 from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET, WITHDRAWN
@@ -42,6 +44,11 @@ _DAMAGE = {
     SecondaryDamage.HAPPENED.value: "二次被害が発生しています。",
     SecondaryDamage.FEARED.value: "二次被害が発生するおそれがあります。",
     SecondaryDamage.NONE.value: "現時点で、二次被害は確認されていません。",
+}
+_RECOVERY = {
+    Recovery.ALL.value: "対象の個人情報は、全て回収済みです。",
+    Recovery.PART.value: "対象の個人情報は、一部を回収済みです。",
+    Recovery.NONE.value: "対象の個人情報は、回収できていません。",
 }
 # What a press release says of the facts that it must tell and that the case still lacks.
 PENDING = {**dict.fromkeys(("persons", "data_items", "cause"), UNKNOWN_YET), "after": "再発防止策は、検討中です。"}
@@ -137,7 +144,7 @@ def _in_todays_words(key: str, text: str) -> str:
 
 def _label(number: int, facts: Facts) -> str:
     """「事案１　通知の誤送付」; a bar in it would make a row of a timeline."""
-    return f"事案{str(number).translate(_FULL)}　{facts.incident.title.replace(BAR, '／')}"
+    return f"事案{str(number).translate(_FULL)}　{public_title(facts.incident).replace(BAR, '／')}"
 
 
 def joint_title(count: int, wording: Wording) -> str:
@@ -145,9 +152,10 @@ def joint_title(count: int, wording: Wording) -> str:
     return str(wording["phrases"]["title"]).replace("{title}", f"個人情報に係る事故（{count}件）")[:200]
 
 
-def title_of(facts: Facts, law: str, wording: Wording) -> str:
+def title_of(facts: Facts, law: str, wording: Wording, kind: str = "") -> str:
     """The title that the layout makes of the case's, at most as long as the column."""
-    title = facts.incident.title
+    is_letter = kind == StatementKind.NOTICE and (facts.incident.has_private_note or is_worded(facts.incident))
+    title = LETTER_TITLE if is_letter else public_title(facts.incident)
     phrase = _named(wording["phrases"]["title"], law)
     ending = phrase.rpartition("}")[2]
     return (title if ending and title.endswith(ending) else phrase.replace("{title}", title))[:200]
@@ -168,6 +176,8 @@ def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
     key, own = spec["key"], spec.get("text", "")
     if "{law}" in own:  # a notice that no law asks for cites none
         own = own.replace("{law}", facts.details[LAW]) if facts.details.get(LAW) else ""
+    if facts.is_one_person:
+        own = re.sub("(対象とな(?:る|った))皆様", r"\1方", own).replace("皆様の個人情報", "あなたの個人情報")
     if key in facts.details:
         said = facts.details[key]
     elif key == "heads":
@@ -183,7 +193,20 @@ def _day(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 
 def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
-    return facts.incident.summary
+    """Only the Commission reads the department's own words. What has no section in this layout is told here."""
+    incident, keys = facts.incident, {one["key"] for one in wording["sections"]}
+    lines = [incident.summary if facts.law else public_words(incident)]
+    lines += [_RECOVERY.get(incident.recovery, ""), incident.recovery_note]
+    if "secondary_damage" not in keys:
+        lines += [_DAMAGE.get(incident.secondary_damage, ""), incident.secondary_damage_note]
+    if "other" not in keys:
+        lines.append(incident.remarks)
+    if facts.details and incident.harm_words:
+        lines.append(f"事故の態様：個人情報の{incident.harm_words}")
+    if facts.details and not facts.law:
+        days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
+        lines += [f"{label}：{day}" for label, day in days.items() if day]
+    return "\n".join(filter(None, lines))
 
 
 def _course(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -246,7 +269,7 @@ def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:
     name = facts.departments[0] if facts.departments else ""
-    return f"{name}\n電話　{TO_FILL}"
+    return facts.incident.contact or f"{name}\n電話　{TO_FILL}"
 
 
 def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -269,8 +292,8 @@ def _cause(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
-    is_worded = wording.get("letterhead") and incident.secondary_damage
-    said = _DAMAGE[incident.secondary_damage] if is_worded else incident.get_secondary_damage_display()
+    is_sentence = wording.get("letterhead") and incident.secondary_damage
+    said = _DAMAGE[incident.secondary_damage] if is_sentence else incident.get_secondary_damage_display()
     return "\n".join(filter(None, [said, incident.secondary_damage_note]))
 
 
@@ -310,4 +333,5 @@ _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {
     "secondary_damage": _damage,
     "person_response": _person_response,
     "publication": _publication,
+    "other": lambda facts, spec, wording: facts.incident.remarks,
 }

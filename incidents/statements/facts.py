@@ -5,8 +5,10 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from common.leaks import Head
+from common.repeated_reads import read_once
 from common.wareki import BLANK, PartialDate
 from incidents.duties import found_heads
+from incidents.duties.facts import persons_of
 from incidents.models import (
     Audience,
     Counted,
@@ -35,6 +37,7 @@ class Facts:
     departments: Sequence[str]
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
+    is_one_person: bool = False
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -50,6 +53,7 @@ class Facts:
         return [one for one in self.tellings if one.audience in audiences]
 
 
+@read_once
 def facts_of(incident: Incident, day: date) -> Facts:
     """The facts of a case for a paper of `day`, in seven statements; what was yet to come on that day is not in it.
 
@@ -58,7 +62,9 @@ def facts_of(incident: Incident, day: date) -> Facts:
     events = list(incident.events.in_use())
     shares = incident.departments.filter(is_removed=False).select_related("department__parent")
     figures: dict[str, list[str]] = {counted: [] for counted in Counted.values}
-    for one in incident.quantities.filter(is_removed=False):
+    quantities = list(incident.quantities.filter(is_removed=False))
+    persons = persons_of(quantities)
+    for one in quantities:
         figures[one.counted].append(str(one))
     releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
     return Facts(
@@ -71,6 +77,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
+        is_one_person=bool(persons and persons.most == 1 and not persons.beside),
     )
 
 

@@ -4,12 +4,14 @@ Who sends it, on what basis, and the details that the Commission's form asks for
 """
 
 from collections.abc import Sequence
+from datetime import date
 
 from django.utils import timezone
 
 from common import municipality
 from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from common.regime import Body
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
@@ -18,13 +20,14 @@ from incidents.models import (
     LEAK_REPORTS,
     ActorKind,
     Audience,
-    Channel,
     Incident,
     IncidentStatus,
     Statement,
     StatementKind,
+    StatementSection,
     Strand,
 )
+from incidents.publication.wording import MEDIA
 from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
@@ -37,19 +40,8 @@ LAW = "law"  # the key of what stands for {law} in a layout
 UNKNOWN_YET = "調査中"
 WITHDRAWN = "取下げのため、記載事項なし"
 FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
-# No fact of the incident says these, or not all of them: a later report repeats what was typed into the last one.
+# Where the incident does not say these, a later report repeats what was typed into the last one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
-_MEDIA = {
-    Channel.POST: "郵送物",
-    Channel.INTERNAL_POST: "交換便の送付物",
-    Channel.MAIL: "電子メール",
-    Channel.MAIL_CC: "電子メール",
-    Channel.MAIL_TO: "電子メール",
-    Channel.WEB: "ウェブサイト",
-    Channel.PHONE: "電話",
-    Channel.MEDIUM: "記録媒体・端末",
-    Channel.PAPER: "文書",
-}
 _NAMES = {StatementKind.PROMPT.value: "速報", StatementKind.FINAL.value: "確報"}
 
 
@@ -57,13 +49,17 @@ def sender(statement: Statement) -> Department | None:
     """The first department that holds the data and is bound by the statement's law."""
     holders = [one for one in holders_of([statement.incident_id])[statement.incident_id] if one.department]
     bound = [one for one in holders if statement.law in LAWS_OF[one.body]] or holders
-    departments = Department.objects.select_related("parent__parent__parent")
-    return departments.get(pk=bound[0].department or 0) if bound else None
+    return _department(bound[0].department or 0) if bound else None
+
+
+@read_once
+def _department(key: int) -> Department:
+    return Department.objects.select_related("parent__parent__parent").get(pk=key)
 
 
 def signer(statement: Statement) -> str:
     """The 実施機関 with its head on the day of the paper."""
-    return signature(sender(statement), statement.paper_day)
+    return read_once(signature)(sender(statement), statement.paper_day)
 
 
 def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
@@ -72,12 +68,10 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
         return _report(statement, facts)
     incident = facts.incident
     laws = read_scope(incident, is_answered=True).laws
-    days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
     articles = [NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)]
     return {
         LAW: "および".join(map(citing.in_full, articles)),
-        "overview": "\n".join([incident.summary, *(f"{label}：{day}" for label, day in days.items() if day)]),
-        "contact": _contact(),
+        "contact": incident.contact or _contact(),
     }
 
 
@@ -94,9 +88,9 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law),
         "occurred": incident.occurred_words,
         "discovered": _discovered(incident),
-        "finder": "",
+        "finder": incident.finder,
         "contractor": _contractor(incident),
-        "media": _MEDIA[Channel(incident.channel)] if incident.channel in _MEDIA else "",
+        "media": incident.media or MEDIA.get(incident.channel, ""),
         "events": _events(facts),
         "contact": f"{_contact()}\n担当者　{TO_FILL}\nメール　{TO_FILL}",
     }
@@ -109,7 +103,7 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     if notices and not facts.told(Audience.PERSONS):
         found["person_response"] = "\n".join(f"{format_date(day)}　本人に文書で通知" for day in dict.fromkeys(notices))
     reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
-    for section in reports[-1].sections.filter(key__in=_CARRIED, is_removed=False) if reports else ():
+    for section in _carried(reports[-1]) if reports else ():
         if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:
             found[section.key] = section.text
     return found
@@ -127,11 +121,19 @@ def _facilities(statement: Statement) -> str:
 
 def _issued_before(statement: Statement) -> list[Statement]:
     """The other papers of the incident that had been sent by the day of this one, oldest first."""
-    rows = statement.incident.statements.as_of(statement.paper_day, with_cancelled=True)
-    others = rows.exclude(pk=statement.pk or 0)
-    if statement.issued_on:  # the order within its own day
-        others = others.exclude(issued_on=statement.issued_on, pk__gt=statement.pk)
-    return list(others)
+    others = [row for row in _left_by(statement.incident, statement.paper_day) if row.pk != statement.pk]
+    # The order within its own day.
+    return [row for row in others if not (row.issued_on == statement.issued_on and row.pk > statement.pk)]
+
+
+@read_once
+def _left_by(incident: Incident, day: date) -> list[Statement]:
+    return list(incident.statements.as_of(day, with_cancelled=True))
+
+
+@read_once
+def _carried(report: Statement) -> list[StatementSection]:
+    return list(report.sections.filter(key__in=_CARRIED, is_removed=False))
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
@@ -149,7 +151,10 @@ def _no_head(incident: Incident, law: str) -> str:
 
 def _discovered(incident: Incident) -> str:
     first, department = incident.first_known_on.told(), incident.department_knew_on.told()
-    return f"{first}\n所管課が知った日：{department}" if department and department != first else first
+    lines = [first, *([f"所管課が知った日：{department}"] if department and department != first else [])]
+    if incident.reportable_on:
+        lines.append(f"報告の対象と知った日：{format_date(incident.reportable_on)}（{incident.reportable_reason}）")
+    return "\n".join(lines)
 
 
 def _contractor(incident: Incident) -> str:

@@ -12,6 +12,8 @@ from common.leaks import Law
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
+from dispatches.forms import LATER
+from incidents.cases.forms.facts import NOT_KNOWN
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.forms.tellings import MOST_PERSONS
@@ -19,6 +21,7 @@ from incidents.duties.scope import read_scope
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
+    IncidentStatus,
     Reach,
     SecondaryDamage,
     Statement,
@@ -26,21 +29,24 @@ from incidents.models import (
     StatementSection,
     Style,
 )
+from incidents.publication.publishing import PUBLISHING
+from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts
-from incidents.statements.completion import unknown_facts
+from incidents.statements.completion import COLUMNS, EVENTS, MEASURES, event_lines, unknown_facts
 from incidents.statements.composition import PENDING
 from incidents.statements.form_items import UNKNOWN_YET
-from incidents.statements.joint_releases import candidates
+from incidents.statements.joint_releases import candidates, incidents_of
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
+from incidents.timeline.chronicle_reading import Line
 from organization.models import User
 from organization.modules import is_on
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
 from printing.prose.filling import TO_FILL, is_unfilled
-from web.forms import ECHO, CaseForm, day_box, text_box, token_field
+from web.forms import ECHO, CaseForm, area, day_box, text_box, token_field
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
@@ -54,7 +60,12 @@ _HELP = {
     "other": "ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
-_FACT_HELP = {"measures": "1行に1つ入力します。", "persons": "「150名分」のように、数と単位を入力します。"}
+_EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡。プレスリリースにも記載します。"
+_FACT_HELP = {
+    **dict.fromkeys(MEASURES, "1行に1つ入力します。"),
+    **dict.fromkeys(EVENTS, _EVENTS_HELP),
+    "persons": "「150名分」のように、数と単位を入力します。",
+}
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
@@ -160,7 +171,7 @@ def _has_labelled_blanks(section: StatementSection) -> bool:
 
 
 class CompleteStatementForm(CaseForm):
-    """必要事項の入力: only what keeps a draft from being issued; what reads 調査中 in a 速報 is folded away."""
+    """必要事項の入力: what a draft, saved or not, still lacks. What may stay unknown, or is known, is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
     paper_day = day_box("書類の日付")
@@ -177,21 +188,77 @@ class CompleteStatementForm(CaseForm):
             del self.fields["number"], self.fields["seal"]
         if "issuer" not in self.needed:
             del self.fields["issuer"]
-        facts, first = unknown_facts(statement), set(self.fields)
-        for section in sections:
-            if _has_labelled_blanks(section):
-                self._ask_blanks(section, actor)
-            elif f"text_{section.key}" in self.needed or section.text in PENDING.values():
-                self._ask(section, is_fact=section.key in facts)
-            if section.key == "discovered" and "text_discovered" in self.fields:
-                first.add(self._ask_day_of_discovery(section))
-            if is_headed and section.key == "contact":
-                first.add(self._offer_contact(section))
+        first = set(self.fields) | self._ask_sections(sections, actor, is_headed=is_headed)
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
+        if "text_other" in self.needed and not self.initial.get("text_other"):
+            self.initial["text_other"] = "なし"
+        first.add("measures_due_on" if first & {f"text_{key}" for key in MEASURES} else "")
         folded = tuple(name for name in self.fields if name not in first | self.needed)
-        self.SECTIONS = (("調査中の項目（判明している場合に入力）", folded),)
+        known = self._offer_account({section.key for section in sections})
+        self.SECTIONS = (
+            ("調査中の項目（判明している場合に入力）", folded),
+            ("入力済みの内容の変更、経緯の追加", known),
+        )
+
+    def _ask_sections(self, sections: list[StatementSection], actor: User, *, is_headed: bool) -> set[str]:
+        """A field for each gap; the names of those that stay in view, though the paper can leave without them."""
+        statement, first = self.statement, set()
+        facts = unknown_facts(statement)
+        for section in sections:
+            key, is_fact = section.key, section.key in facts
+            is_open = section.text in PENDING.values() or (key in EVENTS and is_fact and not section.text)
+            if _has_labelled_blanks(section):
+                self._ask_blanks(section, actor)
+            elif f"text_{key}" in self.needed or is_open:
+                self._ask(section, is_fact=is_fact)
+            if key in EVENTS or (is_fact and statement.kind != StatementKind.PROMPT):
+                first.add(f"text_{key}")
+            if key == "discovered" and "text_discovered" in self.fields:
+                first.add(self._ask_day_of_discovery(section))
+            if is_headed and key == "contact" and (statement.law or not statement.incident.contact):
+                first.add(self._offer_contact(section))
+        return first
+
+    def _offer_account(self, keys: set[str]) -> tuple[str, ...]:
+        """Fields for the case's own values that the paper prints; the names of those to fold away."""
+        incident = self.statement.incident
+        if incident.status != IncidentStatus.OPEN or incidents_of(self.statement)[1:]:
+            return ()
+        # The cause of a case that is to be published is changed on its own form, which asks about names.
+        columns = [name for key, name in COLUMNS.items() if key in keys and f"text_{key}" not in self.fields]
+        columns = [name for name in columns if name != "cause" or incident.publication not in PUBLISHING]
+        if "text_secondary_damage" not in self.fields:
+            columns += ["secondary_damage", "secondary_damage_note"]
+        folded = [f"fact_{name}" for name in columns]
+        if self.statement.law and (incident.has_private_note or incident.public_summary):
+            columns.append("summary")  # in view: only the Commission reads the department's own words
+        for name in ("recovery", "recovery_note", *columns):
+            column = Incident._meta.get_field(name)
+            options: dict[str, Any] = {"widget": area(2), "validators": column.validators}
+            if column.choices:
+                options = {"choices": [NOT_KNOWN, *column.choices]}
+            self.fields[f"fact_{name}"] = column.formfield(
+                initial=getattr(incident, name), show_hidden_initial=True, required=False, **options
+            )
+        self.fields["fact_recovery_note"].help_text = "例：受信者に削除を依頼し、削除を確認しました。"
+        if keys & set(EVENTS) and not any(f"text_{key}" in self.fields for key in EVENTS):
+            self.fields["more_events"] = text_box("経緯の追加", 2, required=False, help_text=_EVENTS_HELP)
+        return (*folded, "more_events")
+
+    def clean_more_events(self) -> list[Line]:
+        """As read."""
+        return event_lines(self.cleaned_data["more_events"], self.statement.incident)
+
+    def clean(self) -> dict[str, Any]:
+        """A line of the course of events that cannot be read is named beside its field."""
+        for name in self.cleaned_data.keys() & {f"text_{key}" for key in EVENTS}:
+            try:
+                event_lines(self.cleaned_data[name], self.statement.incident)
+            except forms.ValidationError as fault:
+                self.add_error(name, fault)
+        return self.cleaned_data
 
     def _ask_day_of_discovery(self, section: StatementSection) -> str:
         """The name of its field, which takes a date and is never folded away: the deadlines count from that day."""
@@ -236,7 +303,9 @@ class CompleteStatementForm(CaseForm):
         name = section.heading or UNHEADED.get(section.key, "本文")
         hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
         if is_fact:
-            hint = f"{_FACT_HELP.get(section.key, '')}事故にも登録されます。"
+            hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
+            is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
+            hint += "公表ページにも掲載されます。" if is_public else ""
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
@@ -249,6 +318,8 @@ class CompleteStatementForm(CaseForm):
             validators=[reason_text if is_fact else long_text],
             help_text=hint,
         )
+        if is_fact and section.key in MEASURES:
+            self.fields["measures_due_on"] = day_box("再発防止策の実施期限", required=False)
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
@@ -284,7 +355,10 @@ class CompleteStatementForm(CaseForm):
             texts["contact"] = "\n".join(filter(None, [clean(contact), *blanks]))
         if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
             texts["secondary_damage"] = ""
-        return {"issuer": self.statement.issuer, **given, "texts": texts}
+        account = {name: given.pop(name) for name in list(given) if name.startswith("fact_")}
+        values = {name.removeprefix("fact_"): one for name, one in account.items() if name in self.changed_data}
+        events = given.pop("more_events", [])
+        return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}
 
 
 class IssueForm(CaseForm):
@@ -332,6 +406,12 @@ class IssueForm(CaseForm):
                 initial=number,
                 help_text="この文書を送る人数です（空欄は全員）。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
+
+    def clean(self) -> dict[str, Any]:
+        """A day of sending is not dropped silently."""
+        if self.cleaned_data.get("sending") == LATER and self.cleaned_data.get("sent_on"):
+            self.add_error("sending", "送付日が入力されています。送付済みの場合は、その旨を選択してください。")
+        return self.cleaned_data
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:

@@ -5,8 +5,17 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from common.repeated_reads import read_once
 from history.writing import Actor
-from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementStatus
+from incidents.models import (
+    Incident,
+    IncidentStatus,
+    JointIncident,
+    Publication,
+    Statement,
+    StatementKind,
+    StatementStatus,
+)
 from incidents.models.statements import StatementQuerySet
 from organization import rules
 
@@ -23,7 +32,13 @@ def candidates(incident: Incident, today: date) -> QuerySet[Incident]:
 
 def incidents_of(statement: Statement) -> list[Incident]:
     """All that a statement is about, its own first."""
-    return [statement.incident, *(row.incident for row in statement.joint.select_related("incident"))]
+    is_release = statement.pk and statement.kind == StatementKind.PRESS_RELEASE
+    return [statement.incident, *(_joined(statement) if is_release else ())]
+
+
+@read_once
+def _joined(release: Statement) -> list[Incident]:
+    return [row.incident for row in release.joint.select_related("incident")]
 
 
 def statements_about(incident: Incident) -> StatementQuerySet:

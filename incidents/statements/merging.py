@@ -2,9 +2,17 @@
 
 from difflib import SequenceMatcher
 
-from printing.prose.filling import TO_FILL
+from incidents.models import StatementSection
+from incidents.statements.completeness import states_a_fact
+from printing.prose.filling import TO_FILL, is_unfilled
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
+
+
+def refreshed(section: StatementSection, now: str) -> str:
+    """Its text with the present facts. 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it."""
+    is_stopgap = not (states_a_fact(section.text) or is_unfilled(section.text))
+    return now if is_stopgap else merged(section.drafted, section.text, now)
 
 
 def merged(drafted: str, typed: str, now: str) -> str:

@@ -7,8 +7,9 @@ from typing import Any
 from django.db.models import Exists, Min, Model, OuterRef, QuerySet
 from django.urls import reverse
 
+from common.repeated_reads import read_once
 from common.wareki import BLANK, PartialDate
-from dispatches.kinds import Description, Options, PaperKind, finished_page
+from dispatches.kinds import Description, Options, PaperKind
 from dispatches.models import Dispatch, Way
 from dispatches.papers import PaperStatus
 from history.facts import ChangedFact, Fact
@@ -17,9 +18,8 @@ from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, 
 from incidents.models.tellings import Audience, Means, Reach, Telling
 from incidents.statements import form_items, services
 from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
-from incidents.statements.checks import known_day
+from incidents.statements.checks import finished_page, known_day
 from incidents.statements.recipients import notice_recipients
-from incidents.statements.sheets import code_of
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
@@ -36,6 +36,12 @@ _WAYS: Mapping[str, Sequence[str]] = {
 CANCELLED = "事故取消済"
 
 
+@read_once
+def stored_statement(key: int) -> Statement:
+    """A page that has read the paper already says so with `repeated_reads.remember`."""
+    return Statement.objects.get(pk=key)
+
+
 class Statements(PaperKind):
     code, label, model = Statement.PAPER_KIND, "事故の書類", Statement
     action, route, read_action = "issue_statement", "view_statement", "view_statement"
@@ -48,7 +54,13 @@ class Statements(PaperKind):
         return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
 
     def page(self, row: Any, options: Options) -> str:
-        return finished_page(code_of(row), row, row.paper_day)
+        return finished_page(row)
+
+    def get(self, key: int) -> Statement:
+        return stored_statement(key)
+
+    def desk_url(self, dispatch: Dispatch) -> str:
+        return reverse("view_incident", args=[dispatch.case], query={"paper": dispatch.row})
 
     def facts(self, row: Statement) -> list[Fact]:
         return head_facts(dated(row, day_at_issue(row.paper_day)))

@@ -55,19 +55,17 @@ from incidents.statements.checks import (
     undecided_heads,
     wording_of,
 )
-from incidents.statements.completeness import states_a_fact
 from incidents.statements.coverage import named_by
 from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.merging import merged
+from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
 from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
-from printing.prose.filling import is_unfilled
 
 
 class Words(NamedTuple):
@@ -95,6 +93,20 @@ class SectionRefused(DomainError):
 
     def __init__(self, section: StatementSection, refusal: ValidationError) -> None:
         super().__init__(f"「{section}」を事故の内容から作成できません。{''.join(refusal.messages)}")
+
+
+def compose_statement(
+    incident: Incident, *, kind: str, law: str, paper_day: date, others: Iterable[Incident] = ()
+) -> Statement:
+    """Unsaved, with the title and issuer that the facts give. Raises NoLayout."""
+    row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day)
+    head = {
+        fact.name: fact.value for fact in head_facts(row, [facts_of(one, paper_day) for one in (incident, *others)])
+    }
+    row.title, row.issuer = head["title"], head["issuer"]
+    if has_letterhead(row):
+        row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
+    return row
 
 
 @transaction.atomic
@@ -127,12 +139,11 @@ def draft_statement(
     for one in incidents:
         rules.require(actor, "view_incident", one)
         require_known(one, paper_day)
-    row = Statement(**given, token=token, title="-", is_voluntary=is_voluntary)
+    row = compose_statement(**given, others=incidents[1:])
+    row.token, row.is_voluntary = token, is_voluntary
     wording, facts = wording_of(row), [facts_of(one, paper_day) for one in incidents]
-    head = {fact.name: fact.value for fact in head_facts(row, facts)}
-    row.title, row.issuer = head["title"], head["issuer"]
     if wording.get("letterhead"):
-        row.seal, row.receipt_number = NO_SEAL, receipt_number_of(incident, actor, "draft_statement")
+        row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
     give_key(row)
     row.full_clean()
     try:
@@ -244,9 +255,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
 def _take_sections(row: Statement, actor: Actor, action: str) -> None:
     for section in behind_the_facts(row):
         now = vars(section)["now"]
-        # 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it.
-        is_stopgap = not (states_a_fact(section.text) or is_unfilled(section.text))
-        section.text, section.drafted = now if is_stopgap else merged(section.drafted, section.text, now), now
+        section.text, section.drafted = refreshed(section, now), now
         _check_section(section)
         section.save_as(actor, action=action)
 

@@ -14,7 +14,7 @@ from django.db.models import QuerySet
 
 from common.wareki import format_date
 from files import issued
-from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, Style
+from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
 from printing.prose.cleaning import clean
@@ -26,10 +26,10 @@ LEAK_REPORT, LEAK_FAMILY = "leak-report", "leak-report-"
 NUMBERS = {"half": "1234567890", "full": "１２３４５６７８９", "kanji": "一二三四五六七八九"}
 
 
-def values(statement: Statement) -> Mapping[str, Any]:
+def values(statement: Statement, sections: Iterable[StatementSection] | None = None) -> Mapping[str, Any]:
     """mark (下書き, 取りやめ, none of what went out), day, title, number, receipt_number, seal, issuers [line] and
 
-    sections [{key, heading, style, text}] in their order.
+    sections [{key, heading, style, text}] in their order. `sections`: unsaved ones, for a preview.
     """
     return {
         "mark": "" if statement.status == StatementStatus.ISSUED else statement.get_status_display(),
@@ -41,7 +41,7 @@ def values(statement: Statement) -> Mapping[str, Any]:
         "issuers": [line for line in statement.issuer.split("／") if line],
         "sections": [
             {name: getattr(row, name) for name in ("key", "heading", "style", "text")}
-            for row in statement.sections.all()
+            for row in (statement.sections.all() if sections is None else sections)
             if not row.is_removed
         ],
     }

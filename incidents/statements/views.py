@@ -7,16 +7,20 @@ from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
+from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
+from dispatches.forms import LATER
 from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
+from incidents.cases.steps import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
     NotJoinable,
@@ -26,7 +30,7 @@ from incidents.statements.checks import (
     undecided_heads,
 )
 from incidents.statements.comparison import compare, told_figures
-from incidents.statements.completion import complete_statement
+from incidents.statements.completion import complete_statement, rewrite_statement
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
@@ -41,6 +45,11 @@ from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
+_SENT = {
+    **dict.fromkeys(LEAK_REPORTS, "個人情報保護委員会に送信した"),
+    StatementKind.NOTICE: "本人に送付した",
+    StatementKind.PRESS_RELEASE: "発表した",
+}
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
 
@@ -78,17 +87,9 @@ class DraftStatementView(IncidentFormView):
         return "事故の内容から下書きを作成しました。"
 
     def get_next_url(self, result: Any) -> Any:
-        return _next_page(result) if _is_from_steps(self.request) else result
-
-
-def _is_from_steps(request: HttpRequest) -> bool:
-    """Whether the form asks to be led on to the next step, not to the paper's own page."""
-    return "lead_on" in request.POST
-
-
-def _next_page(draft: Statement) -> str:
-    route = "complete_statement" if missing_parts(draft) else "issue_statement"
-    return reverse(route, args=[draft.incident_id, draft.pk])
+        """Its further steps are at the desk, which first asks for the wording of a paper for outside."""
+        needs_wording = result.kind in FOR_OUTSIDE and not is_worded(result.incident)
+        return paper_url(result.incident, result) if needs_wording or "lead_on" in self.request.POST else result
 
 
 @require_GET
@@ -165,18 +166,21 @@ class StatementView(ServiceView):
     """About the statement of the URL; the permission is asked about its case."""
 
     list_page = LIST_PAGE
+    statement: Statement | None = None  # where the desk has read it, and checked the permission
 
     def get_object(self) -> Statement:
-        return _find(self.request, self.url_name, **self.kwargs)
+        return self.statement or _find(self.request, self.url_name, **self.kwargs)
 
 
 class EditStatementView(StatementView, ServiceFormView):
     form_class = StatementForm
-    service = services.edit_statement
     heading = "書類の編集"
 
     def form_options(self) -> dict[str, Any]:
         return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
+
+    def perform(self, form: Any) -> Statement:
+        return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
 
 class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
@@ -189,16 +193,24 @@ class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
     success_message = ""
     template_name = "incidents/complete_statement.html"
 
+    @cached_property
+    def standing(self) -> Standing | None:
+        return Standing.of(STATEMENTS, self.object) if self.object.pk else None
+
     def page_context(self, form: Any) -> dict[str, Any]:
-        fragment, standing = sheet_html(code_of(self.object), self.object), Standing.of(STATEMENTS, self.object)
-        return {"statement": self.object, "fragment": fragment, "standing": standing}
+        fragment = sheet_html(code_of(self.object), self.object)
+        return {"statement": self.object, "fragment": fragment, "standing": self.standing}
+
+    def get_back_url(self) -> str:
+        return self.object.incident.get_absolute_url()
 
     def get_next_url(self, result: Statement) -> str:
         if missing := missing_parts(result):
             parts = "、".join(f"{part.label}（{part.words}）" for part in missing)
             messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
         is_submitted = SUBMIT in self.request.POST and not missing and result.kind != StatementKind.PROMPT
-        return result.incident.get_absolute_url() if is_submitted else _next_page(result)
+        route = "complete_statement" if missing else "issue_statement"
+        return self.get_back_url() if is_submitted else reverse(route, args=[result.incident_id, result.pk])
 
 
 class RedraftSectionView(StatementView, ActionView):
@@ -222,11 +234,21 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     def form_options(self) -> dict[str, Any]:
         return {"statement": self.object}
 
+    def get_form(self, form_class: Any = None) -> Any:
+        """Issuing sends nothing, so the sending is registered only where the user says that it is done."""
+        form = super().get_form(form_class)
+        if "sending" in form.fields:
+            done = _SENT.get(self.object.kind, "送付した")
+            form.fields["sending"].choices = [(LATER, "まだ送付していない（後で登録する）"), ("now", done)]
+            form.fields["sending"].initial = LATER
+        return form
+
     def get_success_message(self, result: Any) -> str:
-        return f"{result.get_kind_display()}を発出しました。"
+        later = "送付は未登録です。" if self.particulars.sends_later else ""
+        return f"{result.get_kind_display()}を発出しました。{later}"
 
     def get_next_url(self, result: Any) -> Any:
-        return result.incident if _is_from_steps(self.request) else result
+        return result.incident if "lead_on" in self.request.POST else result
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """The page as it will go out, without the mark of a draft."""

@@ -61,6 +61,14 @@ def read(text: str, after: PartialDate = BLANK) -> Told:
     return Told(reader.lines, reader.faults, reader.doubts)
 
 
+def starts_with_date(line: str, after: PartialDate) -> bool:
+    """Also with one that does not exist."""
+    try:
+        return _dated(line, after)[0] is not None
+    except DateTextError:
+        return True
+
+
 class _Reader:
     """Line by line: the day that holds, and the line of a date that still waits for its text."""
 

@@ -28,6 +28,8 @@ _PAPERS = _office(OPEN, CANCELLED)
 INCIDENTS: dict[str, Rule] = {
     "incident_list": Rule("事故の一覧", _SEE),
     "view_incident": Rule("事故の閲覧", _SEE),
+    # Each step checks its own permission; a head only approves there.
+    "advance_incident": Rule("事故の対応の手順", {Role.HEAD: own(), **_office()}, only=EDITS),
     "similar_incident_list": Rule("類似の事故の一覧", _SEE),
     "report_incident": Rule(
         "事故の報告",
@@ -69,6 +71,7 @@ INCIDENTS: dict[str, Rule] = {
     "edit_yearly_table": Rule("事故の年度別一覧の編集", _office(), only=EDITS),
     "publish_yearly_table": Rule("事故の年度別一覧の公表", _office(), reverse="edit_yearly_table"),
     "decide_publication": Rule("事故の公表方法の決定", _office(OPEN, CLOSED), only=EDITS),
+    "word_incident": Rule("事故の対外的な件名と概要の編集", _office(OPEN, CLOSED), only=EDITS),
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "cancel_incident": Rule(

@@ -197,6 +197,7 @@ def incidents():
         Page("view_incident", "kokai-tanto", [told.incident_id]),
         Page("view_incident", "kokai-tanto", [opened.pk]),
         Page("draft_statement", "kokai-tanto", [opened.pk]),
+        Page("word_incident", "kokai-tanto", [opened.pk]),
         *[
             Page(f"{name}_statement", "kokai-tanto", [opened.pk, draft.pk])
             for name in ("view", "edit", "issue", "drop")

@@ -222,6 +222,7 @@ EXCUSED = {
     "save_list": "answers a POST and leads to the list",
     "remove_saved_list": "answers a POST and leads to the list",
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
+    "advance_incident": "answers a POST; its form stands on the desk: tests/incidents/test_desk.py",
     "advance_request": "answers a POST; its form stands on the desk: tests/disclosures/test_desk.py",
     "answer_first_questions": "answers a POST; its form is that of a new municipality: test_small_town.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",

@@ -18,11 +18,11 @@ def take_back_the_last_case(page):
     """From the figure of its kind to the case, which was none."""
     page.get_by_role("row", name=re.compile("^その他")).get_by_role("link").click()
     page.locator("tbody").get_by_role("link").first.click()
-    page.get_by_text("その他の操作").click()
+    page.get_by_text("事情が変わったとき").click()
     page.get_by_role("link", name="終了の取消し").click()
     field(page, "理由").fill("確認のため")
     page.locator("form[data-guard] button[type=submit]").click()
-    page.get_by_text("その他の操作").click()
+    page.get_by_text("事情が変わったとき").click()
     page.get_by_role("link", name="事故の取消し").click()
     field(page, "理由").fill("事故ではなかったため")
     with page.expect_navigation():  # the form itself speaks of 取消

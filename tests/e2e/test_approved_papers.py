@@ -70,8 +70,7 @@ class Office:
         self.look(self.head.page, f"{number}-approve")
         self.head.next("決裁")
         self.follow_notice(self.clerk, "kokai-tanto")
-        if sends_later:
-            self.page.get_by_label("送付は後で登録する").check()
+        self.page.locator(f"[name=sending][value={'later' if sends_later else 'now'}]").check()
         self.look(self.page, f"{number}-issue")
         self.clerk.next("発出")
         assert (self.clerk.loads - before[0], self.head.loads - before[1]) == (2 if is_at_desk else 3 + 1, 2)
@@ -199,27 +198,25 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     field(page, "不正の目的のおそれ").select_option("yes")
     unfolded(page.locator("[name=actor]")).select_option("contractor")
     walk.next("報告")
-    address = page.url
     walk.next("この判定で確定")
     office.paper(fill_statement, sends_later=True)
-    walk.next("送付を登録")
     office.look(page, "sending")
     walk.next("登録")
-    page.goto(address)
+    field(page, "問合せ先の電話番号").fill("03-0000-1234")
+    walk.next("この文で確定")
     office.paper(fill_statement)
     walk.next("「直ちに公表」に決定")
+    page.get_by_role("link", name="発表せずに公表日を登録").click()
+    walk.next("公表日を登録")
     office.paper(fill_statement)
 
     incident = Incident.objects.latest("pk")
     page.goto(reverse("edit_incident", args=[incident.pk]))
     field(page, "件数・人数").fill("48213名分")
+    field(page, "訂正の理由").fill("調査で判明したため")
     office.press()
     expect(page.locator("main")).to_contain_text("残りの45,213名")
     office.paper(fill_statement)
-    while office.primary == "公表日を登録":
-        office.press()
-        office.press()
-        page.goto(address)
     office.paper(fill_statement)
     assert fold("48,213") in office.texts[-1]
     told = [(one.audience, one.persons) for one in incident.tellings.in_use()]

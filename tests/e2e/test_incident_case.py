@@ -82,6 +82,12 @@ def draft(page, kind, law=""):
     if law:
         field(page, "法律").select_option(label=law)
     page.get_by_role("button", name="下書き作成").click()
+    if kind == "本人への通知":  # the first paper for outside
+        field(page, "問合せ先の電話番号").fill("000-0000")
+        page.get_by_role("button", name="この文で確定").click()
+        page.get_by_role("button", name="保存して確認").wait_for()
+        page.locator("#h-paper a").click()
+        page.get_by_role("button", name="最新の内容を反映").click()
     expect(page.locator(".chip", has_text="下書き").first).to_be_visible()
 
 
@@ -102,6 +108,7 @@ def fill_gaps(page, words):
 def issue(page):
     """The sheet goes out, and the way leads back to the case."""
     page.get_by_role("link", name="確認して発出").click()
+    page.locator("[name=sending][value=now]").check()
     page.get_by_role("button", name="発出", exact=True).click()
     expect(page.get_by_text("を発出しました。")).to_be_visible()
 
@@ -117,6 +124,7 @@ def test_a_mail_to_100_persons_owes_nothing_under_head_4_and_is_closed(ward):
     draft(office, "審議会への報告")
     fill_gaps(office, "なし")
     issue(office)
+    field(office, "再発防止策を定めない理由").fill("手順は改定済みのため")
     office.get_by_role("button", name="対応を終了").click()
     expect(office.locator(".chip", has_text="終了").first).to_be_visible()
     ward.settle()

@@ -1,4 +1,4 @@
-"""From the home page by primary buttons: an incident of 150 persons is reported and told."""
+"""From the home page by primary buttons: a mail to 150 taxpayers is reported, told, published and closed."""
 
 from datetime import timedelta
 
@@ -9,67 +9,91 @@ from playwright.sync_api import expect
 from common.wareki import format_date
 from files.services import content_of
 from incidents.models import Incident
+from tests.dispatches.desk import choose
 from tests.e2e.filing import field
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.printing.papers import fold, text_of
 
-TITLE = "督促状の誤送付（見本）"
-CAUSE = "封入後の宛名の確認が不十分であったため"
+TITLE, NOTE = "滞納者一覧のメール誤送信（見本）", "滞納者の一覧を、別の事業者にメールで送ってしまった。"
+CAUSE, DELETED = "送信前の宛先の確認が不十分でした。", "受信者に削除を依頼し、削除を確認しました。"
+EVENT, MEASURE = "受信者からの連絡で判明", "外部へのメールは、送信前に2人で宛先を確認します。"
+TELEPHONE = "03-0000-1234"
 
 
-def report(walk, figures):
-    page = walk.page
+def report(walk):
+    page, today = walk.page, timezone.localdate()
     walk.start("事故を報告")
     field(page, "件名").fill(TITLE)
-    field(page, "報告する課").select_option(label="区民部 収納課")
-    field(page, "種別").select_option("誤送付")
-    field(page, "発生日").fill(format_date(timezone.localdate() - timedelta(days=3)))
-    field(page, "発覚日").fill(format_date(timezone.localdate() - timedelta(days=1)))
-    field(page, "内容").fill("封入のずれにより、督促状を別人に送付した。")
-    field(page, "件数・人数").fill(figures)
+    field(page, "種別").select_option("誤送信")
+    field(page, "発生日").fill(format_date(today - timedelta(days=1)))
+    field(page, "内容").fill(NOTE)
+    field(page, "件数・人数").fill("150名分")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ", "不正の目的のおそれ"):
         field(page, label).select_option("no")
     walk.next("報告")
 
 
-def issue(walk, button, number, **texts):
-    """Draft a paper, fill its gaps, look at it and issue it."""
-    walk.next(button)
-    field(walk.page, "文書番号").fill(number)
-    for box in walk.page.locator("main textarea:visible").all():
-        key = box.get_attribute("name").removeprefix("text_")
-        if key in texts:
-            box.fill(texts[key])
-    for box in walk.page.locator("main input[name^=blank_]").all():
+def visit(walk):
+    """From the home page to the incident, by its task."""
+    walk.page.goto("/")
+    follow(walk.page.get_by_role("main").get_by_role("link", name=TITLE).first)
+
+
+def fill(walk, **texts):
+    for name, text in texts.items():
+        walk.page.locator(f"main [name={name}]:visible").fill(text)
+
+
+def approve_and_issue(office, head, sent):
+    office.next("保存して決裁依頼")
+    visit(head)
+    head.next("決裁")
+    visit(office)
+    office.page.get_by_label(sent).check()
+    office.next("発出")
+
+
+def take_to_the_end(clerk, office, head, picture):
+    today = timezone.localdate()
+    report(clerk)
+    visit(office)
+    office.next("受付")
+    office.next("この判定で確定")
+    fill(office, number="見本第1号", text_events=f"{format_date(today)} {EVENT}", fact_recovery_note=DELETED)
+    for box in office.page.locator("main input[name^=blank_]").all():
         box.fill(box.input_value() or "見本")
-    if "cause" in texts:
-        walk.page.get_by_label("確認されていない").check()
-    walk.next("保存して確認")
-    expect(walk.page.locator(".sheet")).to_contain_text(number)
-    walk.next("発出")
+    expect(office.page.locator("#paper")).to_contain_text(DELETED)
+    picture(office.page, "office-incident")
+    approve_and_issue(office, head, "個人情報保護委員会に送信した")
+    expect(office.page.get_by_text(NOTE)).to_be_visible()
+    fill(office, public_summary="区の事務で、個人情報を含む電子メールを誤った宛先に送信しました。", telephone=TELEPHONE)
+    office.next("この文で確定")
+    fill(office, number="見本第2号", text_cause=CAUSE)
+    office.page.get_by_role("radio", name="確認されていない").check()
+    approve_and_issue(office, head, "本人に送付した")
+    office.next("「直ちに公表」に決定")
+    fill(office, text_after=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
+    approve_and_issue(office, head, "発表した")
+    office.next("公表日を登録")
+    fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
+    approve_and_issue(office, head, "個人情報保護委員会に送信した")
+    office.next("対応を終了")
+    return clerk.loads + office.loads + head.loads
 
 
 @pytest.mark.main_flow
-def test_the_office_takes_an_incident_of_150_persons_to_both_reports_and_the_notice(ward):
-    walk = Walk(ward.window("kokai-tanto"))
-    report(walk, "150名分")
-    walk.next("この判定で確定")
-    ward.picture(walk.page, "office-incident")
-    issue(walk, "速報を作成", "見本第1号")
-    issue(walk, "通知文を作成", "見本第2号", cause=CAUSE, other="誤って届いた督促状は、職員が回収に伺います。")
-    rest = {"finder": "本人以外の住民", "media": "紙", "events": "住民からの連絡で発覚し、同日から回収を開始した。"}
-    rest |= {"measures": "封入後に2人で宛名を照合する。", "other": "なし"}
-    walk.next("「直ちに公表」に決定")
-    issue(walk, "確報を作成", "見本第3号", **rest)
-    assert walk.loads <= 14
-    walk.primary("公表日を登録")
+def test_a_leak_is_told_once_and_closed_in_24_page_loads(ward):
+    choose()
+    clerk = Walk(ward.window("shuno-tanto"))
+    office, head = (Walk(ward.window(name), start="") for name in ("kokai-tanto", "kokai-kacho"))
+    assert take_to_the_end(clerk, office, head, ward.picture) <= 24
     ward.settle()
-    incident = Incident.objects.get(title=TITLE, filed_on=timezone.localdate(), cause=CAUSE)
+    incident = Incident.objects.get(title=TITLE, status="closed")
     texts = {row.kind: fold(text_of(content_of(row.file))) for row in incident.statements.all()}
-    assert set(texts) == {"leak-report-prompt", "incident-notice", "leak-report-final"}
-    assert all(incident.receipt_number in text for text in texts.values())
-    assert all(words in texts["leak-report-final"] for words in (CAUSE, fold("本人（150名）に通知")))
-    assert [(one.audience, one.persons) for one in incident.tellings.all()] == [
-        ("state", None), ("persons", 150), ("state", None),
-    ]  # fmt: skip
+    assert len(texts) == 4
+    assert all(fold(DELETED) in text for text in texts.values())
+    for kind in ("incident-notice", "press-release"):
+        assert "滞納" not in texts[kind]
+        assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE))
+    assert all(fold(words) in texts["leak-report-final"] for words in (CAUSE, EVENT, MEASURE, "本人（150名）に通知"))

@@ -35,6 +35,7 @@ class IncidentKindFactory(ReferenceFactory):
 def reported(department: Department | None = None, figures: str = "2名分", **values: Any) -> Incident:
     """A case as its department reported it."""
     given = {"title": "通知の誤送付", "occurred_on": "令和6年5月", "summary": "別人の通知を同封し、送付"} | values
+    given.setdefault("has_private_note", False)  # so that a test's `summary` is what tables and papers print
     given.setdefault("kind", IncidentKind.objects.first() or IncidentKindFactory(name="誤送付"))
     return report_incident(
         department=department or DepartmentFactory(),

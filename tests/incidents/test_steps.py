@@ -79,7 +79,10 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(offi
     sent(incident, StatementKind.PROMPT, today, law="act")
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
-    assert (step(office, incident).button.label, listed(office, incident)["公表"].due) == ("報告義務を判定", today)
+    assert listed(office, incident)["公表"].due == today
+    assert listed(office, incident)["個人情報保護委員会への確報"].button.label == "報告義務を判定"
+    assert step(office, incident).button.label == "プレスリリースを作成"
+    sent(incident, StatementKind.PRESS_RELEASE, today)
     sent(incident, StatementKind.FINAL, today, law="act")
     url = step(office, incident).button.url
     assert incident.summary in office.get(url).content.decode()
@@ -160,7 +163,7 @@ def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_wa
     assert texts(notice)["secondary_damage"] == "現時点で、二次被害は確認されていません。"
     assert texts(notice)["contact"].endswith("\n電話　内線100")
     assert fold(f"受付番号　{incident.receipt_number}") in fold(office.get(issue).content.decode())
-    assert office.post(issue, boxes(office, issue) | {"means": "letter"}).status_code == 303
+    assert office.post(issue, boxes(office, issue) | {"means": "letter", "sending": "now"}).status_code == 303
     told = incident.tellings.get()
     assert (told.audience, told.persons, told.told_on.start) == ("persons", 101, timezone.localdate())
 

@@ -7,6 +7,7 @@ from django import forms
 from django.utils import timezone
 
 from common.municipality import localize_lazy
+from common.validators import long_text
 from common.wareki import PartialDate, Precision, format_date
 from incidents.cases import figures, sharing
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
@@ -86,6 +87,12 @@ class EditIncidentForm(IncidentForm):
         help_text="1行に1課。連名の順に、役割は課名の後に入力します。"
         "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
     )
+    recovery_note = text_box(
+        "回収・削除の経過", 2, required=False, help_text="本人への通知とプレスリリースにも記載します。"
+    )
+    finder = text_box("発見者", 2, required=False)
+    media = text_box("媒体", 2, required=False)
+    remarks = text_box("その他参考となる事項", 2, required=False, validators=[long_text])
     names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
     reason = text_box(
         "訂正の理由",

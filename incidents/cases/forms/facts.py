@@ -34,6 +34,7 @@ from organization.module_fields import hide_links
 from web.forms import ECHO, CaseForm, text_box
 
 NOT_KNOWN = ("", "（未確認）")
+ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written
 _KNOWN = {"": None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
 OPEN_QUESTIONS = {
@@ -91,6 +92,7 @@ class IncidentForm(CaseForm):
 
     SECTIONS = (
         ("発生経路と回収", ("channel", *HARMS, "recipient", "recovery", "secondary_damage", "secondary_damage_note")),
+        ("書類に記載する事項", ACCOUNT_TEXTS),
         (
             "個人情報",
             (
@@ -184,8 +186,7 @@ class IncidentForm(CaseForm):
     def values(self) -> dict[str, Any]:
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
-        unsent = [
-            name for name in ("risks_property", "is_wrongful", *HARMS) if name not in self.data
-        ]  # by an older client
+        later = ("risks_property", "is_wrongful", *HARMS, *ACCOUNT_TEXTS)  # an older client does not send them
+        unsent = [name for name in later if name not in self.data]
         given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
         return {name: value for name, value in given.items() if name not in unsent}

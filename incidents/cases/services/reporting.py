@@ -35,7 +35,8 @@ EDITABLE = (
     "channel", "recipient", "summary", "cause_code", "cause", "cause_certainty", "actor", "actor_note", "partner",
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
-    "risks_property", "is_wrongful", "leakage", "loss", "damage",
+    "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
+    "contact",
 )  # fmt: skip
 
 
@@ -81,7 +82,8 @@ def report_incident(
     Raises ValidationError (days in the wrong order or to come), AlreadySent.
     """
     rules.require(actor, "report_incident", department)
-    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **values)
+    columns = {"has_private_note": True, **values}
+    incident = Incident(department=department, token=token, filed_on=on, source_note=source_note, **columns)
     _fill_in(incident)
     given = {"department": department, **{name: getattr(incident, name) for name in values}}
     if (there := sent_before(Incident, token, given)) is not None:

@@ -4,11 +4,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.functional import cached_property
-from django.views.decorators.http import require_GET
 
 from common import fiscal_year
 from history import changes
@@ -18,10 +16,9 @@ from incidents.cases.links import linked
 from incidents.cases.services import reporting as services
 from incidents.cases.services import reversals
 from incidents.cases.steps import Progress, tab_url
-from incidents.cases.views.answering import INCIDENTS, IncidentFormView, find_incident
+from incidents.cases.views.answering import INCIDENTS, IncidentFormView
 from incidents.cases.views.characters import characters_panel
 from incidents.cases.views.measures import measures_panel, promises_panel
-from incidents.cases.views.similar import similar_panel
 from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
 from incidents.duties.views.tellings import tellings_panel
@@ -41,7 +38,7 @@ _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
-    "undo_incident_cancellation",
+    "undo_incident_cancellation", "word_incident",
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
@@ -56,7 +53,7 @@ _TABS = {
 # What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
 PANELS: Mapping[str, Sequence[Panel]] = {
-    "steps": (similar_panel, promises_panel),
+    "steps": (promises_panel,),
     "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
     "duties": (duties_panel, publication_panel),
     "timeline": (timeline_panel,),
@@ -65,17 +62,18 @@ PANELS: Mapping[str, Sequence[Panel]] = {
 }
 
 
-@require_GET
-def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
-    """事故: its steps, or the tab that `?tab=` names; `?as_of=` alone asks for the duties of that day."""
-    incident = find_incident(request, "view_incident", pk)
+def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    """For the tab that `?tab=` names, or the `progress` of its steps; `?as_of=` alone asks for that day's duties."""
     tabs = {key: label for key, label in _TABS.items() if key != "spreads" or rules.may(request.user, "view_spread")}
     tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
     tab = tab if tab in tabs else "steps"
     papers, may = (
-        list(readable(incident, request.user).with_dispatch()),
+        list(readable(incident, request.user).with_dispatch().select_related("key")),
         rules.allowed(request.user, _ACTIONS, incident),
     )
+    for paper in papers:
+        if paper.incident_id == incident.pk:
+            paper.incident = incident
     if papers:
         tabs["statements"] += f" {len(papers)}"
     is_over = incident.status == IncidentStatus.CANCELLED and not any(row.law and row.left_on for row in papers)
@@ -92,14 +90,14 @@ def view_incident(request: HttpRequest, pk: int) -> HttpResponse:
     if tab == "steps" and not is_over:
         today = timezone.localdate()
         duties = duties_of(incident, today)
-        context |= {"duties": duties, "steps": Progress(incident, duties, papers, policy_on(today), may).steps()}
+        context |= {"duties": duties, "progress": Progress(incident, duties, papers, policy_on(today), may)}
     elif tab == "statements":
         context |= statements_panel(incident, papers)
     elif tab == "history":
         context["entries"] = _history(incident, papers)
     for panel in PANELS.get(tab, ()):
         context |= panel(request, incident)
-    return render(request, "incidents/incident.html", context)
+    return context
 
 
 def _history(incident: Incident, papers: Sequence[Statement]) -> list[changes.Entry]:

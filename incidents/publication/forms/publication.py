@@ -5,13 +5,71 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from common import municipality
 from common.municipality import localize_lazy
 from common.text import row_number
 from common.validators import long_text
 from common.wareki import Precision, format_date
 from incidents.models import Incident, Publication
+from incidents.publication import wording
+from incidents.publication.publishing import names_in
 from incidents.publication.services.publishing import is_published
+from incidents.statements.facts import facts_of
+from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
+
+_TELEPHONE = "\n電話　"
+
+
+def _summary(incident: Incident) -> str:
+    """What the office begins from: never the department's note, unless everybody has read it."""
+    if is_published(incident) or incident.filed_on is None:
+        return wording.public_words(incident)
+    return incident.public_summary or wording.proposed_summary(incident)
+
+
+class WordingForm(LockedForm):
+    """対外的な件名と概要."""
+
+    public_title = forms.CharField(
+        label="対外的な件名", max_length=150, help_text="プレスリリースの件名です。本人への通知の表題には使いません。"
+    )
+    public_summary = text_box(
+        "対外的な概要",
+        4,
+        validators=[long_text],
+        help_text="です・ます体で入力します。日付と人数は、別に記載されます。本人の事情が分かる語は避けてください。",
+    )
+    contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
+    telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
+    reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの概要を変更する場合に入力します。")
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not is_published(incident):
+            del self.fields["reason"]
+        if not names_in(f"{self['public_title'].value()} {self['public_summary'].value()}"):
+            del self.fields["names_checked"]
+
+    @classmethod
+    def of(cls, incident: Incident) -> dict[str, Any]:
+        """The office's wording, else the proposal; the contact is the first 所管 until another is named."""
+        ours, names = municipality.current(), facts_of(incident, timezone.localdate()).departments
+        contact, _, telephone = incident.contact.partition(_TELEPHONE)
+        return {
+            "public_title": incident.public_title or wording.proposed_title(incident),
+            "public_summary": _summary(incident),
+            "contact": contact or f"{ours.name}　{names[0] if names else ours.office}\n{ours.address}".strip(),
+            "telephone": telephone.replace("\n", "　"),
+            "lock": incident.lock,
+        }
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        given = dict(self.cleaned_data)
+        given["contact"] = clean(given["contact"]) + _TELEPHONE + given.pop("telephone")
+        return given | {"public_summary": clean(given["public_summary"])}
 
 
 class DecidePublicationForm(LockedForm):
@@ -31,7 +89,7 @@ class DecidePublicationForm(LockedForm):
         5,
         required=False,
         validators=[long_text],
-        help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。空欄のときは、事故の「内容」を公表します。",
+        help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。本人への通知とプレスリリースにも記載します。",
     )
     names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
     reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの内容を訂正する場合に入力します。")
@@ -49,7 +107,8 @@ class DecidePublicationForm(LockedForm):
     def of(cls, incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
         day = incident.published_on
-        return super().of(incident) | {"published_on": day.text if day.precision == Precision.DAY else ""}
+        shown = {"published_on": day.text if day.precision == Precision.DAY else ""}
+        return super().of(incident) | shown | ({} if incident.publication else {"public_summary": _summary(incident)})
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -65,7 +124,11 @@ class PublishForm(CaseForm):
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
-        return {"lock": incident.lock, "published_on": format_date(timezone.localdate())}
+        today = timezone.localdate()
+        return {
+            "lock": incident.lock,
+            "published_on": format_date(min([*facts_of(incident, today).released_on, today])),
+        }
 
 
 class PublishBatchForm(CaseForm):

@@ -146,6 +146,34 @@ def decide_publication(
 
 
 @transaction.atomic
+def word_incident(
+    incident: Incident,
+    *,
+    public_title: str,
+    public_summary: str,
+    contact: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    names_checked: bool = False,
+    reason: str = "",
+) -> Incident:
+    """対外的な件名と概要. Raises NamesStaff, LooksLikeName, StaleEdit, and ReasonRequired for published words."""
+    incident = locked(incident, actor, "word_incident")
+    incident.check_lock(lock)
+    texts = [("「対外的な件名」", public_title), ("「対外的な概要」", public_summary)]
+    require_no_staff_names([*texts, ("「問合せ先」", contact)])
+    if not names_checked and (names := names_told(texts)):
+        raise LooksLikeName(names)
+    if is_published(incident) and public_summary != public_words(incident):
+        if not reason.strip():
+            raise ReasonRequired("公表した内容の訂正")
+        incident.corrected_on = on
+    words = {"public_title": public_title, "public_summary": public_summary, "contact": contact}
+    return incident.store_as(actor, action="word_incident", reason=reason, **words)
+
+
+@transaction.atomic
 def publish_incident(incident: Incident, *, published_on: date, lock: int, on: date, actor: Actor) -> Incident:
     """事故の公表 at once, on the day `published_on`. Raises NotDecided, AlreadyPublished, FutureDay, StaleEdit.
 

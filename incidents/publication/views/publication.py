@@ -21,7 +21,7 @@ from incidents.cases.views.answering import (
 )
 from incidents.models import Incident, PublicationPolicy
 from incidents.publication import publishing
-from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
+from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm, WordingForm
 from incidents.publication.services import publishing as services
 from organization import rules
 from web import page_versions
@@ -84,6 +84,16 @@ class DecidePublicationView(IncidentFormView):
             if told.way and not self.object.publication:
                 form.initial["publication"] = told.way
         return form
+
+
+class WordIncidentView(IncidentFormView):
+    form_class = WordingForm
+    form_takes = {"incident": "object"}
+    service = services.word_incident
+    heading = "対外的な件名と概要"
+    explanation = "本人と一般に向けた件名と概要を決めます。全ての対外的な書類と公表に使います。"
+    submit_label = "この文で確定"
+    template_name = "incidents/word_incident.html"
 
 
 class PublishIncidentView(IncidentFormView):

@@ -1,0 +1,89 @@
+"""The form of a paper at the desk. Only a button saves; the preview is of unsaved rows."""
+
+from collections.abc import Mapping
+from copy import copy
+from dataclasses import replace
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+
+from common.views import answer_form
+from dispatches.steps import SUBMIT
+from incidents.models import Statement, Strand
+from incidents.statements.checks import drafted_from, finished_page, missing_parts, sections_to_edit, wording_of
+from incidents.statements.completion import (
+    EVENTS,
+    MEASURES,
+    columns_of,
+    event_lines,
+    measure_lines,
+    typed_facts,
+    write_statement,
+)
+from incidents.statements.facts import facts_of
+from incidents.statements.forms import CompleteStatementForm
+from incidents.statements.joint_releases import incidents_of
+from incidents.statements.merging import refreshed
+from incidents.statements.views import CompleteStatementView
+from incidents.timeline.printed_rows import Entry, in_order
+
+
+class WritePaperView(CompleteStatementView):
+    """For a draft, or for a `statement` that is not saved yet and then takes `token`. It leaves `paper`."""
+
+    token: UUID
+    paper = ""
+
+    def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if "preview" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        typed = self.get_form()
+        context = self.get_context_data(form=typed)
+        typed.errors.clear()  # what is not typed yet is no error
+        return answer_form(request, self.template_name, context, invalid=False)
+
+    def perform(self, form: CompleteStatementForm) -> Statement:
+        """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
+        with transaction.atomic():
+            if self.object.pk:
+                row: Statement = super().perform(form)
+            else:
+                row = write_statement(self.object, token=self.token, on=self.today, actor=self.user, **form.arguments())
+            if SUBMIT in self.request.POST and (missing := missing_parts(row)):
+                for part in missing:
+                    names = [name for name in (part.field.removeprefix("text_"), part.field) if name in form.fields]
+                    form.add_error(names[0] if names else None, f"{part.label}：{part.words}。")
+                raise ValidationError(
+                    "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
+                )
+        return row
+
+    def page_context(self, form: CompleteStatementForm) -> dict[str, Any]:
+        form.is_valid()
+        self.paper = preview(self.object, form.arguments() if form.is_bound else {})
+        return {"statement": self.object, "standing": self.standing}
+
+
+def preview(statement: Statement, typed: Mapping[str, Any]) -> str:
+    """The sheet as `complete_statement` would leave it with the arguments `typed`."""
+    row, texts, damage = copy(statement), typed.get("texts", {}), typed.get("secondary_damage", "")
+    for name in typed.keys() & {"number", "seal", "issuer"}:
+        setattr(row, name, typed[name])
+    told, incident = typed_facts(statement, texts, damage), copy(statement.incident)
+    for name, value in {**typed.get("values", {}), **columns_of(told, damage)}.items():
+        setattr(incident, name, value)
+    facts, *others = (facts_of(one, row.paper_day) for one in incidents_of(statement))
+    lines = [*typed.get("events", ()), *(one for key in EVENTS for one in event_lines(told.get(key, ""), incident))]
+    course = in_order([*facts.strands[Strand.COURSE], *(Entry(*line) for line in lines)])
+    measures = [*facts.measures, *(one for key in MEASURES for one in measure_lines(told.get(key, "")))]
+    facts = replace(facts, incident=incident, strands=facts.strands | {Strand.COURSE: course}, measures=measures)
+    now = {one.key: one.text for one in drafted_from([facts, *others], row, wording_of(row))}
+    sections = [copy(one) for one in sections_to_edit(statement)]
+    for section in sections:
+        key, section.text = section.key, texts.get(section.key, section.text)
+        if now.get(key, section.drafted) != section.drafted:
+            section.text = now[key] if key in told else refreshed(section, now[key])
+    return finished_page(row, sections)

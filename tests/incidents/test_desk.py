@@ -1,0 +1,184 @@
+"""The incident's desk: a fact is typed once, outsiders read only what is meant for them, issuing sends nothing."""
+
+from datetime import timedelta
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from files.services import content_of
+from history.writing import SYSTEM
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
+from incidents.publication.sheets import as_it_stands
+from incidents.publication.wording import public_words
+from organization.models import Role
+from tests.dispatches import desk as approval
+from tests.incidents.factories import answered, edited, known
+from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import drafted, page, texts
+from tests.incidents.test_steps import CLEAR
+from tests.seeds import seed_layouts
+from tests.upgrade.finishing import values_of, words
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+TODAY = timezone.localdate()
+MARK = "滞納者"
+KNOWN = {"text_cause": "確認が不十分でした。", "secondary_damage": "none"}
+
+
+def _people():
+    seed_layouts(SYSTEM)
+    PublicationPolicy(basis="公表基準", at_once_heads="rule43-4").save_as(SYSTEM, action="load_demo")
+    found, office, head = approval.office(), Client(), Client()
+    office.force_login(found.clerk)
+    head.force_login(found.head)
+    return office, head
+
+
+_rows, people = shared(_people)
+
+
+def leak(figures="150名分", head="rule43_4", **values):
+    note = {"title": f"{MARK}一覧の誤送信", "summary": f"{MARK}の一覧を送ってしまった。", "has_private_note": True}
+    given = CLEAR | note | {"data_items": "氏名、住所", "channel": "mail"} | values
+    return answered(known(str(TODAY - timedelta(days=4)), figures=figures, **given), TODAY, **{head: "yes"})
+
+
+def opened(client, incident, query=""):
+    with CaptureQueriesContext(connection) as queries:
+        response = client.get(incident.get_absolute_url() + query)
+    assert len(queries) <= 40
+    return html.fromstring(response.text)
+
+
+def send(client, shown, label, **typed):
+    """Press the page's only primary button."""
+    (button,) = shown.xpath("//main//button[contains(@class, 'btn-p')]")
+    assert words(button) == label
+    form = next(button.iterancestors("form"))
+    return client.post(button.get("formaction") or form.action, values_of(form, button) | typed)
+
+
+def press(client, incident, label, **typed):
+    response = send(client, opened(client, incident), label, **typed)
+    assert response.status_code == 303, html.fromstring(response.text).find_class("summary-errors")[0].text_content()
+
+
+def send_off(people, incident, **typed):
+    """The next paper: written, approved, issued and sent."""
+    office, head = people
+    press(office, incident, "保存して決裁依頼", number=f"第{Statement.objects.count() + 1}号", **typed)
+    assert not opened(office, incident).find_class("btn-p")  # a further paper would void the approval
+    press(head, incident, "決裁")
+    press(office, incident, "発出", sending="now")
+    return Statement.objects.latest("pk")
+
+
+def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, client):
+    approval.choose()
+    office, incident = people[0], leak()
+    event, deleted, measure = "受信者から連絡", "受信者による削除を確認しました。", "2人で宛先を確認します。"
+    send_off(people, incident, text_events=f"{TODAY} {event}", text_finder="受信者")
+    assert MARK not in "".join(one.text_content() for one in opened(office, incident).xpath("//main//form"))
+    press(office, incident, "この文で確定", telephone="03-0000-1234")
+    notice = send_off(people, incident, text_other=deleted, **KNOWN)
+    press(office, incident, "「直ちに公表」に決定")
+    release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
+    press(office, incident, "公表日を登録")
+    assert not opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
+    final = texts(send_off(people, incident))
+    assert (event in final["events"], final["other"], final["measures"]) == (True, deleted, f"（１）{measure}")
+    assert all(one in "".join(texts(release).values()) for one in (event, deleted, KNOWN["text_cause"], "03-0000-1234"))
+    assert "プレスリリースを作成" not in words(opened(office, incident))
+    incident.refresh_from_db()
+    outside = [str([row.title, texts(row)]) for row in (notice, release, drafted(incident, day=TODAY))]
+    outside.append(client.get(reverse("public_entry", args=["incidents", incident.token])).text)
+    outside.append(str(as_it_stands(YearlyTable(fiscal_year=incident.receipt_year))))
+    assert all(incident.public_summary in one and MARK not in one for one in outside)
+
+
+def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(people):
+    incident = leak()
+    for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
+        row = drafted(incident, kind, day=TODAY)
+        assert MARK not in str([row.title, texts(row)])
+    assert public_words(incident) == "区の事務において、個人情報を含む電子メールに係る事故（誤送付）が発生しました。"
+    assert public_words(stored := leak(has_private_note=False)) == stored.summary
+
+
+def test_a_recovery_after_the_prompt_report_is_in_the_notice_and_the_final_report(people):
+    """Row L21."""
+    approval.choose()
+    incident = leak("30名分", "rule43_1", has_special_care=True, recovery="none")
+    prompt = send_off(people, incident)
+    as_sent = texts(prompt), content_of(prompt.file)
+    edited(Incident.objects.get(), "30名分", recovery="all", secondary_damage="feared")
+    duties = duties_of(Incident.objects.get(), TODAY)
+    assert ([one.kind for one in duties.running], duties.notice.is_open) == ([StatementKind.FINAL], True)
+    for kind, law in ((StatementKind.NOTICE, ""), (StatementKind.FINAL, "act")):
+        assert "全て回収済み" in texts(drafted(Incident.objects.get(), kind, law, TODAY))["overview"]
+    assert (texts(prompt), content_of(prompt.file)) == as_sent
+    assert "回収できていません" in as_sent[0]["overview"]
+
+
+def test_one_person_is_not_addressed_as_many_and_the_heading_is_not_the_title(people):
+    incident = leak(
+        "1名分", "rule43_1", has_special_care=True, public_title="障害者の書類の紛失", public_summary="紛失"
+    )
+    notice = drafted(incident, StatementKind.NOTICE, day=TODAY)
+    assert "皆様" not in str(texts(notice))
+    assert notice.title == "個人情報に係る事故について（お詫びとお知らせ）"
+
+
+def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):
+    approval.choose()
+    office, incident = people[0], leak()
+    shown = opened(office, incident)
+    typed = {"fact_recovery": "part", "text_events": f"{TODAY} 受信者から連絡"}
+    with nothing_written():
+        response = send(office, shown, "保存して決裁依頼", preview="1", **typed)
+    paper = html.fromstring(response.text).get_element_by_id("paper").text_content()
+    assert (response.status_code, "一部を回収済み" in paper, "受信者から連絡" in paper) == (200, True, True)
+    for wrong in ({"number": ""}, {"more_events": "", "text_cause": "同上"}, {"text_finder": "本人", "paper_day": "x"}):
+        response = send(office, shown, "保存して決裁依頼", **typed | wrong)
+        assert (response.status_code, "受信者から連絡</textarea>" in response.text) == (422, True)
+    assert (Statement.objects.count(), incident.events.count(), Incident.objects.get().recovery) == (0, 0, "")
+    edited(Incident.objects.get(), "150名分", cause="別の職員が入力した原因")
+    response = send(office, shown, "保存して決裁依頼", **typed)
+    assert (response.status_code, "受信者から連絡" in response.text, Statement.objects.count()) == (409, True, 0)
+
+
+def test_issuing_registers_no_sending_unless_the_user_says_so(people):
+    office, incident = people[0], leak()
+    press(office, incident, "保存して確認", number="第1号")
+    press(office, incident, "発出")
+    assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (0, 2)
+    press(office, incident, "登録")
+    assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (1, 1)
+
+
+def test_the_whole_editor_also_tells_the_case_what_it_lacks(people):
+    incident = leak()
+    url = page("edit_statement", drafted(incident, StatementKind.FINAL, "act", TODAY))
+    typed = {"text_events": f"{TODAY} 受信者から連絡\n削除を依頼", "text_measures": "不明（理由：検討中のため）"}
+    assert people[0].post(url, boxes(people[0], url) | typed).status_code == 303
+    assert ([row.text for row in incident.events.all()], incident.measures.count()) == (
+        ["受信者から連絡", "削除を依頼"],
+        0,
+    )
+
+
+def test_a_head_takes_no_step_of_the_office_through_the_desk(people):
+    office, incident = people[0], leak()
+    shown = opened(office, incident)
+    for other, status in ((people[1], 409), (signed_in(Role.HEAD), 404)):
+        with nothing_written():
+            assert send(other, shown, "保存して確認").status_code == status

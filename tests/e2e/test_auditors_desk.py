@@ -6,6 +6,7 @@ from zipfile import ZipFile
 
 import pytest
 from django.db.models import Max, Min
+from django.urls import resolve, reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -59,12 +60,14 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
 
 def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
     index_a_sample()
-    record = LinkageVersion.objects.as_of(timezone.localdate()).exclude(partner_name="").earliest("pk")
+    page = ward.window()
+    sign_in(page, "kansa")
+    page.goto(reverse("linkage_list"))
+    first = page.get_by_role("rowheader").get_by_role("link").first.get_attribute("href")
+    record = LinkageVersion.objects.get(pk=resolve(first).kwargs["pk"])
     last = timezone.localdate().replace(day=1) - timedelta(days=1)
     record._history_date = timezone.now() - (timezone.localdate() - last)
     record.store_as(person("kokai-tanto"), action="correct_record", reason="誤記のため", purpose="先月直した目的")
-    page = ward.window()
-    sign_in(page, "kansa")
     main, walk = page.get_by_role("main"), Walk(page, start=None)
 
     @contextmanager
@@ -76,7 +79,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
 
     def open_the_record():
         open_from_the_menu(page, "電算結合")
-        follow(main.locator(f"a[href='{record.get_absolute_url()}']"))
+        follow(main.locator(f"a[href='{first}']"))
 
     with question():  # who changed it, when and why
         open_the_record()
@@ -87,7 +90,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         open_from_the_menu(page, "電算結合")
         field(page, "基準日").fill(record.valid_from.isoformat())
         follow(main.get_by_role("button", name="絞り込む").first)
-        expect(main.locator(f"a[href='{record.get_absolute_url()}']")).to_be_visible()
+        expect(main.locator(f"a[href='{first}']")).to_be_visible()
     with question():  # what one user did last month
         walk.start("変更履歴")
         page.get_by_text("検索条件", exact=True).click()

@@ -67,7 +67,7 @@ def test_a_measure_is_its_departments_task_after_closing_until_it_is_reported_do
     assert incident.title not in browser.get(task.url).text
     assert browser.get(reverse("report_measure", args=[own.pk])).status_code == 404
     assert browser.post(task.url, {"done_on": str(SOON)}).status_code == 422
-    assert browser.post(task.url, {"done_on": str(TODAY)}, follow=True).status_code == 200
+    assert browser.post(task.url, {"done_on": str(TODAY)})["Location"] == reverse("home")
     assert (tasks(neighbour, "measures"), len(tasks(clerk, "measures"))) == ([], 1)
 
 

@@ -29,7 +29,7 @@ def report(client, department, **typed):
     url = reverse("report_incident")
     facts = {"title": "督促状の誤送付", "summary": "別人に送付", "occurred_on": "R6.5.9", "noticed_on": "R6.5.10"}
     facts |= {"department": department.pk, "kind": typed.get("kind") or IncidentKindFactory().pk}
-    page = client.post(url, boxes(client, url) | facts | typed, follow=True)
+    page = client.get(client.post(url, boxes(client, url) | facts | typed)["Location"])
     return page, Incident.objects.latest("pk")
 
 

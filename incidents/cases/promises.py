@@ -36,14 +36,15 @@ def unknown_items() -> QuerySet[StatementSection]:
     return StatementSection.objects.filter(statement__in=last, is_removed=False, text__regex="不明[（(]理由[：:]")
 
 
-def promises_of(incident: Incident, user: User) -> Iterator[Promise]:
-    """In two queries."""
+def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Promise]:
+    """In two queries; one for a caller who knows that there is no 確報."""
     own = rules.permitted(Measure.objects.filter(pk=OuterRef("pk")), user, "report_measure")
     for row in incident.measures.promised().select_related("department").annotate(is_own=Exists(own)):
         owner, url = row.owner.name if row.owner else "", row.get_absolute_url() if row.is_own else ""
         yield Promise(row.text, owner, row.due_on, "完了を報告", url)
     items: dict[str, list[str]] = {}
-    for law, heading in unknown_items().filter(statement__incident=incident).values_list("statement__law", "heading"):
+    unknown = unknown_items().filter(statement__incident=incident)
+    for law, heading in unknown.values_list("statement__law", "heading") if has_final else ():
         items.setdefault(law, []).append(heading)
     for law, headings in items.items():
         button, action, query = "追完の確報を作成", "draft_statement", {"kind": StatementKind.FINAL, "law": law}

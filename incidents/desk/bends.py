@@ -15,6 +15,7 @@ BENDS = (
     ("answer_duties", "報告が必要かどうかが変わった", "報告義務の判定", ""),
     ("edit_tellings", "電話や訪問で知らせた、通知が戻ってきた", "報告・通知先の登録", f"?audience={Audience.PERSONS}"),
     ("exempt_notice", "本人に通知できない", "通知しない場合", ""),
+    ("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策", ""),
     ("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要", ""),
     ("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定", ""),
     ("draft_statement", "審議会に報告する", "審議会への報告", f"?kind={StatementKind.COUNCIL_REPORT}"),

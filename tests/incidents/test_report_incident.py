@@ -70,7 +70,7 @@ def test_an_attack_is_asked_what_befell_the_data_and_is_no_slip():
     report(clerk, department, kind=slip.kind_id, channel="intrusion")
     assert [line.incident for line in yearly.lines(2024)] == [slip]
     page = office.get(f"{reverse('incident_year')}?year=2024")
-    assert "不正アクセス等の事故（2件）" in page.text
+    assert page.context["total"]["cases"] == 1
     assert attack.get_absolute_url() not in office.get(page.context["total"]["url"]).text
 
 

@@ -11,18 +11,20 @@ from django.utils.functional import cached_property
 from common import fiscal_year
 from history import changes
 from incidents.cases import lacking
+from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.cases.links import linked
+from incidents.cases.promises import promises_of
 from incidents.cases.services import reporting as services
 from incidents.cases.services import reversals
 from incidents.cases.steps import Progress, tab_url
 from incidents.cases.views.answering import INCIDENTS, IncidentFormView
 from incidents.cases.views.characters import characters_panel
-from incidents.cases.views.measures import measures_panel, promises_panel
+from incidents.cases.views.measures import measures_panel
 from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
 from incidents.duties.views.tellings import tellings_panel
-from incidents.models import Incident, IncidentStatus, Statement
+from incidents.models import Incident, IncidentStatus, Statement, StatementKind
 from incidents.publication.publishing import policy_on
 from incidents.publication.views.publication import publication_panel
 from incidents.spreading.views.spreading import spreads_panel
@@ -53,7 +55,6 @@ _TABS = {
 # What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
 PANELS: Mapping[str, Sequence[Panel]] = {
-    "steps": (promises_panel,),
     "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
     "duties": (duties_panel, publication_panel),
     "timeline": (timeline_panel,),
@@ -91,6 +92,9 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
         today = timezone.localdate()
         duties = duties_of(incident, today)
         context |= {"duties": duties, "progress": Progress(incident, duties, papers, policy_on(today), may)}
+        has_final = any(row.kind == StatementKind.FINAL for row in papers)
+        context["promises"] = list(promises_of(incident, request.user, has_final=has_final))
+        context["first_hour"] = first_hour(incident, request.user, today)
     elif tab == "statements":
         context |= statements_panel(incident, papers)
     elif tab == "history":

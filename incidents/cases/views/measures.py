@@ -7,12 +7,9 @@ from typing import Any
 
 from django.http import HttpRequest
 from django.urls import reverse
-from django.utils import timezone
 
 from common.views import as_of
-from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.measures import EditMeasureForm, MeasureForm, RemoveMeasureForm, ReportMeasureForm
-from incidents.cases.promises import promises_of
 from incidents.cases.services import measures as services
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.models import Incident, Measure
@@ -33,12 +30,6 @@ class Shown:
 def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """再発防止策 as of the day asked, the open ones first."""
     return {"measures": _shown(incident.measures.in_use().select_related("department"), as_of(request).day)}
-
-
-def promises_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
-    """What is to be done at once, and what is still open."""
-    at_once = first_hour(incident, request.user, timezone.localdate())
-    return {"first_hour": at_once, "promises": list(promises_of(incident, request.user))}
 
 
 class EditMeasuresView(IncidentFormView):

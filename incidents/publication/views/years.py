@@ -56,7 +56,6 @@ def incident_year(request: HttpRequest) -> HttpResponse:
             ("発生元", [_line(group, units, year, "actor") for group in yearly.by_actor(lines)]),
         ],
         "total": {"cases": len(lines), "url": _log(year=year), "figures": _all_figures(lines, units)},
-        "attacks": Incident.objects.in_fiscal_year(year).count() - len(lines),
         "may": may,
         "unknown": services.UNKNOWN_YEAR if not table.issued_on and yearly.is_unknown(year) else "",
         "obstacles": services.obstacles(year, today, lines) if may and not table.issued_on else [],

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.forms import BaseForm
 from django.http import HttpResponse
 
 from common.views import go_to
@@ -22,7 +23,7 @@ class CloseIncidentView(IncidentFormView):
     def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
         return {"promises": list(promises_of(self.object, self.user))}
 
-    def form_valid(self, form: CloseIncidentForm) -> HttpResponse:
+    def form_valid(self, form: BaseForm) -> HttpResponse:
         """With nothing typed it responds as the button that it was."""
         if any(form.cleaned_data.values()):
             return super().form_valid(form)

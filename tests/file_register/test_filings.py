@@ -202,8 +202,9 @@ def test_a_department_asks_for_the_end_of_an_activity_with_what_hangs_on_it(w):
 
 def test_a_department_asks_for_the_end_of_a_file_alone(w):
     file, on = registered_file(w.activity.department), date(2025, 4, 1)
+    stranger = person(Role.CLERK)
     with refused(NotPermitted):
-        files.request_file_abolition(file, on=on, actor=person(Role.CLERK), **REASON)
+        files.request_file_abolition(file, on=on, actor=stranger, **REASON)
     request = files.request_file_abolition(file, on=on, actor=w.clerk, **REASON)
     assert tasks(w.head, "files_to_approve")[0].detail.startswith("廃止")
     filings.register(filings.approve(request, actor=w.head), on=on, actor=w.office)

@@ -10,7 +10,6 @@ from records.proposals.forms.proposals import AddRecordsForm
 from records.proposals.services import drafting
 from records.proposals.services.settling import accept_proposal
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
-from records.states import Status
 from registry import services
 from registry.models import ActivityVersion
 from tests.home.dashboards import groups
@@ -19,9 +18,9 @@ from tests.records.factories import (
     LINKAGE_VALUES,
     USE_VALUES,
     add_sheet,
-    carry_on,
     draft,
     proposal_in,
+    submitted,
     the_record,
     token,
 )
@@ -152,10 +151,9 @@ def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_st
 
 def test_a_sheet_names_an_activity_on_its_way_and_is_accepted_only_after_its_registration():
     version = activity_draft(name=NAME)
-    proposal = draft(department=version.department, activity=version.activity, activity_number="")
+    proposal = submitted(department=version.department, activity=version.activity, activity_number="")
     assert version in AddRecordsForm(department=version.department).fields["activities"].queryset
-    proposal = carry_on(proposal, Status.SUBMITTED)
     with refused(DomainError, match="先に業務を登録"):
-        accept_proposal(proposal, actor=person(Role.OFFICE))
+        accept_proposal(proposal, actor=SYSTEM)
     register(version)
     assert the_record(accept_proposal(proposal, actor=person(Role.OFFICE))).activity_number == NUMBER

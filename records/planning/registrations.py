@@ -111,12 +111,13 @@ def awaits_department(today: date) -> Q:
 
 def awaits_office(today: date) -> Q:
     """Proposals with a sheet that has taken effect, and lacks the link to a registered business or its number."""
-    named = Q(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
-    named |= Q(activity=OuterRef("proposal__new_activity"))
     registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
-    is_known = Q(Exists(registered.filter(named)), activity_number="")
-    is_known |= Q(Exists(registered.filter(activity__number=OuterRef("activity_number"))))
-    waits = Q(is_known, activity=None) | Q(activity__number__isnull=False, activity_number="")
+    # Lists are read once. The subquery that is run for each sheet comes last, for the few that have a namesake.
+    namesake = registered.filter(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
+    named = Q(proposal__new_activity__in=registered.values("activity"))
+    named |= Q(activity_name__in=registered.values("name")) & Q(Exists(namesake))
+    is_known = Q(activity_number__in=registered.values("activity__number")) | (Q(activity_number="") & named)
+    waits = (Q(activity=None) & is_known) | Q(activity__number__isnull=False, activity_number="")
     return reduce(or_, (Q(pk__in=sheets.filter(waits).values("proposal")) for sheets in _effective_sheets(today)))
 
 

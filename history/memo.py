@@ -17,7 +17,6 @@ from history.links import Link
 
 T = TypeVar("T")
 _TABLE = re.compile(r'(?:FROM|JOIN) "(\w+)"')
-_MOST_KEYS = 128
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
 # Untracked tables that no longer change once the database is set up.
 CONSTANT_TABLES: set[str] = set()
@@ -45,9 +44,9 @@ class Memo(Generic[T]):
     A result that is computed from other kept results has their tables too.
     """
 
-    def __init__(self, ignoring: Collection[str] = ()) -> None:
-        """`ignoring`: untracked tables whose changes cannot change a result."""
-        self._ignoring = set(ignoring)
+    def __init__(self, ignoring: Collection[str] = (), room: int = 128) -> None:
+        """`ignoring`: untracked tables whose changes cannot change a result. `room`: how many results are kept."""
+        self._ignoring, self._room = set(ignoring), room
         self._kept: dict[Hashable, _Kept] = {}
 
     def get(self, key: Hashable, compute: Callable[[], T], trail: dict[int, Any] | None = None) -> T:
@@ -64,10 +63,10 @@ class Memo(Generic[T]):
         finally:
             _READ.reset(token)
         _READ.get(set()).update(kept.read)
-        if len(self._kept) >= _MOST_KEYS:
-            self._kept.clear()
         if kept.position is not None:
-            self._kept[key] = kept
+            self._kept[key] = kept  # taken out above, so the dict is in the order of use
+        if len(self._kept) > self._room:
+            self._kept.pop(next(iter(self._kept)), None)
         return kept.result
 
 

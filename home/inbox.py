@@ -15,7 +15,7 @@ from history.memo import Memo
 from organization import rules
 from organization.models import User
 from web.tasks import Task, TaskSource, queries
-from web.tasks.sources import MANY, WEEK
+from web.tasks.sources import MANY, USERS_A_DAY, WEEK
 
 ROWS = 50
 LEAST_READ, LEAST_SHOWN = 10, 2  # of one source, so that a long one hides no other
@@ -76,7 +76,7 @@ class Inbox(NamedTuple):
         return {page: count for page, count in counts.items() if page} | {"home": self.own.total}
 
 
-_MEMO: Memo[Inbox] = Memo()
+_MEMO: Memo[Inbox] = Memo(room=USERS_A_DAY)
 
 
 def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:

@@ -38,3 +38,12 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
     assert memo.get("notices", Notice.objects.count) == 0
     tell(User.objects.get(), "お知らせ", "")  # no link says so
     assert memo.get("notices", Notice.objects.count) == 1
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_full_memo_drops_only_what_was_used_longest_ago():
+    DepartmentFactory()
+    memo, computed = Memo(room=3), []
+    for key in "abcadacdb":
+        memo.get(key, lambda key=key: computed.append(key))
+    assert "".join(computed) == "abcdb"

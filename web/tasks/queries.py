@@ -14,10 +14,10 @@ from history.memo import Memo
 from organization import rules
 from organization.models import User
 from web.tasks.registry import sources_for
-from web.tasks.sources import Due, Task, TaskSource
+from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 
 T = TypeVar("T")
-_MEMOS: dict[str, Memo[Any]] = defaultdict(Memo)
+_MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
 
 
 @dataclass(frozen=True)

@@ -18,6 +18,7 @@ from organization.models import Role, User
 T = TypeVar("T")
 WEEK, MONTH = 7, 30
 MANY = 10  # more tasks of one kind are one row
+USERS_A_DAY = 1000  # whose tasks a process keeps at most
 RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]
 
 

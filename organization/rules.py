@@ -122,14 +122,25 @@ def is_refused_by_state(actor: Actor, action: str, row: Model) -> bool:
 
 def allowed(actor: Actor, actions: Iterable[str], row: Model) -> set[str]:
     """Those of `actions` that `actor` may do on `row` as it stands: one statement for all."""
-    asked = [action for action in actions if may(actor, action)]
-    if not asked:
+    # Most of a page's actions are granted alike, and a subquery takes longer to build than to run.
+    alike: dict[Hashable, list[str]] = {}
+    for action in actions:
+        if may(actor, action):
+            alike.setdefault(_grants(actor, action), []).append(action)
+    if not alike:
         return set()
     rows = type(row)._default_manager
     same_row = rows.filter(pk=OuterRef("pk"))
-    answers = rows.filter(pk=row.pk).values(**{action: Exists(permitted(same_row, actor, action)) for action in asked})
-    found = answers.first() or {}
-    return {action for action in asked if found.get(action)}
+    asked = {first: Exists(permitted(same_row, actor, first)) for first, *_ in alike.values()}
+    found = rows.filter(pk=row.pk).values(**asked).first() or {}
+    return {action for same in alike.values() if found.get(same[0]) for action in same}
+
+
+def _grants(actor: Actor, action: str) -> Hashable:
+    """All that `permitted` asks of an action: two for which this is equal leave the same rows."""
+    if isinstance(actor, SystemActor):
+        return RULES[action].grants.get(Role.SYSTEM)
+    return frozenset((charge.role, RULES[action].grants[charge.role]) for charge in charges(actor, action))
 
 
 def require_action(actor: Actor, action: str) -> None:

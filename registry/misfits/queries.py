@@ -35,7 +35,7 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    asked = [(rule, rule.rows(day)) for rule in all_rules().values() if _is_on(rule)]
+    asked = [(rule, _rows(rule, day)) for rule in all_rules().values() if _is_on(rule)]
     if not asked:
         return []
     if departments is not None:
@@ -45,6 +45,12 @@ def of_departments(departments: Collection[int] | None, day: date, reader: Actor
     codes = set(first.union(*rest))
     found = find([(rule, rows) for rule, rows in asked if rule.code in codes], day, reader)
     return [one for one in found if one.since is not None]
+
+
+@lru_cache(maxsize=64)  # putting them together takes longer than the database's answer
+def _rows(rule: Rule, day: date) -> QuerySet:
+    """Never evaluated itself: each caller filters a copy."""
+    return rule.rows(day)
 
 
 def _is_on(rule: Rule) -> bool:
@@ -65,7 +71,7 @@ def own_departments(user: User) -> set[int]:
 
 def of_row(rule: Rule, row: Any, day: date, reader: Actor) -> Misfit | None:
     """What `rule` says of one of its model's rows."""
-    return next(iter(find([(rule, rule.rows(day).filter(pk=row.pk))], day, reader)), None)
+    return next(iter(find([(rule, _rows(rule, day).filter(pk=row.pk))], day, reader)), None)
 
 
 @dataclass(frozen=True)
@@ -101,7 +107,7 @@ def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
 
 
 def _shown_on(rule: Rule, model: Any, key: Any, day: date) -> QuerySet:
-    return rule.rows(day).filter(rule.shown_on(model, key)).order_by()
+    return _rows(rule, day).filter(rule.shown_on(model, key)).order_by()
 
 
 @lru_cache(maxsize=32)  # putting it together takes longer than the database's answer

@@ -1,10 +1,11 @@
 """ログイン: messages in the ward's words, what was typed kept, nothing told about whether a name exists."""
 
 import pytest
-from django.contrib.auth.hashers import MD5PasswordHasher
+from django.contrib.auth.hashers import Argon2PasswordHasher, MD5PasswordHasher
 from django.urls import reverse
 
 from history.writing import SYSTEM
+from nerima_privacy.settings import base
 from tests.organization.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -42,6 +43,16 @@ def test_a_refusal_takes_the_same_work_whoever_it_is(client, user, monkeypatch, 
     monkeypatch.setattr(MD5PasswordHasher, "encode", lambda *given: hashed.append(1) or encode(*given))
     client.post(reverse("login"), {"username": "shuno" if who == "known" else who, "password": "chigau"})
     assert len(hashed) == 1
+
+
+def test_a_hash_of_an_earlier_release_signs_in_and_is_stored_anew_at_owasps_costs(client, user, settings):
+    settings.PASSWORD_HASHERS = base.PASSWORD_HASHERS
+    user.password = Argon2PasswordHasher().encode(PASSWORD, "the-salt-of-a-stored-hash")
+    user.save(update_fields=["password"])
+    client.post(reverse("login"), {"username": "shuno", "password": PASSWORD})
+    user.refresh_from_db()
+    assert user.password.startswith("argon2$argon2id$v=19$m=19456,t=2,p=1$")
+    assert client.get(reverse("home")).wsgi_request.user == user
 
 
 def test_an_empty_box_is_named(client):

@@ -116,6 +116,7 @@ def _search_line(ward: BenchWard, count: int) -> Line:
     _add_meetings(count)
     office = Visitor(ward.office)
     url = f"{reverse('precedent_list')}?{urlencode({'q': WORD})}"
+    office.require_rows(url)
     return within(f"先例の検索（{count:,}会議）", lambda: office.get(url), rounds=min(15, ward.most_rounds))
 
 

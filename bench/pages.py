@@ -77,7 +77,7 @@ def filtered_lines(ward: BenchWard) -> Iterator[Line]:
         ours |= {"f.業務の名称.has": "1", "sort": "-業務の名称"}
         plain |= {"valid_to__isnull": True, "o": "-1"}
         listed = office.getter(f"{reverse(name)}?{urlencode(ours)}")
-        office.get(f"{reverse(name)}?{urlencode(ours)}&format=json")  # 400 where a condition is not understood
+        office.require_rows(f"{reverse(name)}?{urlencode(ours)}")
         changelist = reverse(f"plain:{row._meta.app_label}_{row._meta.model_name}_changelist")
         floor, title = django.getter(f"{changelist}?{urlencode(plain)}"), f"{label}の一覧：3つの条件と並べ替え"
         rounds = min(ROUNDS, ward.most_rounds)

@@ -2,20 +2,28 @@
 
 from collections.abc import Iterator
 from functools import partial
+from typing import Any
 
-from django.urls import reverse
+from django.urls import resolve, reverse
 
-from bench.rows import BenchWard
-from bench.timing import Line, timed
+from bench.rows import ACTION, BenchWard
+from bench.timing import Line, timed, timed_after
 from bench.visitors import Visitor, of_django
 from councils.models import Meeting
+from disclosures.models import DisclosureRequest
+from history.writing import SYSTEM
+from incidents.models import Incident
 from organization.models import Role, User
 from records.models import Proposal
 from records.sheets.kinds import LINKAGE
 from records.states import Status
+from registry.models import Activity
 
 ROUNDS = 15
 TO_ADMIN, DASHBOARD_TO_ADMIN = 3.0, 1.5
+_OWN_ROWS: dict[str, Any] = {
+    f"view_{model._meta.model_name}": model for model in (Proposal, Meeting, DisclosureRequest, Incident, Activity)
+}
 
 
 def role_lines(ward: BenchWard) -> Iterator[Line]:
@@ -26,6 +34,18 @@ def role_lines(ward: BenchWard) -> Iterator[Line]:
         page = partial(Visitor(user).get, url)
         target = DASHBOARD_TO_ADMIN if url == reverse("home") else TO_ADMIN
         yield timed(f"{words}／素の管理画面の一覧", page, admin, target=target, rounds=rounds)
+        if row := _read_by(url, ward):
+            write, name = partial(row.save_as, SYSTEM, action=ACTION), f"{words}：更新の直後／素の管理画面の一覧"
+            yield timed_after(name, write, page, admin, target=TO_ADMIN, rounds=rounds)
+
+
+def _read_by(url: str, ward: BenchWard) -> Any:
+    """The row after whose change a page is measured again: a proposal for a home, else the page's own, if any."""
+    match = resolve(url)
+    if match.url_name == "home":
+        return ward.draft.proposal
+    model = _OWN_ROWS.get(match.url_name or "")
+    return model and model.objects.get(pk=match.kwargs["pk"])
 
 
 def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
@@ -48,5 +68,8 @@ def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
         "情報の流れ": (office, reverse("flow_map")),
         "運用状況": (office, reverse("annual_report")),
         "審議会の会議": (secretariat, Meeting.objects.latest("pk").get_absolute_url()),
+        "開示等請求の画面": (office, DisclosureRequest.objects.latest("pk").get_absolute_url()),
+        "事故の画面": (office, Incident.objects.earliest("pk").get_absolute_url()),
+        "業務の画面": (office, reverse("view_activity", args=[ward.linkage.activity_id])),
         "公表の業務登録": (office, reverse("public_register", args=["activities"])),
     }

@@ -70,6 +70,25 @@ def timed(name: str, ours: Callable[[], object], floor: Callable[[], object], *,
     return line(name, *in_turn(ours, floor, rounds), target=target)
 
 
+def timed_after(
+    name: str,
+    write: Callable[[], object],
+    ours: Callable[[], object],
+    floor: Callable[[], object],
+    *,
+    target: float,
+    rounds: int,
+) -> Line:
+    """As `timed`, with a `write` before each call of `ours` that is not measured."""
+    values: list[float] = []
+    floors: list[float] = []
+    while len(values) < rounds and sum(values) < ENOUGH:
+        write()
+        values.append(milliseconds(ours))
+        floors.append(milliseconds(floor))
+    return line(name, values, floors, target=target)
+
+
 def within(name: str, call: Callable[[], object], *, rounds: int) -> Line:
     """`call` against what a person still takes for at once, on any machine."""
     for _ in range(min(WARM_UP, rounds)):

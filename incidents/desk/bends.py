@@ -4,9 +4,10 @@ from collections.abc import Collection
 
 from django.urls import reverse
 
-from incidents.models import Audience, Incident, StatementKind
+from incidents.models import Audience, Incident, IncidentStatus, StatementKind
 from organization.modules import is_on
 
+_TO_COUNCIL = f"?kind={StatementKind.COUNCIL_REPORT}"
 # The action, what has happened, the term for it, and the rest of the URL.
 BENDS = (
     ("edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", "#id_recovery"),
@@ -18,7 +19,7 @@ BENDS = (
     ("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策", ""),
     ("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要", ""),
     ("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定", ""),
-    ("draft_statement", "審議会に報告する", "審議会への報告", f"?kind={StatementKind.COUNCIL_REPORT}"),
+    ("draft_statement", "審議会に報告する", "審議会への報告", _TO_COUNCIL),
     ("draft_statement", "続報や追加の通知を出す、他の事故と併せて発表する", "書類を作成", ""),
     ("open_spread", "他の課でも起きていないか確認する", "横展開の照会", ""),
     ("reopen_incident", "終了した後に新しい事実が分かった", "終了の取消し", ""),
@@ -30,8 +31,9 @@ BENDS = (
 
 def offered(incident: Incident, may: Collection[str]) -> list[tuple[str, str, str]]:
     """Sentence, term and URL of each that the user can take now."""
+    may_report = is_on(StatementKind.COUNCIL_REPORT) and incident.status != IncidentStatus.CANCELLED
     return [
         (sentence, term, reverse(action, args=[incident.pk]) + rest)
         for action, sentence, term, rest in BENDS
-        if action in may and is_on(rest.removeprefix("?kind="))
+        if action in may and (rest != _TO_COUNCIL or may_report)
     ]

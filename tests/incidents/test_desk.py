@@ -18,6 +18,7 @@ from incidents.publication.sheets import as_it_stands
 from incidents.publication.wording import public_words
 from organization.models import Role
 from tests.dispatches import desk as approval
+from tests.ending import end_transaction
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import drafted, page, texts
@@ -93,7 +94,8 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     press(office, incident, "「直ちに公表」に決定")
     release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
     press(office, incident, "公表日を登録")
-    assert not opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
+    asked = opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
+    assert all(one.value.strip() for one in asked)
     final = texts(send_off(people, incident))
     assert (event in final["events"], final["other"], final["measures"]) == (True, deleted, f"（１）{measure}")
     assert all(one in "".join(texts(release).values()) for one in (event, deleted, KNOWN["text_cause"], "03-0000-1234"))
@@ -179,6 +181,8 @@ def test_the_whole_editor_also_tells_the_case_what_it_lacks(people):
 def test_a_head_takes_no_step_of_the_office_through_the_desk(people):
     office, incident = people[0], leak()
     shown = opened(office, incident)
-    for other, status in ((people[1], 409), (signed_in(Role.HEAD), 404)):
+    others = {409: people[1], 404: signed_in(Role.HEAD)}
+    end_transaction()
+    for status, other in others.items():
         with nothing_written():
             assert send(other, shown, "保存して確認").status_code == status

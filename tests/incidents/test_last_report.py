@@ -91,11 +91,12 @@ def test_a_cancelled_incident_withdraws_its_report_and_writes_nothing_else(offic
     for refusal in (lambda: drafted(incident, NOTICE), lambda: drafted(incident, FINAL, "mynumber")):
         with refused(DomainError, match="取下げのみ"):
             refusal()
-    url = press(office, incident, "確報を作成")["Location"]
+    assert press(office, incident, "確報を作成")["Location"].startswith(f"{incident.get_absolute_url()}?paper=")
+    final = Statement.objects.get(kind=FINAL)
+    url = page("complete_statement", final)
     given = boxes(office, url)
     assert "text_cause" not in given
     typed = {name: "見本" for name in given if name.startswith("blank_") or name == "number"}
-    final = Statement.objects.get(kind=FINAL)
     assert office.post(url, given | typed)["Location"] == page("issue_statement", final)
     assert "取り下げます。理由：書類が庁内で見つかったため" in texts(issued(final, TODAY))["report_type"]
     assert (groups(officer, TODAY), [one.done for one in listed(office, incident).values()]) == ([], [True, True])

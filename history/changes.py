@@ -180,6 +180,11 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
     ]
 
 
+def text_of(row: models.Model, field: models.Field) -> str:
+    """The present value of a field, as its history would show it."""
+    return _Names(row).shown(field, field.value_from_object(row))
+
+
 def _plain(value: object) -> str:
     """Named lists, such as the answers to choices, one a line."""
     if isinstance(value, dict) and all(isinstance(one, list) for one in value.values()):

@@ -1,4 +1,4 @@
-"""事故 in the admin: kinds, causes and policies are edited here; the cases are read-only."""
+"""事故 in the admin: the cases are read-only."""
 
 from typing import Any
 
@@ -8,10 +8,13 @@ from django.db.models import QuerySet
 from django.urls import reverse
 
 from common import leaks
-from incidents.models import CauseCode, Incident, IncidentKind, LeakPolicy, PublicationPolicy, Statement
+from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.forms.facts import IncidentForm
+from incidents.cases.views.answering import KIND_COLUMN, OCCURRED_COLUMN, TITLE_COLUMN
+from incidents.models import Incident, Statement
 from incidents.statements.joint_releases import readable_about
 from incidents.statements.sheets import code_of
-from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
+from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
 
@@ -35,13 +38,14 @@ class PublicationPolicyForm(forms.ModelForm):
 
 
 @admin.register(Incident)
-class IncidentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
+class IncidentAdmin(RegisterAdminMixin, ListAdmin):
     """事故."""
 
     register, print_route = "incidents", "print_statement"
-    list_display = ["title", "kind", "status", "department"]
-    list_select_related = ["kind", "department"]
-    search_fields = ["title", "summary"]
+    columns, list_display = [TITLE_COLUMN, KIND_COLUMN, OCCURRED_COLUMN], ["department", "status"]
+    list_select_related = ["kind", "department__parent"]
+    search_fields = ["summary", "department__name", "partner__name"]
+    sections, rest = [("事故の概要", ReportIncidentForm.field_order), *IncidentForm.SECTIONS], "対応・公表"
 
     def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
         """Their statements, but for the dropped and the destroyed ones."""
@@ -55,16 +59,3 @@ class IncidentAdmin(RegisterAdminMixin, ReadOnlyAdmin):
         """An incident has several."""
         label = f"{row.get_kind_display()}（{row.get_status_display()}）を印刷"
         return label, reverse(self.print_route, args=[row.incident_id, row.pk])
-
-
-admin.site.register(IncidentKind, ReferenceAdmin, list_display=["name", "position", "valid_from", "valid_to"])
-admin.site.register(CauseCode, ReferenceAdmin, list_display=["name", "position", "valid_from", "valid_to"])
-admin.site.register(
-    LeakPolicy, ReferenceAdmin, list_display=["basis", "names_ordinance_care", "valid_from", "valid_to"]
-)
-admin.site.register(
-    PublicationPolicy,
-    ReferenceAdmin,
-    form=PublicationPolicyForm,
-    list_display=["basis", "batch_months", "by_decision", "valid_from", "valid_to"],
-)

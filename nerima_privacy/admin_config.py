@@ -5,3 +5,9 @@ class WardAdminConfig(AdminConfig):
     """Puts the ward's admin site in the place of the default one."""
 
     default_site = "nerima_privacy.admin_site.WardAdminSite"
+
+    def ready(self) -> None:
+        super().ready()
+        from administration.master_data.admin import register_masters
+
+        register_masters()

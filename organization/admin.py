@@ -18,8 +18,6 @@ from organization.models import (
     AccessChange,
     Assignment,
     Department,
-    OrganHead,
-    Succession,
     User,
     Ward,
 )
@@ -74,14 +72,6 @@ class WardAdmin(OrganizationAdmin):
         return not Ward.objects.exists() and super().has_add_permission(request, obj)
 
 
-@admin.register(OrganHead)
-class OrganHeadAdmin(OrganizationAdmin):
-    """実施機関の長."""
-
-    list_display = ["title", "name", "organ", "valid_from", "valid_to"]
-    list_select_related = ["organ"]
-
-
 @admin.register(Department)
 class DepartmentAdmin(OrganizationAdmin):
     """組織."""
@@ -96,14 +86,6 @@ class DepartmentAdmin(OrganizationAdmin):
     def named(self, department: Department) -> str:
         """部と課."""
         return department.full_name
-
-
-@admin.register(Succession)
-class SuccessionAdmin(OrganizationAdmin):
-    """組織の承継."""
-
-    list_display = ["before", "after", "on"]
-    list_select_related = ["before__parent", "after__parent"]
 
 
 class UserForm(forms.ModelForm):

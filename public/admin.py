@@ -1,9 +1,7 @@
-"""公表の方針 in the admin: edited there, as the other decisions of the ward."""
+"""The form of 公表の方針, in the admin and under マスタ管理."""
 
 from django import forms
-from django.contrib import admin
 
-from organization.admin_base import ReferenceAdmin
 from public.fields import ACTIVITY_CHOICES
 from public.models import PublicPolicy
 
@@ -41,11 +39,3 @@ class PublicPolicyForm(forms.ModelForm):
         for name in self.fields.keys() & {*PublicPolicyForm.Meta.fields}:
             column, field = PublicPolicy._meta.get_field(name), self.fields[name]
             field.label, field.help_text = column.verbose_name, column.help_text
-
-
-@admin.register(PublicPolicy)
-class PublicPolicyAdmin(ReferenceAdmin):
-    """公表の方針."""
-
-    form = PublicPolicyForm
-    list_display = ["basis", "valid_from", "valid_to", "keeps_names", "licence"]

@@ -5,39 +5,30 @@ from typing import Any
 from django.contrib import admin
 from django.urls import reverse
 
-from organization.admin_base import ReadOnlyAdmin, ReferenceAdmin
+from records.contracts.views.partners import PartnerListView
 from records.importing.registration import RECORD_RESOURCES
 from records.models import (
-    Criterion,
     Partner,
     Precedent,
     Proposal,
-    ReminderDay,
-    RetentionPeriod,
     Survey,
-    SurveyPolicy,
     SurveySheet,
 )
+from records.proposals.views.lists import ProposalListView
+from records.register.views.record_columns import COLUMNS
+from records.sheets.forms.folding import BUSINESS
 from records.sheets.registration import BATCHES
+from records.surveys.views.surveys import SurveyListView
+from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
 
-@admin.register(Proposal)
-class ProposalAdmin(ReadOnlyAdmin):
-    """案件."""
+class RecordAdmin(RegisterAdminMixin, ListAdmin):
+    """記録票: every version, so with its state and when it is in force."""
 
-    list_display = ["title", "department", "status", "form_date"]
-    list_filter = ["status"]
-    list_select_related = ["department__parent"]
-    search_fields = ["title"]
-
-
-class RecordAdmin(RegisterAdminMixin, ReadOnlyAdmin):
-    """記録票."""
-
-    list_display = ["activity_name", "department_name", "status", "route", "valid_from", "valid_to"]
+    list_display = ["status", "valid_from", "valid_to"]
     list_filter = ["status", "route"]
-    search_fields = ["activity_name", "department_name"]
+    list_select_related = ["activity"]
     print_route = "print_record"
     kind: Any
 
@@ -47,69 +38,41 @@ class RecordAdmin(RegisterAdminMixin, ReadOnlyAdmin):
 
 
 for code, resource in RECORD_RESOURCES.items():
+    kind = resource.kind
     admin.site.register(
-        resource.kind.model, RecordAdmin, kind=resource.kind, register=code, batch=BATCHES[resource.kind.code]
+        kind.model,
+        RecordAdmin,
+        kind=kind,
+        register=code,
+        batch=BATCHES[kind.code],
+        exclude=[kind.identity],
+        columns=COLUMNS[kind.code],
+        search_fields=[name for name in ("activity_number", "subject", "work") if name in kind.editable],
+        sections=[(BUSINESS.heading, ["activity", *BUSINESS.names]), (kind.label, kind.editable)],
     )
 
 
 @admin.register(Partner)
-class PartnerAdmin(RegisterAdminMixin, ReadOnlyAdmin):
+class PartnerAdmin(RegisterAdminMixin, ListAdmin):
     """相手方."""
 
-    register = "partners"
-    list_display = ["name", "address"]
-    search_fields = ["name", "address"]
+    register, columns, list_select_related = "partners", PartnerListView.columns, ["successor"]
 
 
-@admin.register(Criterion)
-class CriterionAdmin(ReferenceAdmin):
-    """事前一括承認基準: the wordings are the ward's decisions."""
-
-    list_display = ["scope", "article", "number", "wording", "valid_from", "valid_to"]
-    list_filter = ["scope"]
-
-
-@admin.register(ReminderDay)
-class ReminderDayAdmin(ReferenceAdmin):
-    """継続の確認の時期: without a row, 90 and 30 days before the end."""
-
-    list_display = ["days", "valid_from", "valid_to"]
-
-
-@admin.register(RetentionPeriod)
-class RetentionPeriodAdmin(ReferenceAdmin):
-    """保存年限: the classes are the ward's decisions."""
-
-    list_display = ["name", "years", "valid_from", "valid_to"]
-
-
-@admin.register(Precedent)
-class PrecedentAdmin(ReadOnlyAdmin):
-    """事例."""
-
-    list_display = ["providing_name", "using_name", "criterion", "added_on"]
-    list_select_related = ["criterion"]
-
-
-@admin.register(SurveyPolicy)
-class SurveyPolicyAdmin(ReferenceAdmin):
-    """状況調査の方針: from which jump a reason is asked."""
-
-    list_display = ["jump_percent", "basis", "valid_from", "valid_to"]
-
-
-@admin.register(Survey)
-class SurveyAdmin(ReadOnlyAdmin):
-    """状況調査."""
-
-    list_display = ["fiscal_year", "status", "opened_on", "due_on", "closed_on"]
-    list_filter = ["status"]
-
-
-@admin.register(SurveySheet)
-class SurveySheetAdmin(ReadOnlyAdmin):
-    """状況調査票."""
-
-    list_display = ["survey", "department", "status", "submitted_on"]
-    list_filter = ["status"]
-    list_select_related = ["survey", "department__parent"]
+admin.site.register(
+    Proposal,
+    ListAdmin,
+    columns=ProposalListView.columns,
+    list_filter=["status"],
+    list_select_related=["department__parent", "transferred_to__parent"],
+    search_fields=["department__name"],
+)
+admin.site.register(Precedent, ListAdmin, list_display=["providing_name", "using_name", "criterion", "added_on"])
+admin.site.register(Survey, ListAdmin, columns=SurveyListView.columns, list_filter=["status"])
+admin.site.register(
+    SurveySheet,
+    ListAdmin,
+    list_display=["survey", "department", "status", "submitted_on"],
+    list_filter=["status"],
+    search_fields=["department__name"],
+)

@@ -3,21 +3,24 @@
 from typing import Any
 
 from django.contrib import admin
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet
 
-from organization.admin_base import ReadOnlyAdmin
 from registry.models import Activity, ActivityScan, ActivityVersion, CollectingForm
+from registry.services import EDITABLE
 from registry.sheets import BATCH
+from web.columns import Column
+from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(Activity)
-class ActivityAdmin(RegisterAdminMixin, ReadOnlyAdmin):
+class ActivityAdmin(RegisterAdminMixin, ListAdmin):
     """業務."""
 
     register, lookup, batch, print_route = "registry", "activity", BATCH, BATCH.action
-    list_display = ["__str__", "number"]
-    search_fields = ["number", "versions__name"]
+    named_by = ActivityVersion.objects.filter(activity=OuterRef("pk"))
+    columns, list_display = [Column("業務の名称", "row_name")], ["number"]
+    search_fields = ["versions__name"]
 
     def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
         """The newest registered version of each."""
@@ -25,32 +28,27 @@ class ActivityAdmin(RegisterAdminMixin, ReadOnlyAdmin):
 
 
 @admin.register(ActivityVersion)
-class ActivityVersionAdmin(RegisterAdminMixin, ReadOnlyAdmin):
+class ActivityVersionAdmin(RegisterAdminMixin, ListAdmin):
     """業務登録."""
 
     register, batch, print_route = "registry", BATCH, BATCH.action
-    list_display = ["number_as_printed", "name", "department", "status", "valid_from", "valid_to"]
-    list_display_links = ["name"]
+    list_display = ["name", "number_as_printed", "department", "status", "valid_from", "valid_to"]
     list_filter = ["status"]
-    list_select_related = ["department__parent"]
-    search_fields = ["number_as_printed", "name"]
+    search_fields = ["activity__number", "department__name"]
+    sections = [("業務登録票", ["department", *EDITABLE])]
 
 
-@admin.register(ActivityScan)
-class ActivityScanAdmin(ReadOnlyAdmin):
-    """業務登録の写し."""
-
-    view_action = "view_activityversion"  # the same people, by the version that it hangs on
-    list_display = ["title", "version", "file", "is_removed"]
-    list_filter = ["is_removed"]
-    list_select_related = ["version", "file"]
-
-
-@admin.register(CollectingForm)
-class CollectingFormAdmin(ReadOnlyAdmin):
-    """帳票."""
-
-    list_display = ["name", "edition", "version", "is_removed"]
-    list_filter = ["is_removed"]
-    list_select_related = ["version"]
-    search_fields = ["name", "version__name"]
+admin.site.register(
+    ActivityScan,
+    ListAdmin,
+    view_action="view_activityversion",  # the same people, by the version that it hangs on
+    list_display=["title", "version", "file", "is_removed"],
+    list_filter=["is_removed"],
+)
+admin.site.register(
+    CollectingForm,
+    ListAdmin,
+    list_display=["name", "edition", "version", "is_removed"],
+    list_filter=["is_removed"],
+    search_fields=["version__name"],
+)

@@ -130,6 +130,6 @@ def register(*masters: Master) -> None:
 
 @cache
 def all_masters() -> Mapping[str, Master]:
-    """By code. Loaded on first use: declarations share forms with the admin, which is the last app to be ready."""
+    """By code. Loaded after the apps' admins, with which the declarations share forms."""
     autodiscover_modules("masters")
     return _MASTERS

@@ -6,10 +6,10 @@ from django.urls import reverse
 
 from organization.models import Role
 from records.models import LinkageVersion
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import text_of
-from tests.records.factories import decided, draft, the_record
+from tests.records.factories import decided, draft, migrated, the_record
 from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -96,3 +96,17 @@ class TestWithADraft:
         assert client.post(page("change", "linkageversion", record), {"purpose": "別の目的"}).status_code == 403
         assert client.post(page("delete", "linkageversion", record), {"post": "yes"}).status_code == 403
         assert LinkageVersion.objects.get().purpose == record.purpose
+
+
+def test_contracts_of_one_activity_are_told_apart_and_found_by_what_the_list_shows(sign_in):
+    first, second = (
+        the_record(migrated(OUTSOURCING, subject=f"{name}の委託", partner_name=f"{name}社", continues_from=start))
+        for name, start in (("甲", "令和2年4月1日"), ("乙", "令和3年4月1日"))
+    )
+    client, url = sign_in(person(Role.ADMIN)), listing("outsourcingversion")
+    assert all(text in client.get(url).text for text in ("甲の委託", "乙社", "令和3年4月1日"))
+    for text, rows in (("乙社", [second]), ("甲の委託", [first]), ("R2.6.1", [first]), ("丙社", [])):
+        assert list(client.get(url, {"q": text}).context["cl"].queryset) == rows, text
+    shown = client.get(page("change", "outsourcingversion", first)).text
+    assert all(text in shown for text in ("外部委託記録票</h2>", "手続・効力", "令和2年4月1日"))
+    assert not any(text in shown for text in ("保存回数", "2020年", page("change", "proposal", first.proposal)))

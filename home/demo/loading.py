@@ -20,6 +20,7 @@ from files import issued
 from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
 from home.demo.oversight import load_oversight
+from home.demo.past import load_past
 from home.demo.safeguards import load_safeguards
 from home.demo.scenario import Scenario
 from notices.models import Notice
@@ -60,6 +61,7 @@ def load_samples(ward: str, today: date) -> None:
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)
         registers.load_records(scenario)
+        load_past(scenario)
         registers.load_files(scenario)
         requests.load_finished_requests(scenario)
         incidents.load_closed_incidents(scenario)

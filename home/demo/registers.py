@@ -9,14 +9,16 @@ from django.core.exceptions import ValidationError
 
 from common import fiscal_year
 from common.wareki import BLANK, PartialDate
+from exchange.lives import ACTION as IMPORT
 from exchange.lives import Life
 from file_register.defaults import organ_name
 from file_register.kinds import FileKind
 from file_register.migrating import migrate_files
 from file_register.services import bulk_publishing
-from history.writing import SYSTEM
+from history.writing import SYSTEM, Actor
 from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
+from organization.models import Role
 from records.contracts.partner_names import PartnerBook
 from records.contracts.yearly_contracts import AHEAD
 from records.importing.businesses import Business
@@ -34,6 +36,7 @@ FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
 ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
 LATE_INSPECTIONS = {7: 370}  # place in the register: days since the last inspection
+IMPORTED_DAYS_AGO = 26  # the 電算結合, before anybody changed one
 YEARLY = 4  # so many contracts of 収納課 are about to run out
 
 Values = dict[str, Any]
@@ -41,15 +44,19 @@ Values = dict[str, Any]
 
 def load_records(scenario: Scenario) -> None:
     """As many 外部委託 and 電算結合 as the ward's scale still lacks, and the 目的外利用 and 外部提供 of the fixture."""
-    partners = PartnerBook()
-    for kind, made in ((OUTSOURCING, _outsourcings(scenario)), (LINKAGE, _linkages(scenario))):
-        lacking = scenario.data["in_force"][kind.code] - kind.model.objects.as_of(scenario.today).count()
-        _save(kind, list(islice(made, lacking)), partners, scenario.today)
+    partners, today = PartnerBook(), scenario.today
+    _save(OUTSOURCING, _lacking(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
+    with scenario.acting(Role.OFFICE, scenario.ago(IMPORTED_DAYS_AGO)) as officer:
+        _save(LINKAGE, _lacking(scenario, LINKAGE, _linkages(scenario)), partners, today, officer)
     _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
     _save(PROVISION, [_provision(scenario, item) for item in scenario.data["provisions"]], partners, scenario.today)
 
 
-def _save(kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date) -> None:
+def _lacking(scenario: Scenario, kind: RecordKind, made: Iterator[Values]) -> list[Values]:
+    return list(islice(made, scenario.data["in_force"][kind.code] - kind.model.objects.as_of(scenario.today).count()))
+
+
+def _save(kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date, actor: Actor = SYSTEM) -> None:
     records = [
         migrating.build(kind, values, token=token(kind.code, place), today=today) for place, values in enumerate(rows)
     ]
@@ -57,7 +64,8 @@ def _save(kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today
         record.proposal.source_note = ALL_FIELDS_NOTE
         if faults := migrating.faults_of(record, today):
             raise ValidationError(faults)
-    migrating.save_records(records, partners, actor=SYSTEM, action=ACTION)
+    action, reason = (ACTION, "") if actor is SYSTEM else (IMPORT, SAMPLE)
+    migrating.save_records(records, partners, actor=actor, action=action, reason=reason)
 
 
 def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str, Values, ActivityVersion]]:

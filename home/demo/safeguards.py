@@ -4,9 +4,10 @@ from datetime import timedelta
 from itertools import count
 
 from common import fiscal_year
+from common.working_days import rolled
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
-from organization.models import Department
+from organization.models import Department, Role
 from registry.demo import MARK
 from safeguards.board import evidence
 from safeguards.board.scopes import Scope
@@ -24,9 +25,9 @@ def load_safeguards(scenario: Scenario) -> None:
         "logs_from": begun.replace(day=1),
     }
     values = dict.fromkeys(Duty.values, True) | days
-    plan = plans.plan_safeguards(
-        SafeguardPlan(fiscal_year=scenario.year), values=values, lock=0, actor=SYSTEM, on=begun
-    )
+    with scenario.acting(Role.OFFICE, begun) as officer:
+        plan = SafeguardPlan(fiscal_year=scenario.year)
+        plan = plans.plan_safeguards(plan, values=values, lock=0, actor=officer, on=begun)
     _designate(scenario)
     _train(scenario, plan)
     _check(scenario, plan)
@@ -85,10 +86,13 @@ def _check(scenario: Scenario, plan: SafeguardPlan) -> None:
             row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.Said(CheckReply.MET)
             for row in self_checks.answers_of(sheet, day)
         }
-        self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=SYSTEM, on=day)
-        self_checks.submit_self_check(sheet, actor=SYSTEM, on=day)
+        role = Role.HEAD if sheet.department in _named(scenario, "self_approved") else Role.CLERK
+        with scenario.acting(role, day, sheet.department, hour=11) as writer:
+            self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=writer, on=day)
+            self_checks.submit_self_check(sheet, actor=writer, on=day)
         if sheet.department not in _named(scenario, "unapproved"):
-            self_checks.approve_self_check(sheet, actor=SYSTEM, on=day)
+            with scenario.acting(Role.HEAD, day, sheet.department, hour=15) as head:
+                self_checks.approve_self_check(sheet, actor=head, on=day)
 
 
 def _review_logs(scenario: Scenario) -> None:
@@ -101,7 +105,9 @@ def _review_logs(scenario: Scenario) -> None:
     for one in evidence.periods(scope, evidence.systems(scope)):
         is_left = one.department_id in behind and one.due_on > scenario.today - timedelta(days=35)
         if one.last < scenario.today and not is_left:
-            day = min(one.last + timedelta(days=7), scenario.today)
+            day = min(rolled(one.last + timedelta(days=5)), scenario.today)
             values = {"first_day": one.first, "last_day": one.last, "reviewed_on": day, "reviewer": "見本Ａ"}
             values["method"] = f"{MARK}操作ログと申請書の突合"
-            logs.record_log_review(one.system, values=values, token=token(one.system, one.last), actor=SYSTEM, on=day)
+            with scenario.acting(Role.CLERK, day, one.system.department) as clerk:
+                key = token(one.system, one.last)
+                logs.record_log_review(one.system, values=values, token=key, actor=clerk, on=day)

@@ -1,15 +1,22 @@
 """What every part of the sample data needs: the day of loading, the fixture, and the rows that it names."""
 
-from collections.abc import Mapping
-from datetime import date, timedelta
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from datetime import date, datetime, time, timedelta
 from functools import cached_property
 from typing import Any
-from uuid import UUID, uuid5
+from unittest.mock import patch
+from uuid import UUID, uuid4, uuid5
+
+from django.db import connection
+from django.utils import timezone
 
 from common import fiscal_year
 from common.working_days import is_closed, rolled
+from history.writing import SYSTEM, request_id
+from organization.charge_holders import holders
 from organization.demo import read_samples, read_ward
-from organization.models import Department
+from organization.models import Department, Role
 from registry.demo import samples
 from registry.models import ActivityVersion
 
@@ -33,7 +40,18 @@ class Scenario:
     def __init__(self, ward: str, data: Mapping[str, Any], today: date) -> None:
         self.ward, self.data, self.today = ward, data, today
         self.year = fiscal_year.of(today)
-        self.last_year = self.year - 1
+        self.last_year, self._begun = self.year - 1, timezone.now()
+
+    @contextmanager
+    def acting(self, role: Role, day: date, department: Department | None = None, hour: int = 10) -> Iterator[Any]:
+        """The demo's user of that role, or the system where there is none, with the clock set back to `day`.
+
+        The clock is replaced for the whole process, which only loads the demo: the trail itself takes no date.
+        """
+        now, start = timezone.now, timezone.make_aware(datetime.combine(day, time(hour)))
+        with patch.object(timezone, "now", lambda: min(start + (now() - self._begun), now())), request_id(uuid4().hex):
+            yield next(iter(holders([role], self.today, department)), SYSTEM)
+        connection.finish()  # type: ignore[attr-defined]  # or the chain would hold the steps by table, not by time
 
     def ago(self, days: int) -> date:
         """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""

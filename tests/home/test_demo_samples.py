@@ -11,7 +11,8 @@ from django.utils import timezone
 from django.utils.html import strip_tags
 
 from assessments.models import Assessment
-from audits.models import Audit, AuditStatus, TrailCheck
+from audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
+from audits.trail import indexing
 from common import fiscal_year
 from councils.models import Appointment, Meeting
 from disclosures.letters.services import draft_letter, words_of
@@ -74,6 +75,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     numbered = SheetLayout.objects.as_of(today).exclude(form_label="")
     assert [str(one) for one in numbered] == ["第５号様式 電算結合記録票", "第３号様式 目的外利用記録票"]
     check_open_cases(today)
+    check_the_past(today)
     check_homes(today)
     check_report_and_public_pages(today)
     check_a_second_loading(today)
@@ -112,6 +114,21 @@ def check_open_cases(today):
     assert not all(behind)
     assert any(behind) or (today.month, today.day) == (4, 1)
     assert Survey.objects.get(status=SurveyStatus.OPEN).due_on > today
+
+
+def check_the_past(today):
+    indexing.complete()
+    client = Client()
+    client.force_login(User.objects.get(username="kansa"))
+    page = client.get(reverse("unusual_changes")).context
+    lists = page["unchecked"] | page["unfiled"] | {name: page[name] for name in ("hours", "masses", "corrections")}
+    assert [kind for kind, rows in lists.items() if not rows] == ["決裁を経ない発出"]
+    by_people = list(IndexedChange.objects.filter(actor__isnull=False))
+    assert max(row.written_at for row in by_people) <= timezone.now()
+    if today.month != 4:  # the samples begin with the fiscal year
+        assert page["late"]
+        assert len({timezone.localdate(row.written_at) for row in by_people}) > 10
+    assert len({row.actor for row in by_people}) > 10
 
 
 def check_homes(today):

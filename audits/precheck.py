@@ -10,7 +10,6 @@ survey, the trainings.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
@@ -24,6 +23,7 @@ from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.publication import Outcome
 from history.writing import Actor
+from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, Incident
 from organization import rules
 from organization.models import Department
@@ -53,6 +53,10 @@ class About:
         """The first day of the year that ends on the day."""
         return self.day - YEAR
 
+    def urls(self, rows: QuerySet, action: str) -> dict[int, str]:
+        """The pages of those `rows` that the reader may open."""
+        return {row.pk: row.get_absolute_url() for row in rules.permitted(rows, self.reader, action)}
+
 
 @dataclass(frozen=True)
 class Fault:
@@ -70,6 +74,7 @@ class Checked:
     item: AuditItem
     faults: Sequence[Fault]
     dismissed: Sequence[Fault] = ()  # 対応不要, each with its reason
+    notes: Sequence[str] = ()  # how much there was to read, where that may be nothing
 
 
 def precheck(department: Department, day: date, reader: Actor, items: Iterable[AuditItem] = ()) -> list[Checked]:
@@ -86,11 +91,12 @@ def _checked(item: AuditItem, about: About, misfits: Sequence[Misfit]) -> Checke
     asked = [one for one in misfits if supervises or not one.rule.is_supervision]
     its = [one for one in asked if item.register in one.rule.audit_registers(one.row)]
     faults = [_fault(one) for one in its if one.dismissal is None]
-    if item.register in _QUESTIONS:
-        faults += _QUESTIONS[item.register](about)
+    answers = list(QUESTIONS[item.register](about)) if item.register in QUESTIONS else []
+    faults += [one for one in answers if isinstance(one, Fault)]
     if item.register == Register.OUTSOURCINGS and supervises:
         faults += _inspections(about)
-    return Checked(item, faults, [_fault(one) for one in its if one.dismissal])
+    notes = [one for one in answers if isinstance(one, str)]
+    return Checked(item, faults, [_fault(one) for one in its if one.dismissal], notes)
 
 
 def _fault(misfit: Misfit) -> Fault:
@@ -176,10 +182,10 @@ def _outsourcings(about: About) -> Iterator[Fault]:
         words = f"委託の期間が{format_date(row.last_day)}に終了しましたが、継続も終了も記録されていません。"
         yield Fault(row.subject or str(row), words, row.get_absolute_url())
     cases = contractors_without_record(about.departments, about.since, about.day)
-    open_to_reader = set(rules.permitted(cases, about.reader, "view_incident").values_list("pk", flat=True))
+    urls = about.urls(cases, "view_incident")
     for case in cases:
         words = "事故の記録に委託事業者として記載されていますが、外部委託記録票がありません。"
-        yield Fault(str(case.partner), words, case.get_absolute_url() if case.pk in open_to_reader else "")
+        yield Fault(str(case.partner), words, urls.get(case.pk, ""))
 
 
 def _inspections(about: About) -> Iterator[Fault]:
@@ -204,11 +210,10 @@ def _provisions(about: About) -> Iterator[Fault]:
 
 def _surveys(about: About) -> Iterator[Fault]:
     rows = unanswered_surveys(about.departments, about.since, about.day)
-    open_to_reader = set(rules.permitted(rows, about.reader, "view_surveysheet").values_list("pk", flat=True))
+    urls = about.urls(rows, "view_surveysheet")
     for row in rows:
         words = f"回答期限（{format_date(row.survey.due_on)}）を過ぎていますが、提出されていません。"
-        url = row.get_absolute_url() if row.pk in open_to_reader else ""
-        yield Fault(f"{row.survey.year_label}の状況調査票", words, url)
+        yield Fault(f"{row.survey.year_label}の状況調査票", words, urls.get(row.pk, ""))
 
 
 def _linkages(about: About) -> Iterator[Fault]:
@@ -222,7 +227,25 @@ def _trainings(about: About) -> Iterator[Fault]:
         yield Fault(department.full_name, words, f"{reverse('training_list')}?department={department.pk}")
 
 
-_QUESTIONS: dict[str, Callable[[About], Iterator[Any]]] = {
+def _leak_reports(about: About) -> Iterator[Fault | str]:
+    own = Incident.objects.as_of(about.day).filter(Incident.owned_by(about.departments))
+    first = about.since.isoformat()
+    is_recent = Q(occurred_on__end__gte=first) | Q(noticed_on__end__gte=first) | Q(pk__in=own.unfinished())
+    cases = own.filter(is_recent).order_by("pk")
+    urls, owing = about.urls(cases, "view_incident"), set(may_owe(cases))
+    yield f"報告と本人への通知を確認した事故（直近1年のものと未終了のもの）：{len(cases):,}件"
+    for case, owed in zip(cases, duties_of_all(list(cases), about.day), strict=True):
+        late = [one for one in owed.deadlines if one.is_late]
+        words = "".join(f"{one.title}が、{format_date(one.last)}（{one.rule}）を過ぎました。" for one in late)
+        if case in owing and owed.open_points:
+            words += f"未了：{'、'.join(owed.open_points)}"
+        if words:
+            yield Fault(case.title if case.pk in urls else "事故", words, urls.get(case.pk, ""))
+
+
+# A text says what was read. A higher app adds its own.
+QUESTIONS: dict[str, Callable[[About], Iterator[Fault | str]]] = {
+    Register.LEAK_REPORTS: _leak_reports,
     Register.FILES: _files,
     Register.OUTSOURCINGS: _outsourcings,
     Register.USES: _uses,

@@ -6,7 +6,7 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS
 from django.utils import timezone
 
-from audits.services.items import replace_sample_items
+from audits.services.items import name_registers, replace_sample_items
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
@@ -20,5 +20,6 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         return
     try:
         replace_sample_items(actor=SYSTEM, on=timezone.localdate())
+        name_registers(actor=SYSTEM)
     except WrongKeys:  # a restore is rehearsed without the ward's keys
         logger.warning("鍵が合わないため、見本の監査項目は更新していません。鍵を設定して migrate を実行してください。")

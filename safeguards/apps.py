@@ -15,6 +15,7 @@ class SafeguardsConfig(AppConfig):
         from organization.moves import cancellations, followers
         from safeguards.attendance import ACTION, CODE, AttendanceResource
         from safeguards.board.evidence import attended_between, unmet_counts
+        from safeguards.board.precheck import QUESTIONS
         from safeguards.moves import RosterFollower, register_shares, restore_roster
         from safeguards.proofs import register_purpose
         from safeguards.services.reminders import follow_up
@@ -37,4 +38,5 @@ class SafeguardsConfig(AppConfig):
         cancellations.register(restore_roster)
         concerns.register("自己点検の否", unmet_counts)
         precheck.TRAINING_RECORDS.append(attended_between)
+        precheck.QUESTIONS.update(QUESTIONS)
         nightly.register(follow_up, "新設の課への自己点検の依頼")

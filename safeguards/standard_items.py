@@ -4,6 +4,7 @@ from typing import Any
 
 from audits.standard_items import standard_items as audit_items
 from safeguards.models import Duty
+from safeguards.models.self_checks import AUDITED_ONLY
 
 _GUIDELINE = "特定個人情報の適正な取扱いに関するガイドライン（行政機関等編）"
 _SAFEGUARDS = [
@@ -24,6 +25,7 @@ def standard_items() -> list[dict[str, Any]]:
     """The audit items that rest on the Act, then the guideline's safeguards."""
     of_the_act = [one for one in audit_items() if one["source_note"].startswith("個人情報の保護に関する法律")]
     rows = [(one["text"], one["source_note"], one["register"]) for one in of_the_act]
+    rows = [(text, note, "" if register in AUDITED_ONLY else register) for text, note, register in rows]
     rows += [(text, f"{_GUIDELINE}{place}", duty) for text, place, duty in _SAFEGUARDS]
     return [
         {"text": text, "source_note": note, "register": str(register), "position": 10 * place}

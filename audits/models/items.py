@@ -19,6 +19,9 @@ class Register(models.TextChoices):
     SURVEYS = "surveys", "状況調査"
     LINKAGES = "linkages", "電算結合"
     TRAININGS = "trainings", "研修"
+    SELF_CHECKS = "self_checks", "自己点検"
+    LOG_REVIEWS = "log_reviews", "ログの点検"
+    LEAK_REPORTS = "leak_reports", "漏えい等の報告"
 
 
 class AuditItem(TrackedModel):

@@ -27,3 +27,12 @@ def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
     for item in [*current, *items]:
         item.store_as(actor, action=_ACTION, reason=_REASON)
     return items
+
+
+@transaction.atomic
+def name_registers(*, actor: Actor) -> None:
+    """A standard item that nobody has edited gets the register that a later release reads for it."""
+    registers = {item["text"]: item["register"] for item in standard_items() if item["register"]}
+    for item in AuditItem.objects.filter(register="", text__in=registers).select_for_update():
+        if item.history.count() == 1:
+            item.store_as(actor, action=_ACTION, reason="事前点検の台帳の追加", register=registers[item.text])

@@ -2,18 +2,17 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Count, Max, Min, QuerySet
 from django.db.models.functions import ExtractHour, TruncDate, TruncHour
 
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail.searching import begin_of, found
+from audits.trail.searching import found
 from common.working_days import is_closed
 from organization.permissions import RULES
 from records.models import Proposal
-from records.proposals import self_approvals
 from records.proposals.late_filings import was_filed_late
 
 DAYS = 30  # of a period whose first day nobody chose
@@ -70,12 +69,6 @@ def filed_late(since: date, until: date) -> QuerySet[Proposal]:
     """事後届出 among the proposals submitted in the period, the newest first."""
     rows = Proposal.objects.filter(was_filed_late(), form_date__range=(since, until))
     return rows.select_related("department__parent").order_by("-form_date", "-pk")[: SHOWN + 1]
-
-
-def approved_by_the_asker(since: date, until: date) -> QuerySet[Any]:
-    """自己承認 in the period, as history rows of the proposals, the newest first."""
-    period = {"history_date__gte": begin_of(since), "history_date__lt": begin_of(until + timedelta(days=1))}
-    return self_approvals.self_approvals().filter(**period).order_by("-history_id")[: SHOWN + 1]
 
 
 def _grouped(rows: QuerySet[IndexedChange], *names: str) -> QuerySet[Any, dict[str, Any]]:

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_GET
 
 from audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import actors, display, evidence, indexing, registers, searching, unusual
+from audits.trail import actors, display, evidence, indexing, registers, searching, unchecked, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from audits.views.change_columns import COLUMNS
@@ -181,7 +181,7 @@ def _answer_evidence(
 
 @require_GET
 def unusual_changes(request: HttpRequest) -> HttpResponse:
-    """要確認操作: at night and on days off, many at once, and what was corrected after it was decided."""
+    """要確認操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
     left, form = indexing.catch_up(), PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}
     until = chosen.get("until") or timezone.localdate()
@@ -199,6 +199,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "masses": unusual.in_masses(since, until, policy) if policy else [],
         "corrections": unusual.corrections(since, until),
         "late": unusual.filed_late(since, until),
-        "self_approvals": unusual.approved_by_the_asker(since, until),
+        "unchecked": unchecked.without_second_person(since, until),
+        "unfiled": unchecked.without_procedure(since, until),
     }
     return answer_form(request, "audits/unusual_changes.html", context, invalid=not form.is_valid())

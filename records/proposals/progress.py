@@ -11,9 +11,11 @@ from common.municipality import localize
 from common.wareki import format_date
 from organization import modules, rules
 from organization.models import User
+from organization.paper_approvals import SKIPPED
 from records.contracts.services import contracts
 from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
 from records.proposals.presenting import Card
+from records.proposals.self_approvals import OWN_FILINGS, self_approver_of
 from records.proposals.services.authorship import edited_since_return, is_own_work
 from records.proposals.services.settling import awaiting_provider, open_records
 from records.proposals.services.steps import is_revisable
@@ -121,8 +123,7 @@ class Progress:
             *self._sheets(),
             *self._return(),
             *self._papers(),
-            self._request(),
-            self._approval(),
+            *(self._submission() if self.status in FINAL else [self._request(), self._approval()]),
             *self._providers(),
             *self.registrations,
             self._acceptance(),
@@ -206,10 +207,21 @@ class Progress:
             return Step("提出", note="自ら起案した案件は、直接提出できます。", links=checks, button=button)
         return Step("承認依頼", note="所管課の担当が依頼します。", links=checks)
 
+    def _submission(self) -> list[Step]:
+        """The steps that were taken: a head who files their own proposal asks nobody, and nobody approves."""
+        day, step = self.proposal.form_date, getattr(self.proposal, "submission", None) or {}
+        note, is_own = f"{format_date(day)}提出" if day else "", step.get("action") in OWN_FILINGS
+        if SKIPPED in step.get("reason", ""):
+            note += f"。{step['reason']}"
+        elif is_own:
+            note += f"。{step['name']}が自ら起案して提出（別の職員の承認なし）"
+        elif self_approver_of(self.proposal):
+            note += "。依頼した本人が承認（自己承認）"
+        if is_own:
+            return [Step("提出", done=True, note=note)]
+        return [self._request(), Step("課長の承認", done=True, note=note)]
+
     def _approval(self) -> Step:
-        if self.status in FINAL:
-            day = self.proposal.form_date
-            return Step("課長の承認", done=True, note=f"{format_date(day)}提出" if day else "")
         return Step(
             "課長の承認",
             note=localize("課長が承認すると、情報公開課に提出されます。"),

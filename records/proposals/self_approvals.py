@@ -6,28 +6,32 @@ Read from the audit trail. A head who submits their own proposal has asked nobod
 from functools import cache
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, Subquery
+from django.db.models.functions import JSONObject
 
 from history.writing import Actor
 from records.models import Proposal
 from records.states import Status
 
 _HANDING_ON = ("request_approval", "submit_proposal")
-
-
-def self_approvals() -> QuerySet[Any]:
-    """The history rows of all such approvals, also of those that a return has made void."""
-    asked = _requests(OuterRef("id")).filter(history_id__lt=OuterRef("history_id"))
-    asker = Subquery(asked.values("history_user_id")[:1])
-    return Proposal.history.filter(action="approve_proposal", history_user_id=asker)  # type: ignore[no-any-return]
+OWN_FILINGS = ("submit_proposal", "submit_renewal")
 
 
 @cache  # putting it together takes longer than the database's answer
 def self_approver() -> Subquery:
     """For a query of proposals: the name of who approved their own last request; NULL without one."""
     asked_again = _requests(OuterRef("id")).filter(history_id__gt=OuterRef("history_id"))
-    standing = self_approvals().filter(~Exists(asked_again), id=OuterRef("pk"))
-    return Subquery(standing.values("actor_name")[:1])
+    asked = _requests(OuterRef("id")).filter(history_id__lt=OuterRef("history_id"))
+    own = Proposal.history.filter(action="approve_proposal", history_user_id=asked.values("history_user_id")[:1])
+    return Subquery(own.filter(~Exists(asked_again), id=OuterRef("pk")).values("actor_name")[:1])
+
+
+@cache
+def submission() -> Subquery:
+    """For a query of proposals: `action`, `name` and `reason` of the step that last sent each to the office."""
+    steps = Proposal.history.filter(id=OuterRef("pk"), action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
+    told = JSONObject(action="action", name="actor_name", reason="history_change_reason")
+    return Subquery(steps.order_by("-history_id").values(told=told)[:1])
 
 
 def self_approver_of(proposal: Proposal) -> str:

@@ -19,8 +19,10 @@ from organization.scoping import DepartmentScoped
 from records.models.proposals import ShownState
 from safeguards.models.plans import Duty, SafeguardPlan
 
+# An audit reads these of a department; its self-check does not.
+AUDITED_ONLY = (Register.SELF_CHECKS, Register.LOG_REVIEWS, Register.LEAK_REPORTS)
 _SOURCES = [
-    *Register.choices,
+    *(choice for choice in Register.choices if choice[0] not in AUDITED_ONLY),
     *((duty.value, f"安全管理措置（{duty.label}）") for duty in Duty if duty != Duty.SELF_CHECK),
 ]
 

@@ -48,7 +48,7 @@ class TrainingKindFactory(ReferenceFactory):
 
 def eight_items() -> list[AuditItem]:
     """ア to ク, each with its register."""
-    return [AuditItemFactory(mark=mark, register=one) for mark, one in zip("アイウエオカキク", Register, strict=True)]
+    return [AuditItemFactory(mark=mark, register=one) for mark, one in zip("アイウエオカキク", Register, strict=False)]
 
 
 def planned(department: Department | None = None, **values: Any) -> Audit:

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from audits.models import AuditItem, Register
 from audits.precheck import precheck
 from bench.timing import statements
 from history.writing import SYSTEM
@@ -18,7 +19,7 @@ from records.states import Route
 from records.surveys.services import answering, surveying
 from tests.audits.factories import AuditItemFactory, eight_items, trained
 from tests.file_register.factories import counted, published, registered_file
-from tests.incidents.factories import reported
+from tests.incidents.factories import answered, known, reported
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import accepted_under_the_act, draft, the_record, token
 from tests.records.survey_factories import answered as answered_sheet
@@ -237,3 +238,19 @@ def test_a_page_that_the_reader_may_not_open_is_named_without_a_link(department)
     trained(department, date(2024, 5, 1))
     plant_unanswered_survey(department)
     assert faults(department, reader=person(Role.CLERK, DepartmentFactory(name="監査する課"))) == [("カ", "")]
+
+
+def test_a_leak_report_that_is_late_or_owed_is_found_and_the_cases_read_are_counted(department):
+    def checked(reader=SYSTEM):
+        (one,) = precheck(department, DAY, reader, [AuditItem(register=Register.LEAK_REPORTS)])
+        return one
+
+    assert (checked().faults, "：0件" in checked().notes[0]) == ([], True)
+    answered(known(department=department), DAY)
+    case = answered(known(department=department), DAY, rule43_1="yes")
+    known(department=DepartmentFactory(name="別の課"))
+    (fault,) = checked().faults
+    assert (fault.url, "：2件" in checked().notes[0]) == (address(case), True)
+    assert ("速報" in fault.words.partition("過ぎました")[0], "本人への通知" in fault.words) == (True, True)
+    (hidden,) = checked(person(Role.CLERK, DepartmentFactory(name="監査する課"))).faults
+    assert (hidden.title, hidden.url) == ("事故", "")

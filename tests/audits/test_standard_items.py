@@ -5,7 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from audits.models import AuditItem
-from audits.services.items import SAMPLE_NOTE, replace_sample_items
+from audits.services.items import SAMPLE_NOTE, name_registers, replace_sample_items
+from audits.standard_items import standard_items
 from history.writing import SYSTEM
 from tests.audits.factories import HELD_ON, AuditItemFactory, settled
 
@@ -33,3 +34,14 @@ def test_items_that_the_office_has_edited_stay():
     edited.text = "区の手引に沿っている"
     edited.save_as(SYSTEM, action="edit_reference", reason="試験のため")
     assert replace_sample_items(actor=SYSTEM, on=date(2026, 12, 1)) == []
+
+
+def test_a_stored_standard_item_gets_its_register_unless_the_office_has_edited_it():
+    checks, leaks = (
+        AuditItemFactory(**item | {"register": ""})
+        for item in standard_items()
+        if item["register"] in ("self_checks", "leak_reports")
+    )
+    checks.save_as(SYSTEM, action="edit_reference", reason="台帳を使わないため")
+    name_registers(actor=SYSTEM)
+    assert dict(AuditItem.objects.values_list("pk", "register")) == {checks.pk: "", leaks.pk: "leak_reports"}

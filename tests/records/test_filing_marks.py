@@ -14,6 +14,7 @@ from records.proposals.services import late_reasons, steps
 from records.proposals.services.locks import file_version
 from records.register.services import amending, record_ends
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.cast import REASON
@@ -125,5 +126,6 @@ def test_an_approval_by_who_asked_for_it_is_marked_until_another_person_approves
     assert self_approver_of(steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))) == ""
     assert self_approver_of(made.submitted()) == ""
     client.force_login(person(Role.AUDITOR))
-    listed = client.get(reverse("unusual_changes")).context["self_approvals"]
-    assert [(row.id, row.actor_name) for row in listed] == [(proposal.pk, "見本 代理")]
+    end_transaction()
+    listed = client.get(reverse("unusual_changes")).context["unchecked"]["自己承認"]
+    assert [(row.record, row.actor_name) for row in listed] == [(proposal.pk, "見本 代理")]

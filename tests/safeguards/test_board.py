@@ -11,7 +11,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from audits.precheck import without_training
+from audits.models import AuditItem, Register
+from audits.precheck import precheck, without_training
 from audits.rotation.schedule import Schedule
 from audits.services.findings import add_finding
 from audits.services.results import answer_audit, settle_audit
@@ -129,6 +130,16 @@ def test_the_answers_to_the_commission_have_the_boards_figures_and_open_the_rows
 def test_an_audits_precheck_knows_the_attendance_that_the_board_shows(ward):
     days = date(YEAR, 4, 1), TODAY
     assert [without_training(one, [one.pk], *days).exists() for one in (ward.tax, ward.nursery)] == [False, True]
+
+
+def test_an_audits_precheck_reads_the_self_checks_and_log_reviews(ward):
+    def found(department, day=TODAY):
+        items = [AuditItem(register=one) for one in (Register.SELF_CHECKS, Register.LOG_REVIEWS)]
+        return [(len(one.faults), one.notes[0].partition("：")[2]) for one in precheck(department, day, SYSTEM, items)]
+
+    assert found(ward.tax) == [(1, "対象1件、提出済1件"), (0, "対象1件、点検済1件")]  # its 否
+    assert found(ward.late) == [(1, "対象1件、提出済0件"), (1, "対象1件、点検済0件")]
+    assert found(ward.late, date(YEAR, 11, 1)) == [(0, "対象1件、提出済0件"), (0, "対象0件、点検済0件")]
 
 
 def test_the_draft_answers_only_what_its_figures_say(ward):

@@ -23,7 +23,7 @@ from records.proposals.forms.proposals import AddRecordsForm, CopyProposalForm, 
 from records.proposals.late_filings import late_filing
 from records.proposals.presenting import cards, trail_subjects
 from records.proposals.progress import Progress, open_actions
-from records.proposals.self_approvals import self_approver, self_approver_of
+from records.proposals.self_approvals import self_approver, self_approver_of, submission
 from records.proposals.services import copying, drafting
 from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from records.review.inquiring import of_file
@@ -40,9 +40,8 @@ EARLIER = 5
 def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
     today = timezone.localdate()
-    rows = with_marks(
-        PROPOSALS.with_kinds().annotate(self_approver=self_approver(), clauses_id=clauses.attached("pk")), today
-    )
+    rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver(), submission=submission())
+    rows = with_marks(rows.annotate(clauses_id=clauses.attached("pk")), today)
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)

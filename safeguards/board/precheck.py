@@ -1,0 +1,42 @@
+"""What the audit's 事前点検 reads of a department's self-checks and log reviews in the year before its day."""
+
+from collections.abc import Iterator
+
+from audits.models import FindingStatus, Register
+from audits.precheck import About, Fault
+from common import fiscal_year
+from common.wareki import format_date
+from safeguards.board import evidence
+from safeguards.board.scopes import Scope
+from safeguards.models import LogReview, SelfCheck, SelfCheckAnswer
+
+
+def _self_checks(about: About) -> Iterator[Fault | str]:
+    years = fiscal_year.of(about.since), fiscal_year.of(about.day)
+    sheets = SelfCheck.objects.filter(department__in=about.departments, plan__fiscal_year__range=years)
+    sheets = sheets.filter(plan__self_check=True).select_related("plan", "department")
+    urls = about.urls(sheets, "view_selfcheck")
+    submitted = sheets.filter(submitted_on__lte=about.day)
+    yield f"前年度と当年度の自己点検：対象{len(sheets):,}件、提出済{len(submitted):,}件"
+    for sheet in sheets.filter(plan__self_check_due_on__lt=about.day).exclude(pk__in=submitted):
+        yield Fault(str(sheet), "提出期限を過ぎていますが、提出されていません。", urls.get(sheet.pk, ""))
+    unmet = SelfCheckAnswer.objects.unmet().filter(sheet__in=submitted)
+    for answer in unmet.exclude(status=FindingStatus.DONE, improved_on__lte=about.day):
+        yield Fault(str(answer), "「否」とした項目の改善が、完了していません。", urls.get(answer.sheet_id, ""))
+
+
+def _log_reviews(about: About) -> Iterator[Fault | str]:
+    scopes = [Scope(year, about.day) for year in range(fiscal_year.of(about.since), fiscal_year.of(about.day) + 1)]
+    periods = [one for scope in scopes for one in evidence.periods(scope, evidence.systems(scope))]
+    due = [one for one in periods if one.department_id in about.departments and about.since <= one.due_on < about.day]
+    missing = [one for one in due if one.reviewed_on is None or one.reviewed_on > about.day]
+    yield f"直近1年に期限が到来したログの点検：対象{len(due):,}件、点検済{len(due) - len(missing):,}件"
+    for one in missing:
+        yield Fault(str(one.system), f"{one.days}の点検の記録がありません（期限 {format_date(one.due_on)}）。", "")
+    reviews = LogReview.objects.with_open_anomaly().filter(LogReview.owned_by(about.departments))
+    urls = about.urls(reviews, "view_logreview")
+    for review in reviews.filter(reviewed_on__lte=about.day).select_related("system"):
+        yield Fault(str(review), "異常について、事故の報告も報告不要の判断もありません。", urls.get(review.pk, ""))
+
+
+QUESTIONS = {Register.SELF_CHECKS.value: _self_checks, Register.LOG_REVIEWS.value: _log_reviews}

@@ -1,0 +1,102 @@
+"""要確認操作: what no second person saw, and what changed a register outside its procedure."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from audits.trail import indexing, unchecked
+from history.writing import SYSTEM
+from organization.models import Role
+from organization.paper_approvals import SKIPPED, PaperApproval
+from records.importing.services.completing import complete_record
+from records.proposals.services import settling, steps
+from registry.procedure import filings
+from registry.services import abolish_activity, register_activity, request_activity_abolition, submit_activity
+from tests.ending import end_transaction
+from tests.organization.factories import AssignmentFactory, person
+from tests.organization.one_officer import choose_one_officer
+from tests.records import factories as made
+from tests.records.test_submit_proposal import written_by
+from tests.registry.factories import activity_draft, registered_activity
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.usefixtures("module_layouts")]
+
+
+def listed():
+    """(kind, model, key) of every line of both lists."""
+    end_transaction()
+    indexing.complete()
+    days = [timezone.localdate()] * 2
+    kinds = unchecked.without_second_person(*days) | unchecked.without_procedure(*days)
+    return [(kind, row.register.partition(".")[2], row.record) for kind, rows in kinds.items() for row in rows]
+
+
+def step_notes(client, proposal):
+    return {step.title: step.note for step in client.get(proposal.get_absolute_url()).context["steps"] if step.done}
+
+
+def test_a_proposal_that_took_the_usual_way_is_not_listed(client):
+    proposal = made.draft()
+    steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
+    steps.approve_proposal(proposal, actor=person(Role.HEAD, proposal.department))
+    settling.accept_proposal(proposal, actor=(officer := person(Role.OFFICE)))
+    client.force_login(officer)
+    assert (listed(), step_notes(client, proposal)["課長の承認"].endswith("提出")) == ([], True)
+
+
+def test_a_head_s_own_filing_is_listed_and_does_not_read_as_approved(client):
+    head = person(Role.HEAD, department := made.section("住民課"), name="住民課長")
+    proposal = steps.submit_proposal(written_by(head, department), actor=head)
+    client.force_login(head)
+    done = step_notes(client, proposal)
+    assert ("課長の承認" in done, "承認依頼" in done) == (False, False)
+    assert "住民課長が自ら起案して提出（別の職員の承認なし）" in done["提出"]
+    assert listed() == [("自ら起案して提出", "proposal", proposal.pk)]
+    client.force_login(person(Role.AUDITOR))
+    assert proposal.title in client.get(reverse("unusual_changes")).text
+
+
+def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(client):
+    choose_one_officer()
+    officer = person(Role.OFFICE, department := made.section("総務課"))
+    officer.paper_approval = PaperApproval(timezone.localdate(), "総務課長")
+    proposal = steps.submit_proposal(written_by(officer, department), actor=officer)
+    version = submit_activity(activity_draft(department), actor=officer)
+    register_activity(version, on=timezone.localdate(), actor=officer)
+    assert listed() == [("紙の決裁", "activityversion", version.pk), ("紙の決裁", "proposal", proposal.pk)]
+    client.force_login(officer)
+    assert SKIPPED in step_notes(client, proposal)["提出"]
+
+
+def test_a_registration_is_listed_only_where_its_submitter_registers_it():
+    officer, department = person(Role.OFFICE), made.section("住民課")
+    AssignmentFactory(user=officer, department=department, role=Role.CLERK)
+    own = submit_activity(activity_draft(department), actor=officer)
+    other = submit_activity(activity_draft(department), actor=person(Role.CLERK, department))
+    for version in (own, other):
+        register_activity(version, on=timezone.localdate(), actor=officer)
+    assert listed() == [("自己承認", "activityversion", own.pk)]
+
+
+def test_what_changes_a_register_in_force_without_a_procedure_is_listed():
+    officer, record, version = person(Role.OFFICE), made.the_record(made.migrated()), registered_activity()
+    record.purpose = "取込みによる目的"
+    record.save_as(SYSTEM, action="import_register", reason="一覧.csv")
+    complete_record(record, values={"linkage_form": "専用線"}, lock=record.lock, actor=officer)
+    abolish_activity(version, on=timezone.localdate(), reason="事業の終了", actor=officer)
+    assert listed() == [
+        ("取込みによる上書き", "linkageversion", record.pk),
+        ("直接の登録・変更", "activityversion", version.pk),
+        ("直接の登録・変更", "linkageversion", record.pk),
+    ]
+
+
+def test_a_filing_is_listed_where_its_head_approves_their_own_and_a_requested_abolition_is_not():
+    choose_one_officer(has_one_officer=False, head_approves_filings=True)
+    today, version = timezone.localdate(), registered_activity()
+    clerk, head = (person(role, version.department) for role in (Role.CLERK, Role.HEAD))
+    request = request_activity_abolition(version, on=today, reason="事業の終了", actor=clerk)
+    filings.approve(request, actor=head)
+    filings.register(request, on=today, actor=person(Role.OFFICE))
+    own = filings.hand_on(activity_draft(version.department), actor=head)
+    assert listed() == [("自己承認", "activityversion", own.pk)]

@@ -20,6 +20,7 @@ from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided, the_record
 from tests.registry.factories import registered_activity
+from tests.seeds import seed_layouts
 from tests.writes import nothing_written
 
 pytestmark = pytest.mark.django_db
@@ -63,6 +64,7 @@ def test_a_stored_municipality_gets_the_kinds_and_causes_of_attacks_once_through
 
 
 def test_an_attack_is_asked_what_befell_the_data_and_is_no_slip():
+    seed_layouts(SYSTEM)
     department, office = DepartmentFactory(), signed_in(Role.OFFICE)
     slip, clerk = reported(occurred_on="R6.5.1"), signed_in(Role.CLERK, department)
     _, attack = report(clerk, department, kind=IncidentKindFactory(is_attack=True).pk, leakage="feared", damage="yes")
@@ -75,6 +77,7 @@ def test_an_attack_is_asked_what_befell_the_data_and_is_no_slip():
 
 
 def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_incident():
+    seed_layouts(SYSTEM)
     partner = Partner(name="株式会社印刷", token=uuid.uuid4()).save_as(SYSTEM, action="create_partner")
     contract, activity = the_record(decided(OUTSOURCING, subject="封入封かんの委託")), registered_activity().activity
     contract.partner, contract.activity = partner, activity

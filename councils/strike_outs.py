@@ -13,7 +13,9 @@ from organization.strike_outs import StrikeOut
 
 _REMOVED = Q(is_removed=True)
 _HAS_OUTCOME = Q(outcome__is_undone=False)
-_APPOINTED = "先に、委員のページで委嘱を取り消してください。"
+_APPOINTED = (
+    "名称や期間の誤りは、管理者がマスタ管理で訂正できます。不要であれば、先に、委員のページで委嘱を取り消してください。"
+)
 
 BODY = StrikeOut(
     "strike_out_body",
@@ -53,7 +55,7 @@ def _refusal_of_amendment(pk: int) -> str:
 AMENDMENT = StrikeOut(
     "strike_out_amendment",
     models.Amendment,
-    "先に、会議の次第から議題を削除してください。",
+    "内容の誤りは、取り消さずに条例改正の編集で訂正してください。取り消せるのは、どの次第にもない条例改正です。",
     parts=[Relation(models.ComparedProvision, "amendment")],
     detached=[Relation(models.AgendaItem, "amendment", _REMOVED)],
     refusal=_refusal_of_amendment,
@@ -98,7 +100,7 @@ IMPORTED_MEETING = StrikeOut(
     models.Meeting,
     "内容の誤りは、会議と会議要録の編集で訂正してください。",
     ways_out={
-        models.AgendaItem: "先に、案件の議題や持ち越した議題の結果を取り消し、次第から削除してください。",
+        models.AgendaItem: "案件の議題や持ち越した議題がある会議は、会議と会議要録の編集で訂正してください。",
         models.FollowUp: "先に、要対応事項の報告を取り消すか、対応不要としてください。",
     },
     parts=[

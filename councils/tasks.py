@@ -11,6 +11,7 @@ from common.countdown import Countdown
 from common.wareki import format_date
 from councils.agenda.candidates import candidates
 from councils.meetings.discrepancies import discrepancies
+from councils.minutes.services.minutes import PAPER_KIND
 from councils.models import (
     Amendment,
     Attendance,
@@ -26,6 +27,8 @@ from councils.models import (
 )
 from councils.models.votes import NO_DECISION
 from councils.papers import readiness
+from dispatches.models import Dispatch
+from dispatches.models import Status as DispatchStatus
 from organization.models import Role
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
@@ -33,12 +36,12 @@ from records.tasks import Proposals, proposals_in
 from web.tasks import Calendar, Due, Task, TaskSource, register
 
 _QUARTER = timedelta(days=90)
-# What comes next for the minutes in each state; "": they were not begun.
+# What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
 _NEXT = {
-    "": "会議要録を作成してください",
-    MinutesStatus.DRAFT: "発言を入力し、確認を依頼してください",
-    MinutesStatus.CHECKING: "内容を確認し、確定してください",
-    MinutesStatus.SETTLED: "公開してください",
+    "": ("会議要録を作成する", "編集", "会議要録を作成してください"),
+    MinutesStatus.DRAFT: ("会議要録を作成する", "編集", "発言を入力し、確認を依頼してください"),
+    MinutesStatus.CHECKING: ("会議要録を確定する", "確認", "内容を確認し、確定してください"),
+    MinutesStatus.SETTLED: ("会議要録を公開する", "公開", "公開してください"),
 }
 
 
@@ -113,7 +116,9 @@ class MinutesToWrite(TaskSource):
 
     def rows(self) -> QuerySet:
         unsettled = Q(minutes=None) | Q(minutes__status__in=[MinutesStatus.DRAFT, MinutesStatus.CHECKING])
-        unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True)
+        # From the 決裁依頼 on, the publication is the task of its dispatch.
+        asked = Dispatch.objects.filter(kind=PAPER_KIND, status=DispatchStatus.DRAFT).exclude(approval="", digest="")
+        unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True) & ~Q(minutes__in=asked.values("row"))
         settled = Outcome.objects.filter(is_undone=False).exclude(result__in=NO_DECISION).values("item__meeting")
         is_void = Q(lacked_quorum=True, minutes=None) & ~Q(pk__in=settled)
         return Meeting.objects.filter(unsettled | unpublished, ~is_void, status=MeetingStatus.CLOSED)
@@ -122,7 +127,8 @@ class MinutesToWrite(TaskSource):
         minutes = getattr(row, "minutes", None)
         look = "scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft"
         state = look, minutes.status_words if minutes else "未作成"
-        return self.line(row, detail=_NEXT[minutes.status if minutes else ""], state=state, countdown=None)
+        verb, button, detail = _NEXT[minutes.status if minutes else ""]
+        return self.line(row, verb=verb, button=button, detail=detail, state=state, countdown=None)
 
 
 @register
@@ -233,7 +239,7 @@ class EndingTerms(TaskSource):
         return Term.objects.filter(~Exists(following), ends_on__range=(self.day - _QUARTER, self.day + _QUARTER))
 
     def url_of(self, row: Term) -> str:
-        return reverse("begin_term")
+        return f"{reverse('begin_term')}?body={row.body_id}"
 
     def task(self, row: Term) -> Task:
         return self.line(row, state=("waiting", "未登録"))

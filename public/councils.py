@@ -40,6 +40,7 @@ def minutes(request: HttpRequest, key: UUID) -> HttpResponse:
     context = {
         "current": "minutes",
         "minutes": found,
+        "attendees": [sheet.unbroken(values[name]) for name in ("members", "ward_side")],
         "said": values["said"],
         "corrections": values["corrections"],
         "parts": sheet.context(values, layout)["parts"],

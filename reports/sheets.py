@@ -181,6 +181,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "legend": legend(values),
         "note": values.get("note", ""),
         "anchor": values.get("anchor", ""),
+        "explains_anchor": values.get("explains_anchor"),
     }
 
 
@@ -270,7 +271,9 @@ def printed(report: AnnualReport, today: date, allow_missing: bool, told: Mappin
     Raises MissingGlyphs unless `allow_missing`.
     """
     told, title = told or values(report), str(report)
-    more = {"anchor": (report.printed or {}).get("anchor", ""), **_cautions(report, today)}
+    more = {key: (report.printed or {}).get(key, "") for key in ("anchor", "explains_anchor")} | _cautions(
+        report, today
+    )
 
     def paged(paging: Mapping[str, Any]) -> list[str]:
         return output.checked([fragment(report, told, paging=paging, **more)], allow_missing=allow_missing)

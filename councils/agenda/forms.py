@@ -5,12 +5,16 @@ from typing import Any
 
 from django import forms
 
+from common import fiscal_year
 from common.forms import WardForm
 from common.validators import reason_text
 from councils.agenda.agenda import Part
 from councils.agenda.lawful import ground_of, grounds_of
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
+from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
+from incidents.models import Incident
+from organization import modules
 from web.forms import area, text_box, token_field
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
@@ -44,17 +48,6 @@ class ItemForm(WardForm):
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = text_box("非公開の理由", required=False, help_text="非公開の場合は必須です。")
 
-    @classmethod
-    def of(cls, item: AgendaItem) -> dict[str, Any]:
-        """What the boxes show of an item that is there."""
-        return {
-            "title": item.title,
-            "presenter": item.presenter,
-            "is_closed": not item.is_public,
-            "closed_ground": item.closed_ground,
-            "lock": item.lock,
-        }
-
     def clean(self) -> dict[str, Any]:
         """A closed item needs its ground."""
         given = super().clean()
@@ -73,6 +66,26 @@ class EditItemForm(ItemForm):
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
+    @classmethod
+    def of(cls, item: AgendaItem) -> dict[str, Any]:
+        """What the boxes show of an item that is there."""
+        return {
+            "title": item.title,
+            "presenter": item.presenter,
+            "is_closed": not item.is_public,
+            "closed_ground": item.closed_ground,
+            "lock": item.lock,
+        }
+
+
+class IncidentField(forms.ModelChoiceField):
+    """Without the titles: they may tell of a person, and the secretariat does not read incidents."""
+
+    def label_from_instance(self, obj: Incident) -> str:
+        return (
+            f"{obj.receipt_number}　{obj.occurred_words}　{obj.kind}　{obj.department.name if obj.department else ''}"
+        )
+
 
 class AddItemForm(ItemForm):
     """議題の追加: what is no file."""
@@ -85,8 +98,13 @@ class AddItemForm(ItemForm):
         required=False,
         help_text="種類が「条例改正」の場合に選択します。",
     )
+    incident = IncidentField(
+        label="報告する事故", queryset=Incident.objects.none(), required=False, empty_label="選択しない"
+    )
+    title = forms.CharField(label="議題", max_length=300, required=False)
     token = token_field()
-    field_order = ("block", "subject", "amendment", "title")
+    field_order = ("block", "subject", "amendment", "incident", "title")
+    optional_notes = {"title": "事故や条例改正を選択しないときは必須"}
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -94,6 +112,10 @@ class AddItemForm(ItemForm):
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():
             del self.fields["amendment"]
+        incidents = Incident.objects.standing().filter(receipt_year__gte=fiscal_year.of(meeting.held_on) - 1)
+        self.fields["incident"].queryset = incidents.select_related("kind", "department")  # type: ignore[attr-defined]
+        if not (modules.is_on("incident_list") and incidents.exists()):
+            del self.fields["incident"]
         kinds = {part.block.kind for part in parts}
         self._blocks = {str(part.block.pk): part.block for part in parts}
         self.fields["block"].choices = [  # type: ignore[attr-defined]
@@ -101,8 +123,16 @@ class AddItemForm(ItemForm):
         ] + [(kind, f"{label}（区分を追加）") for kind, label in BlockKind.choices if kind not in kinds]
 
     def clean(self) -> dict[str, Any]:
-        """An amendment belongs to an item of that kind."""
+        """An amendment belongs to an item of that kind. It or an incident gives the words that were not typed."""
         given = super().clean()
+        if incident := given.get("incident"):
+            given["subject"] = Subject.INCIDENT
+            given["title"] = given.get("title") or f"個人情報に係る事故（{incident.kind}）について"
+            given["presenter"] = given.get("presenter") or (incident.department.name if incident.department else "")
+        elif amendment := given.get("amendment"):
+            given["title"] = given.get("title") or amendment.title
+        elif given.get("title") == "":
+            self.add_error("title", "議題を入力してください。")
         if given.get("amendment") and given.get("subject") != Subject.AMENDMENT:
             self.add_error("amendment", "条例改正は、種類が「条例改正」の場合に限り選択できます。")
         return given
@@ -116,14 +146,7 @@ class AddItemForm(ItemForm):
 class NumberForm(WardForm):
     """諮問番号."""
 
-    number = forms.IntegerField(
-        label="諮問番号",
-        required=False,
-        min_value=1,
-        max_value=100_000,
-        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-        help_text="空欄の場合は、つぎの番号を付番します。",
-    )
+    number = count_field("諮問番号", least=1, most=100_000, help_text="空欄の場合は、つぎの番号を付番します。")
     ground = forms.ChoiceField(label="諮問の根拠")
 
     def __init__(self, *args: Any, item: AgendaItem, **kwargs: Any) -> None:
@@ -138,12 +161,7 @@ class NumberForm(WardForm):
 class CorrectNumberForm(WardForm):
     """諮問番号の訂正."""
 
-    number = forms.IntegerField(
-        label="正しい諮問番号",
-        min_value=1,
-        max_value=100_000,
-        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-    )
+    number = count_field("正しい諮問番号", least=1, most=100_000, required=True)
     reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
 
 

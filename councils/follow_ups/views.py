@@ -12,7 +12,6 @@ from django.views.decorators.http import require_GET
 from common.text import row_number
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
-from councils.meetings.forms.running import UndoForm
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
@@ -21,6 +20,7 @@ from organization import rules
 from organization.department_names import full_name_of
 from web.columns import Column, Kind, state_column
 from web.filters import KEY, ChipFilter, ParameterFilter, SearchFilter
+from web.forms import ReasonForm
 from web.lists import ListView
 from web.routes import link_to
 
@@ -146,14 +146,14 @@ class DropFollowupView(FollowupFormView):
 
 
 class UndoAnswerView(FollowupFormView):
-    form_class = UndoForm
+    form_class = ReasonForm
     service = services.undo_followup_answer
     heading = "回答の取消し"
     submit_label = "取消し"
 
 
 class ReopenFollowupView(FollowupFormView):
-    form_class = UndoForm
+    form_class = ReasonForm
     service = services.reopen_followup
     heading = "報告・対応不要の取消し"
     submit_label = "取消し"

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
@@ -57,7 +58,9 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
         tell(user, f"審議会の要対応事項「{task}」に、{until}回答してください。", row.get_absolute_url())
 
 
-def tell_departments(meeting: Meeting, words: str, actor: Actor, also: Iterable[AgendaItem] = ()) -> None:
+def tell_departments(
+    meeting: Meeting, words: str, actor: Actor, also: Iterable[AgendaItem] = (), page: str = "view_meeting"
+) -> None:
     """Notify the departments that have a proposal on the agenda or present an item, and those of `also`; each once."""
     items = [*meeting.items.filter(is_removed=False).select_related("proposal__department"), *also]
     names = [name for item in items if item.proposal is None for name in item.presenter_names]
@@ -65,7 +68,7 @@ def tell_departments(meeting: Meeting, words: str, actor: Actor, also: Iterable[
     departments |= set(Department.objects.filter(name__in=names))
     people = {user for one in departments for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), one)}
     for user in _others(people, actor):
-        tell(user, f"{meeting}{words}", meeting.get_absolute_url())
+        tell(user, f"{meeting}{words}", reverse(page, args=[meeting.pk]))
 
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:

@@ -64,7 +64,7 @@ class Convocations(PaperKind):
         seats = seats.filter(Q(term=row.term_id) | Q(term=None)) if row.term_id else seats
         told = agenda_sheet.values(row)
         return [
-            Fact("members", "宛先の委員", "、".join(sorted({str(seat.member) for seat in seats}))),
+            Fact("members", "宛先の委員", "、".join(sorted({str(one.member.named_on(row.held_on)) for one in seats}))),
             Fact("issuer", "発信者", signature(None, timezone.localdate())),
             Fact("when", "日時", f"{told['day']}{told['starts']}"),
             Fact("place", "場所", row.place),

@@ -20,12 +20,12 @@ def members_present(meeting: Meeting, at: time | None) -> int:
     if meeting.is_written:
         return meeting.attendances.replied().count()
     moment = at or meeting.starts_at
-    return sum(_was_there(attendance, moment) for attendance in _attendances(meeting))
+    return sum(was_there(attendance, moment) for attendance in _attendances(meeting))
 
 
 def out_of_the_room(meeting: Meeting, at: time | None) -> set[int]:
     """The keys of the attendances that `members_present` does not count."""
-    return {one.pk for one in _attendances(meeting) if not _was_there(one, at or meeting.starts_at)}
+    return {one.pk for one in _attendances(meeting) if not was_there(one, at or meeting.starts_at)}
 
 
 def quorum_needed(meeting: Meeting) -> int | None:
@@ -66,7 +66,7 @@ def moments(meeting: Meeting) -> list[tuple[time, int]]:
     stretches = [one for row in rows for one in row.presences.all() if not one.is_removed]
     times = {at for one in stretches for at in (one.arrived_at, one.left_at) if at} | {meeting.starts_at}
     return [
-        (at, sum(_was_there(row, at) for row in rows))
+        (at, sum(was_there(row, at) for row in rows))
         for at in sorted(at for at in times if at and (meeting.starts_at is None or at >= meeting.starts_at))
     ]
 
@@ -89,7 +89,8 @@ def _attendances(meeting: Meeting) -> list[Attendance]:
     return list(meeting.attendances.filter(came=True).prefetch_related("presences"))
 
 
-def _was_there(attendance: Attendance, moment: time | None) -> bool:
+def was_there(attendance: Attendance, moment: time | None) -> bool:
+    """Whether the member was in the room; None: at the opening."""
     stretches = [presence for presence in attendance.presences.all() if not presence.is_removed]
     return any(_covers(presence.arrived_at, presence.left_at, moment) for presence in stretches)
 

@@ -23,9 +23,9 @@ def parse(text: str) -> list[Stretch]:
             raise ValueError(f"「{word}」を在席時間として読み取れません。例：10:20から、10:00から10:40まで")
         came, left = _clock(*match.group(1, 2, 3)) or _clock(*match.group(4, 5, 6)), _clock(*match.group(7, 8, 9))
         if came is not None and left is not None and left <= came:
-            raise ValueError(f"「{word}」は、退場の時刻が来場の時刻より後ではありません。")
+            raise ValueError(f"「{word}」は、退場の時刻が来場の時刻より後ではありません。時刻を確認してください。")
         if found and (came is None or (found[-1][1] or time.max) > came):
-            raise ValueError(f"「{word}」は、前の時間と重なっています。")
+            raise ValueError(f"「{word}」は、前の時間と重なっています。重ならないように入力してください。")
         found.append((came, left))
     return found or [(None, None)]
 

@@ -6,17 +6,16 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from common.text import name_key
-from councils.models import Appointment, Body
+from councils.models import Appointment, Body, Member
 from organization.models import Ward
 
 _key = lru_cache(maxsize=4096)(name_key)  # each name of a file is compared with each of the roster
 
 
-def names_of(appointments: Iterable[Appointment], among: Iterable[Appointment] | None = None) -> list[str]:
-    """The members' names as lists print them; `among`: the roster in which they must be told apart, else themselves."""
-    rows = list(appointments)
-    shared = Counter(row.member.surname for row in (rows if among is None else among))
-    return [row.member.surname + (row.member.bracketed if shared[row.member.surname] > 1 else "") for row in rows]
+def names_of(members: Iterable[Member], among: Iterable[Member]) -> list[str]:
+    """The names as lists print them; `among`: the roster in which they must be told apart."""
+    shared = Counter(member.surname for member in among)
+    return [member.surname + (member.bracketed if shared[member.surname] > 1 else "") for member in members]
 
 
 def joined_name(text: str) -> str:

@@ -9,8 +9,9 @@ from common.wareki import format_date
 from councils.agenda import agenda
 from councils.agenda.agenda import Line, fullwidth
 from councils.agenda.numbering import rule_of
+from councils.meetings.chairs import chairs_of
 from councils.members.naming import names_of
-from councils.models import Appointment, BlockKind, Extent, Meeting, Method, Office, Outcome, Result, Vote
+from councils.models import BlockKind, Extent, Meeting, Method, Outcome, Result, Vote
 from councils.models.meetings import WRITTEN
 from councils.models.votes import APPROVALS
 from organization.models import Department
@@ -24,12 +25,8 @@ _RESULT = re.compile(
 def headings_of(meeting: Meeting) -> dict[str, str]:
     """title, when, place, members, ward_side and observers as the 要録 prints them."""
     taking_part = meeting.attendances.replied() if meeting.is_written else meeting.attendances.filter(came=True)
-    present = list(
-        Appointment.objects.filter(attendances__in=taking_part)
-        .select_related("member")
-        .order_by("attendances__position", "pk")
-    )
-    roster = Appointment.objects.filter(attendances__in=meeting.attendances.seated()).select_related("member")
+    present = [row.member for row in taking_part.select_related("appointment__member")]
+    roster = [row.member for row in meeting.attendances.seated().select_related("appointment__member")]
     titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
     return {
         "title": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}会議要録",
@@ -48,7 +45,7 @@ def skeleton_of(meeting: Meeting) -> list[dict[str, Any]]:
     Each {"speaker", "text", "item"}; 諮問 that were voted on together are explained and settled together.
     """
     lines = [line for part in agenda.read(meeting) for line in part.lines]
-    chairs = _chairs(meeting, lines)
+    chairs = chairs_of(meeting)
     presenters = [name for line in lines for name in line.item.presenter_names[:1]]
     heads = heads_of(presenters)
     found: list[dict[str, Any]] = []
@@ -96,6 +93,28 @@ def heads_of(names: Collection[str]) -> dict[str, str]:
     return {name: _head(name, titles.get(name, "")) for name in names}
 
 
+def ward_side_of(meeting: Meeting) -> list[str]:
+    """区側の出席者 for a form; before anybody is named, the regulars and those of the agenda are offered."""
+    named = list(meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
+    return named or list(dict.fromkeys([*_regulars(meeting), *_presenters(meeting).values()]))
+
+
+def _presenters(meeting: Meeting) -> dict[str, str]:
+    return heads_of(
+        [name for part in agenda.read(meeting) for line in part.lines for name in line.item.presenter_names]
+    )
+
+
+def _regulars(meeting: Meeting) -> list[str]:
+    """Who came to the body's last meeting other than to present an item; the secretariat's head comes for both."""
+    earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
+    last = earlier.exclude(pk=meeting.pk).first()
+    if last is None:
+        return []
+    guests = {head for name, head in _presenters(last).items() if name not in meeting.body.office}
+    return [row.title for row in last.ward_attendees.filter(is_removed=False) if row.title not in guests]
+
+
 def _head(name: str, title: str) -> str:
     return title[title.index(name) :] if name in title else f"{name}長"
 
@@ -117,22 +136,6 @@ def _when(meeting: Meeting) -> str:
 def _clock(at: time, half: str) -> str:
     hour = at.hour - 12 if at.hour > 12 else at.hour
     return f"{half}{hour}時{f'{at.minute:02}分' if at.minute else ''}"
-
-
-def _chairs(meeting: Meeting, lines: list[Line]) -> dict[int, str]:
-    """Who led the meeting at each item, by its pk: the label of the one who took the chair last before it."""
-    takes = {row.from_item_id: row for row in meeting.chairings.filter(is_removed=False)}
-    label = _label(takes[None].office) if None in takes else Office.CHAIR.label
-    found = {}
-    for line in lines:
-        if line.item.pk in takes:
-            label = _label(takes[line.item.pk].office)
-        found[line.item.pk] = label
-    return found
-
-
-def _label(office: str) -> str:
-    return Office(office).label if office else "議長"
 
 
 def _together(line: Line, lines: list[Line]) -> list[Line]:

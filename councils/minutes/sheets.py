@@ -1,7 +1,10 @@
 """会議要録 as a sheet (print_sheet code `minutes`): the layout of the 要録 of 2013-01-17 (domain §6.8)."""
 
+import re
 from collections.abc import Iterable, Mapping
 from typing import Any
+
+from django.utils.html import format_html_join
 
 from common.wareki import format_date
 from councils.agenda import sheets as agenda
@@ -12,6 +15,7 @@ from files import issued
 from printing.sheets import Sheet, register
 
 CODE = "minutes"
+_ATTENDEE = re.compile(r"[^、]{1,30}、?|、")  # a longer text is no name, and has to fit the line
 
 
 def values(minutes: Minutes) -> Mapping[str, Any]:
@@ -53,6 +57,11 @@ def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
     return found
 
 
+def unbroken(attendees: str) -> str:
+    """The list as HTML whose lines break between the names only."""
+    return format_html_join("", '<span class="attendee">{}</span>', zip(_ATTENDEE.findall(attendees)))
+
+
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
     """The template's context (keys of `values`: see above)."""
     wording = layout["wording"]
@@ -64,7 +73,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "head": [
             (labels["when"], [values.get("when", "")]),
             (labels["place"], [values.get("place", "")]),
-            (labels["present"], [text for text in present if text]),
+            (labels["present"], [unbroken(text) for text in present if text]),
             (labels["observers"], [values.get("observers", "")]),
         ],
         "agenda_label": labels["agenda"],

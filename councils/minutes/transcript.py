@@ -83,7 +83,7 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
 
 
 def _speakers(meeting: Meeting) -> Speakers:
-    members = [row.appointment.member for row in meeting.attendances.select_related("appointment__member")]
+    members = [row.member for row in meeting.attendances.select_related("appointment__member")]
     titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
     return Speakers([Name(one.surname, one.distinction, one.given_name) for one in members], titles)
 

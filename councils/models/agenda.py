@@ -107,6 +107,9 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     amendment = models.ForeignKey(
         "councils.Amendment", models.PROTECT, null=True, blank=True, related_name="items", verbose_name="条例改正"
     )
+    incident = models.ForeignKey(
+        "incidents.Incident", models.PROTECT, null=True, blank=True, related_name="agenda_items", verbose_name="事故"
+    )
     # Of an item without a proposal: the same matter at the meeting that put it off.
     carried_from = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="carried_to", verbose_name="持越し元の議題"

@@ -110,7 +110,9 @@ class BodyRule(TrackedModel):
     def clean(self) -> None:
         """Periods of one body must not overlap (ValidationError)."""
         if BodyRule.objects.overlapping(self).filter(body=self.body_id).exists():
-            raise ValidationError({"valid_from": "他の定めと、適用する期間が重なっています。"})
+            raise ValidationError(
+                {"valid_from": "他の定めと、適用する期間が重なっています。先に、その定めを終了してください。"}
+            )
 
 
 class Term(TrackedModel):

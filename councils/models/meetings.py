@@ -11,7 +11,7 @@ from common.municipality import localize_lazy
 from common.pages import HasPage
 from common.validators import long_text, reason_text
 from councils.models.bodies import Body, Term
-from councils.models.members import Appointment, Office
+from councils.models.members import Appointment, Member, Office
 from files.models import StoredFile
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -147,7 +147,8 @@ class Meeting(CountedSaves, TrackedModel, HasPage):
         if self.term.body_id != self.body_id:
             raise ValidationError({"term": "この審議体の期ではありません。"})
         if self.held_on and not self.term.holds(self.held_on):
-            raise ValidationError({"held_on": f"開催日が、{self.term}の期間（{self.term.period}）の外です。"})
+            way = "別の期の日にするときは、先に「委員」でその期を登録してください。"
+            raise ValidationError({"held_on": f"開催日が、{self.term}の期間（{self.term.period}）の外です。{way}"})
 
 
 class OfMeeting:
@@ -211,7 +212,13 @@ class Attendance(OfMeeting, TrackedModel):
         ]
 
     def __str__(self) -> str:
-        return f"{self.appointment}"
+        return f"{self.member}委員"
+
+    @property
+    def member(self) -> Member:
+        """Under the name of the meeting's day."""
+        member = self.appointment.member
+        return member.named_on(self.meeting.held_on) if member.former_names else member
 
 
 class Presence(OfMeeting, TrackedModel):

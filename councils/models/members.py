@@ -1,5 +1,6 @@
 """委員: who sits in a body, from when to when, and in which office."""
 
+from copy import copy
 from datetime import date
 from typing import Self
 
@@ -7,12 +8,21 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
 
+from common.rows import Column, RowsField, date_in
 from councils.models.bodies import Body, Term
 from councils.models.categories import Category, CategoryField, category_names
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 
 __all__ = ["Appointment", "Category", "Member", "Office", "OfficeHolding", "overlap"]
+
+NAME = ("surname", "given_name", "distinction")
+FORMER_NAMES = [
+    Column("surname", "姓", needed=True),
+    Column("given_name", "名"),
+    Column("distinction", "同姓の区別", is_short=True),
+    Column("changed_on", "変更した日", needed=True, is_date=True),
+]
 
 
 class Member(CountedSaves, TrackedModel):
@@ -23,6 +33,7 @@ class Member(CountedSaves, TrackedModel):
     given_name = models.CharField("名", max_length=40, blank=True)  # empty: in no source, shown as 不明
     # What tells members of one surname apart in the lists: 中村（三）; empty: the first character of the given name.
     distinction = models.CharField("同姓の区別", max_length=10, blank=True)
+    former_names = RowsField("以前の氏名", FORMER_NAMES)  # oldest first
     lock = models.PositiveIntegerField("保存回数", default=0)
     source_note = models.CharField("備考", max_length=300, blank=True)
 
@@ -46,6 +57,25 @@ class Member(CountedSaves, TrackedModel):
         """「（三）」, or nothing where nothing tells the member from another of that surname."""
         mark = self.distinction or self.given_name[:1]
         return f"（{mark}）" if mark else ""
+
+    def named_on(self, day: date) -> Self:
+        """The member under the name of `day`; to be shown, never saved."""
+        member = copy(self)
+        for former, changed_on in zip(self.former_names, self._days_of_change(), strict=True):
+            if day < changed_on:
+                member.surname, member.given_name, member.distinction = (former[name] for name in NAME)
+                break
+        return member
+
+    def clean(self) -> None:
+        """The changes of name follow each other (ValidationError)."""
+        if (days := self._days_of_change()) != sorted(set(days)):
+            raise ValidationError(
+                "氏名を変更した日は、前回の変更より後の日にするか、「以前の氏名」を修正してください。"
+            )
+
+    def _days_of_change(self) -> list[date]:
+        return [date_in(former, "changed_on").start or date.min for former in self.former_names]
 
 
 class AppointmentQuerySet(TrackedQuerySet):
@@ -109,7 +139,10 @@ class Appointment(CountedSaves, TrackedModel):
             day = getattr(self, name)
             if day is not None and self.term is not None and not self.term.holds(day):
                 label = self._meta.get_field(name).verbose_name
-                raise ValidationError({name: f"{label}が、{self.term}の期間（{self.term.period}）の外です。"})
+                words = (
+                    f"{label}が、{self.term}の期間（{self.term.period}）の外です。期間内の日か、空欄にしてください。"
+                )
+                raise ValidationError({name: words})
 
     def get_category_display(self) -> str:
         """The category's name; a query, so lists annotate `category_name`."""
@@ -174,9 +207,9 @@ class OfficeHolding(CountedSaves, TrackedModel):
         seat = self.appointment
         starts, ends = self.starts_on or seat.first_day, self.ends_on or seat.last_day
         if self.starts_on and not _within(self.starts_on, seat):
-            raise ValidationError({"starts_on": "就任の日が、委嘱の期間の外です。"})
+            raise ValidationError({"starts_on": "就任の日が、委嘱の期間の外です。期間内の日か、空欄にしてください。"})
         if self.ends_on and not _within(self.ends_on, seat):
-            raise ValidationError({"ends_on": "退任の日が、委嘱の期間の外です。"})
+            raise ValidationError({"ends_on": "退任の日が、委嘱の期間の外です。期間内の日か、空欄にしてください。"})
         same = Q(office=self.office) | Q(appointment=seat.pk)  # nobody holds both
         peers = Q(appointment__term=seat.term_id, appointment__member__body=seat.member.body_id)
         others = OfficeHolding.objects.filter(same, peers, is_removed=False)

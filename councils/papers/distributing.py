@@ -23,7 +23,7 @@ KIND = "council-packet"
 class PaperGone(DomainError):
     """取りやめた資料: between the order and the work, somebody took it off the meeting."""
 
-    default_message = "配布する資料は、既に削除されています。"
+    default_message = "配布する資料は、既に削除されています。資料を選択し直してください。"
 
 
 def register_work() -> None:

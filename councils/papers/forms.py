@@ -7,15 +7,14 @@ from django.utils import timezone
 
 from audits.models import AuditPaper
 from common.forms import WardForm
+from common.text import row_number
 from common.validators import text_up_to
-from councils.meetings.forms.meetings import MOST
+from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from files.services import content_of
 from incidents.models import Statement, StatementKind
 from web.forms import text_box, token_field
-
-_NUMBER = {"class": "num-in", "inputmode": "numeric"}
 
 
 def uploaded(file: Any) -> dict[str, Any]:
@@ -26,15 +25,8 @@ def uploaded(file: Any) -> dict[str, Any]:
 class PaperForm(WardForm):
     """会議資料の編集."""
 
-    number = forms.IntegerField(label="資料番号", min_value=1, max_value=MOST, widget=forms.TextInput(attrs=_NUMBER))
-    branch = forms.IntegerField(
-        label="枝番",
-        required=False,
-        min_value=0,
-        max_value=MOST,
-        widget=forms.TextInput(attrs=_NUMBER),
-        help_text="資料54-1の「1」。枝番がない場合は空欄にします。",
-    )
+    number = count_field("資料番号", least=1, required=True)
+    branch = count_field("枝番", help_text="資料54-1の「1」。枝番がない場合は空欄にします。")
     title = forms.CharField(label="標題", max_length=300)
     dated = forms.CharField(label="日付", required=False, max_length=60, help_text="例：平成25年1月17日")
     senders = text_box("報告担当課", rows=2, required=False, validators=[text_up_to(400)], help_text="連名は1行に1課")
@@ -82,17 +74,8 @@ class AddPaperForm(WardForm):
     """会議資料の追加: a text of its own, a PDF, or a report on an incident or on audits as it was issued."""
 
     item = forms.ModelChoiceField(label="議題", queryset=AgendaItem.objects.none(), empty_label="選択してください")
-    number = forms.IntegerField(
-        label="資料番号",
-        required=False,
-        min_value=1,
-        max_value=MOST,
-        widget=forms.TextInput(attrs=_NUMBER),
-        help_text="空欄の場合は、つぎの番号を付番します。",
-    )
-    branch = forms.IntegerField(
-        label="枝番", required=False, min_value=0, max_value=MOST, widget=forms.TextInput(attrs=_NUMBER)
-    )
+    number = count_field("資料番号", least=1, help_text="空欄の場合は、つぎの番号を付番します。")
+    branch = count_field("枝番")
     report = forms.ModelChoiceField(
         label="事故の報告書",
         queryset=Statement.objects.none(),
@@ -128,6 +111,8 @@ class AddPaperForm(WardForm):
         self.fields["report"].queryset = (
             reports.filter(file__isnull=False).select_related("file").order_by("-issued_on")
         )
+        if item := row_number(self.initial.get("item", "")):
+            self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
 
     def clean(self) -> dict[str, Any]:
         """A title, unless what was issued has one; one PDF, not two."""

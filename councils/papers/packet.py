@@ -126,8 +126,8 @@ def label_of(paper: MeetingPaper) -> str:
 
 
 def _name(member: Attendance) -> str:
-    roster = [row.appointment for row in member.meeting.attendances.seated().select_related("appointment__member")]
-    (name,) = names_of([member.appointment], among=roster)
+    roster = [row.member for row in member.meeting.attendances.seated().select_related("appointment__member")]
+    (name,) = names_of([member.member], among=roster)
     return name
 
 

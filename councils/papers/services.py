@@ -131,7 +131,7 @@ def edit_paper(
     row.file = _stored(file_name, content, actor) or row.file
     row.full_clean()
     if row.is_ready and not (row.paper_id or row.file_id or row.text.strip()):
-        raise ValidationError({"is_ready": "本文もPDFもない資料は、確定できません。"})
+        raise ValidationError({"is_ready": "本文もPDFもない資料は、確定できません。先に本文を入力してください。"})
     return row.save_as(actor, action="edit_meeting_paper")
 
 

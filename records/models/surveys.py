@@ -61,7 +61,9 @@ class SurveyPolicy(TrackedModel):
     def clean(self) -> None:
         """Periods must not overlap (ValidationError)."""
         if SurveyPolicy.objects.overlapping(self).exists():
-            raise ValidationError({"valid_from": "他の方針と、適用する期間が重なっています。"})
+            raise ValidationError(
+                {"valid_from": "他の方針と、適用する期間が重なっています。先に、その方針を終了してください。"}
+            )
 
 
 class SurveyStatus(models.TextChoices):

@@ -315,13 +315,13 @@ class Progress:
         if not open_records(self.records, route):
             states = {str(Status(record.status).label) for record in self.records if record.route == route}
             return Step(title, done=True, note="、".join(sorted(states)))
-        links = self._links(choose_meeting="会議に付議") if self.status == Status.ACCEPTED else []
-        return Step(
-            title,
-            note="会議の議題に登録済みです。" if self.status == Status.SCHEDULED else "会議への付議を待っています。",
-            links=links + (self._links(reject_proposal="不承認を登録") if route == Route.CONSULTATION else []),
-            button=self._button(action, label),
-        )
+        is_listed = self.status == Status.SCHEDULED
+        note = "会議の議題に登録済みです。" if is_listed else "会議への付議を待っています。"
+        links = self._links(reject_proposal="不承認を登録") if route == Route.CONSULTATION else []
+        if "choose_meeting" not in self.actions:
+            return Step(title, note=note, links=links, button=self._button(action, label))
+        button = self._button("choose_meeting", "会議を確認" if is_listed else "会議に付議")
+        return Step(title, note=note, links=self._links(**{action: label}) + links, button=button)
 
     def _contracts(self) -> Iterator[Step]:
         records = [one for one in self.records if isinstance(one, OutsourcingVersion) and contracts.has_contract(one)]

@@ -120,6 +120,7 @@ def issue_annual_report(
     with issues.issue(PAPER_KIND, report, issued_on=issued_on, on=on, actor=actor, **given) as dispatch:
         approvals.require_sent_after_approval(dispatch, report, "issued_on")
         report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
+        report.printed["explains_anchor"] = bool(anchor)  # a report of an earlier release prints as it was issued
         report.status, report.issued_on = ReportStatus.ISSUED, issued_on
         report.store_as(actor, action="issue_annual_report", reason=report.remark)
     issued.keep(sheets.CODE, report, actor=actor)

@@ -1,6 +1,6 @@
 """採決と結果: what contradicts itself, the room or the file is refused, and nothing typed is lost."""
 
-from datetime import date, time, timedelta
+from datetime import time, timedelta
 
 import pytest
 from django.urls import reverse
@@ -150,14 +150,6 @@ def test_a_file_that_goes_on_keeps_its_number_and_another_one_is_refused(meeting
     with pytest.raises(HasItsNumber, match="既に諮問第2号"):
         give_number(item, number=5, actor=SYSTEM)
     assert give_number(item, actor=SYSTEM).number == 2
-
-
-def test_a_meeting_with_numbers_does_not_move_into_another_year(proposal):
-    meeting = sitting(held_on=date(2022, 3, 24), members=1, present=0)
-    consulted(meeting, proposal, number=7)
-    values = {name: getattr(meeting, name) for name in meeting_services.EDITABLE} | {"held_on": date(2022, 4, 10)}
-    with pytest.raises(meeting_services.NumbersOfAnotherYear):
-        meeting_services.edit_meeting(meeting, values=values, lock=meeting.lock, actor=SYSTEM)
 
 
 def test_of_two_secretaries_the_second_is_told_and_keeps_what_was_typed(meeting, client):

@@ -195,6 +195,7 @@ def test_minutes_are_published_after_their_approval(desk):
     assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
     approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
+    assert {"minutes", "papers_to_send"} & set(groups(person(Role.SECRETARIAT, desk.department))) == {"papers_to_send"}
     assert clerk.post(url).status_code == 303
     minutes.refresh_from_db()
     assert minutes.published_on == TODAY

@@ -24,13 +24,12 @@ NOT_IN_THE_TABLE = {
     "its service notifies, in words or of persons that the row does not give": (
         "approve_access_change reject_access_change approve_copy return_copy approve_dispatch return_dispatch "
         "approve_renewal return_renewal decide_proposal reject_proposal return_minutes settle_minutes return_referral "
-        "return_survey settle_audit"
+        "return_survey settle_audit confirm_publication publish_minutes"
     ),
     "whoever asked does it": "close_inquiry close_spread close_survey confirm_import confirm_minutes_import",
     "a resident asked, and gets a letter": "close_request decide_request settle_request_correction",
     "it is about no one 課": (
-        "close_meeting close_safeguards confirm_publication plan_course plan_rotation publish_errata publish_minutes "
-        "publish_yearly_table decide_disposal"
+        "close_meeting close_safeguards plan_course plan_rotation publish_errata publish_yearly_table decide_disposal"
     ),
     "nobody asked for it": "register_assessed_work",
 }

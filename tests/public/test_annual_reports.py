@@ -8,6 +8,7 @@ from django.urls import reverse
 from bench.timing import statements
 from common.tables.reading import read_table
 from history.writing import SYSTEM
+from tests.ending import end_transaction
 from tests.printing.papers import text_of
 from tests.public.factories import public_policy, ward
 from tests.registry.factories import registered_activity
@@ -28,6 +29,7 @@ def issued_report():
     registered_activity(on=date(2024, 5, 1))
     declared(activities=2024)
     table_issued()
+    end_transaction()  # the trail has a hash to print
     return issued()
 
 
@@ -39,8 +41,8 @@ class TestAnIssuedReport:
         registered_activity(on=date(2024, 6, 1), name="あとから登録した業務")
         for url in (reverse("public_front"), LIST):
             assert f'href="{PAGE}"' in client.get(url).content.decode()
-        assert "登録数は1件である" in client.get(PAGE).content.decode()
-        assert "登録数は1件である" in text_of(client.get(PDF).content).replace("\n", "")
+        for text in (client.get(PAGE).text, text_of(client.get(PDF).content).replace("\n", "")):
+            assert ("登録数は1件である" in text, text.count("検証用ハッシュ値です")) == (True, 1)
 
     def test_its_pictures_say_what_it_said_and_what_is_published_and_are_open_data(
         self, client, django_assert_num_queries

@@ -145,9 +145,11 @@ COUNCILS = [
     Case("councils.ProposalsToAccept", proposals.submitted, "office"),
     Case("councils.Candidates", councils.meeting, "secretary", press=["次第に追加"]),
     Case("councils.Candidates", to_be_reported, "secretary", press=["次第に追加"]),
-    Case("councils.Candidates", councils.term, "secretary", press=["次第に追加"], typed={"proposals": True}),
+    Case("councils.Candidates", councils.term, "secretary", press=["次第に追加"], presses=4),
     Case("councils.MeetingsAhead", councils.all_present, "secretary", presses=4),
-    Case("councils.MinutesToWrite", councils.minutes_drafted, "secretary", presses=4),
+    Case("councils.MinutesToWrite", councils.minutes_drafted, "secretary"),
+    Case("councils.MinutesToWrite", councils.sent, "secretary"),
+    Case("councils.MinutesToWrite", councils.settled, "secretary"),
     Case("councils.MeetingsToCorrect", result_undone, "secretary"),
 ]
 

@@ -28,6 +28,7 @@ from councils.models import (
 )
 from history.errors import DomainError, ReasonRequired, StaleEdit
 from history.writing import Actor
+from incidents.models import Incident
 from organization import rules
 from records.models import Proposal
 from records.proposals.services.scheduling import schedule_proposal, unschedule_proposal
@@ -47,14 +48,14 @@ class Misplaced(DomainError):
     """区分の誤り: the item does not belong into a block of this kind."""
 
     def __init__(self, title: str, kind: str) -> None:
-        super().__init__(f"「{title}」は、{BlockKind(kind).label}の区分に置けません。")
+        super().__init__(f"「{title}」は、{BlockKind(kind).label}の区分に置けません。別の区分を選択してください。")
 
 
 class BlockNotEmpty(DomainError):
     """議題のある区分: its items would vanish with it."""
 
     def __init__(self, block: AgendaBlock) -> None:
-        super().__init__(f"区分「{block}」には議題があります。先に議題を移動するか、削除してください。")
+        super().__init__(f"区分「{block}」には議題があります。先に、議題を他の区分へ移動してください。")
 
 
 class ItemSettled(DomainError):
@@ -70,6 +71,7 @@ class NothingToBring(DomainError):
     def __init__(self, proposal: Proposal, kind: str) -> None:
         super().__init__(
             f"案件「{proposal}」（{proposal.get_status_display()}）には、{BlockKind(kind).label}を待つ記録票がありません。"
+            "案件のページで、状態と手続区分を確認してください。"
         )
 
 
@@ -77,7 +79,10 @@ class AlreadyOnAgenda(DomainError):
     """付議済: the file waits on an agenda already."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"案件「{item.proposal}」は、{item.meeting}の次第に既にあります。")
+        super().__init__(
+            f"案件「{item.proposal}」は、{item.meeting}の次第に既にあります。"
+            "別の会議で扱うときは、その会議で持ち越してください。"
+        )
 
 
 class HasItsNumber(DomainError):
@@ -93,7 +98,7 @@ class NoNumberYet(DomainError):
     """番号なし: there is no number to correct."""
 
     def __init__(self, item: AgendaItem) -> None:
-        super().__init__(f"「{item}」には、諮問番号が付番されていません。")
+        super().__init__(f"「{item}」には、諮問番号が付番されていません。次第の「諮問番号を付番」を押してください。")
 
 
 @transaction.atomic
@@ -140,6 +145,7 @@ def add_item(
     is_public: bool = True,
     closed_ground: str = "",
     token: UUID | None = None,
+    incident: Incident | None = None,
 ) -> AgendaItem:
     """議題の追加, at the end of its block; the same `token` again gives the first one back.
 
@@ -157,6 +163,7 @@ def add_item(
         presenter=presenter,
         proposal=proposal,
         amendment=amendment,
+        incident=incident,
         is_public=is_public,
         closed_ground=closed_ground,
         token=token,
@@ -391,11 +398,11 @@ def _numbered(consultation: Consultation, actor: Actor, action: str, reason: str
     )
     if (other := same.exclude(pk=consultation.pk).first()) is not None:
         words = f"この諮問番号は、既に使われています（諮問第{fullwidth(other.number)}号「{other.title}」）。"
-        raise ValidationError({"number": words})
+        raise ValidationError({"number": f"{words}別の番号にしてください。"})
     try:
         return consultation.store_as(actor, action=action, reason=reason)
     except IntegrityError as refusal:  # two secretaries at the same moment: the first has written
-        raise ValidationError({"number": "この諮問番号は、既に使われています。"}) from refusal
+        raise ValidationError({"number": "この諮問番号は、既に使われています。別の番号にしてください。"}) from refusal
 
 
 def _behind(rows: QuerySet) -> int:

@@ -8,7 +8,7 @@ from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, Result
 from history.writing import Actor
 
-_COPIED = ("title", "subject", "presenter", "amendment", "is_public", "closed_ground")
+_COPIED = ("title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground")
 
 
 def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.db import transaction
+from django.db.models import Case, When
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -151,9 +152,6 @@ class AddAgendaItemView(AgendaFormView):
     heading = "議題の追加"
     submit_label = "追加"
 
-    def get_initial(self) -> dict[str, Any]:
-        return {}
-
     def form_options(self) -> dict[str, Any]:
         return {"meeting": self.object, "parts": agenda.read(self.object)}
 
@@ -176,12 +174,14 @@ def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST":
         return _put(request, meeting, kind)
     too_late = asked_too_late(meeting) if kind == BlockKind.REPORT else Proposal.objects.none()
-    page = page_of(request, rules.permitted(candidates(kind) | too_late, request.user, "view_proposal"))
+    chosen = row_number(request.GET.get("chosen", ""))
+    rows = rules.permitted(candidates(kind) | too_late, request.user, "view_proposal")
+    page = page_of(request, rows.order_by(Case(When(pk=chosen or 0, then=0), default=1), "form_date", "pk"))
     context = {
         **meeting_frame(meeting, request.user, "view_agenda"),
         "page": page,
         "kind": kind,
-        "chosen": row_number(request.GET.get("chosen", "")),
+        "chosen": chosen,
         "only_reported": WORDS if kind == BlockKind.CONSULTATION and not asked else "",
         "asked_too_late": set(too_late.values_list("pk", flat=True)),
         "kinds": [(code, BlockKind(code).label) for code in ROUTES],

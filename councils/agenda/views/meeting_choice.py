@@ -4,6 +4,7 @@ from django.http import HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
+from common.views import go_to
 from councils.agenda.candidates import ROUTES, candidates
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
 from councils.models import BlockKind, BodyKind, Meeting
@@ -15,13 +16,16 @@ from records.models import Proposal
 
 @require_GET
 def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
-    """付議する会議の選択: the meetings that can take the proposal, the nearest first."""
+    """付議する会議の選択: the meetings that can take the proposal, the nearest first; else the one that has it."""
     proposal = rules.find(Proposal.objects.all(), request.user, "view_proposal", pk=pk)
     kinds = [kind for kind in ROUTES if candidates(kind).filter(pk=pk).exists()]
     meetings = Meeting.objects.filter(status__in=UNDER_WAY).select_related("body").order_by("held_on", "pk")
     offers = [(meeting, kind) for meeting in meetings for kind in _blocks(meeting, kinds)]
     # A 審査会 or a 第三者点検 hears proposals only where it is the council too.
     offers.sort(key=lambda offer: offer[0].body.kind in (BodyKind.APPEALS, BodyKind.REVIEW))
+    listed = meetings.filter(items__proposal=proposal, items__is_removed=False)
+    if not kinds and (meeting := listed.last()):
+        return go_to(request, meeting)
     context = {"proposal": proposal, "is_waiting": bool(kinds), "offers": offers}
     return render(request, "councils/choose_meeting.html", context)
 

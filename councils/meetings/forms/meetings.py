@@ -27,11 +27,10 @@ MOST = 999
 _WRITTEN = ("is_written", "replies_due_on")
 
 
-def count_field(label: str, *, least: int = 0) -> forms.IntegerField:
-    """A box for a number that may be unknown."""
-    return forms.IntegerField(
-        label=label, required=False, min_value=least, max_value=MOST, widget=forms.TextInput(attrs=COUNT)
-    )
+def count_field(label: str, *, least: int = 0, most: int = MOST, **options: Any) -> forms.IntegerField:
+    """A box for a number, which may be unknown unless it is `required`."""
+    options.setdefault("required", False)
+    return forms.IntegerField(label=label, min_value=least, max_value=most, widget=forms.TextInput(COUNT), **options)
 
 
 class OpennessForm(WardForm):
@@ -138,7 +137,7 @@ def _counts_by_term(body: Body, day: date) -> bool:
 class EditMeetingForm(OpennessForm):
     """会議の編集."""
 
-    number = forms.IntegerField(label="回", min_value=1, max_value=MOST, widget=forms.TextInput(attrs=COUNT))
+    number = count_field("回", least=1, required=True)
     held_on = day_box("開催日")
     starts_at = ClockField(label="開会の時刻", required=False)
     ends_at = ClockField(label="閉会の時刻", required=False)
@@ -241,7 +240,7 @@ class AttendanceForm(WardForm):
                 self.fields[f"{name}-{row.pk}"].initial = value
 
     def _box(self, row: Attendance, name: str, label: str, kind: Any, **options: Any) -> None:
-        field = kind(label=f"{label}：{row.appointment.member}", show_hidden_initial=True, **options)
+        field = kind(label=f"{label}：{row.member}", show_hidden_initial=True, **options)
         field.widget.attrs |= {"class": "in-d"}
         self.fields[f"{name}-{row.pk}"] = field
 
@@ -364,7 +363,6 @@ class WardSideForm(WardForm):
 
     titles = text_box(localize_lazy("区側の出席者（1行に1職名）"), rows=8, required=False, validators=[long_text])
 
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments: each title once, in the order typed."""
-        lines = [line.strip() for line in self.cleaned_data["titles"].splitlines() if line.strip()]
-        return {"titles": list(dict.fromkeys(lines))}
+    def clean_titles(self) -> list[str]:
+        """Each title once, in the order typed."""
+        return list(dict.fromkeys(filter(None, map(str.strip, self.cleaned_data["titles"].splitlines()))))

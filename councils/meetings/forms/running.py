@@ -8,14 +8,13 @@ from django import forms
 from common.formfields import ClockField
 from common.forms import WardForm
 from councils.agenda.agenda import Part
+from councils.meetings.forms.meetings import count_field
 from councils.meetings.quorum import clock_of
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING
 from web.forms import text_box
 
-MOST_VOTES = 999
 _CONTINUED = "継続審議（持越し）"
-_COUNT = {"class": "num-in", "inputmode": "numeric"}
 
 
 class ItemsForm(WardForm):
@@ -69,12 +68,8 @@ class SettleForm(ItemsForm):
         label="採決の方法", choices=[(Method.NONE, "採決なし"), (Method.HANDS, "挙手")], initial=Method.NONE
     )
     extent = forms.ChoiceField(label="賛成の程度", choices=[("", "未選択"), *Extent.choices], required=False)
-    in_favour = forms.IntegerField(
-        label="賛成", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
-    )
-    against = forms.IntegerField(
-        label="反対", required=False, min_value=0, max_value=MOST_VOTES, widget=forms.TextInput(attrs=_COUNT)
-    )
+    in_favour = count_field("賛成")
+    against = count_field("反対")
     taken_at = ClockField(label="採決の時刻", required=False)
     result = forms.ChoiceField(label="結果", choices=[("", "選択してください"), *Result.choices])
     phrase = forms.CharField(
@@ -148,9 +143,3 @@ class SettleForm(ItemsForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments, but for the items."""
         return {name: value for name, value in self.cleaned_data.items() if name != "items"}
-
-
-class UndoForm(WardForm):
-    """結果の訂正."""
-
-    reason = text_box("理由")

@@ -31,7 +31,9 @@ class NotYetThere(DomainError):
     """会議の日の前の出席."""
 
     def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。")
+        super().__init__(
+            f"開催日（{format_date(meeting.held_on)}）より前には、出席を記録できません。予定は「回答」に入力してください。"
+        )
 
 
 class NobodyAttends(DomainError):
@@ -44,14 +46,18 @@ class OutsideAppointment(DomainError):
     """委嘱期間の外: nobody sits in a meeting without a seat on that day."""
 
     def __init__(self, attendance: Attendance, meeting: Meeting) -> None:
-        super().__init__(f"{attendance}は、{format_date(meeting.held_on)}には委嘱されていません。")
+        super().__init__(
+            f"{attendance}は、{format_date(meeting.held_on)}には委嘱されていません。出欠か委嘱の期間を修正してください。"
+        )
 
 
 class OutsideMeeting(DomainError):
     """会議の時間の外: nobody comes after the close or leaves before the opening."""
 
     def __init__(self, attendance: Attendance, words: str) -> None:
-        super().__init__(f"{attendance}の在席時間が、会議の時間外です（{words}）。")
+        super().__init__(
+            f"{attendance}の在席時間が、会議の時間外です（{words}）。在席時間か会議の時刻を修正してください。"
+        )
 
 
 class StaleAttendance(DomainError):

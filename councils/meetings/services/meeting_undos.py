@@ -106,7 +106,10 @@ def _planned_status(meeting: Meeting) -> MeetingStatus:
 def _require_not_listed_again(item: AgendaItem) -> None:
     kind = BlockKind.CONSULTATION if route_of(item) == Route.CONSULTATION else BlockKind.REPORT
     if item.proposal_id and (later := standing(kind).filter(proposal=item.proposal_id).first()):
-        raise CannotGoBack(f"持ち越した「{item}」は、{later.meeting}の次第にあります。先にその議題を削除してください。")
+        raise CannotGoBack(
+            f"持ち越した「{item}」は、{later.meeting}の次第にあります。"
+            "その会議で扱ってください。他の議題の結果と出欠は、閉会のまま訂正できます。"
+        )
 
 
 def _went_with(row: Any, cancelled: Any) -> bool:

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from councils.agenda.lawful import OnlyReported, unlawful_items
-from councils.agenda.numbering import next_meeting_number, rule_of, series_of
+from councils.agenda.numbering import next_consultation_number, next_meeting_number, rule_of, series_of, term_on
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.agenda.sheets import clock
 from councils.meetings import discrepancies, notifications
@@ -26,7 +26,7 @@ from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import call_members, require_all_within
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
-from councils.models import Answer, Body, Meeting, MeetingStatus, Outcome, Term
+from councils.models import Answer, Body, Consultation, Meeting, MeetingStatus, Outcome, Term
 from councils.models.meetings import WRITTEN
 from history.errors import DomainError
 from history.once import sent_before
@@ -51,7 +51,9 @@ class NotYetOpen(DomainError):
     """会議の日の前."""
 
     def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。")
+        super().__init__(
+            f"開催日（{format_date(meeting.held_on)}）より前には、開会できません。繰り上げるときは、開催日を変更してください。"
+        )
 
 
 class HasBegun(DomainError):
@@ -60,16 +62,15 @@ class HasBegun(DomainError):
     def __init__(self, meeting: Meeting, day: date) -> None:
         super().__init__(
             f"{meeting}は既に開会したか、出席が記録されているため、将来の日（{format_date(day)}）に変更できません。"
+            "延期するときは、先に「開会の取消し」を行うか、出欠を未入力に戻してください。議題と資料は残ります。"
         )
 
 
 class NumbersOfAnotherYear(DomainError):
-    """諮問番号の数え方: the numbers of its 諮問 count in the 年度 or 期 of the day on which they were given."""
+    """Released, and no longer raised: the 諮問 are numbered again."""
 
     def __init__(self, number: int) -> None:
-        super().__init__(
-            f"諮問第{number}号は、現在の開催日の年度（期）の番号です。別の年度（期）に変更するには、先に議題を削除してください。"
-        )
+        super().__init__(f"諮問第{number}号は、別の年度（期）の番号です。")
 
 
 class ClosedTooEarly(DomainError):
@@ -106,7 +107,8 @@ class FormIsFixed(DomainError):
     """In writing or in person, once members have taken part in one way."""
 
     default_message = (
-        "結果、出席または書面の回答が記録されているため、開催方法を変更できません。先に取り消してください。"
+        "結果、出席または書面の回答が記録されているため、開催方法を変更できません。"
+        "記録が誤りであれば、先に「進行」で結果を訂正し、「出欠」を未入力に戻してください。"
     )
 
 
@@ -161,12 +163,12 @@ def create_meeting(
         # Two clicks, or two secretaries, at the same moment: the first has written.
         if (existing := Meeting.objects.filter(token=token).first()) is not None:
             return existing
-        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal
+        raise ValidationError({"number": "この回の会議は既にあります。別の回にしてください。"}) from refusal
 
 
 @transaction.atomic
 def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Meeting:
-    """会議の編集: `values` of EDITABLE, and perhaps `replies_due_on`. A new day may count in another series (年度).
+    """会議の編集: `values` of EDITABLE, and perhaps `replies_due_on`. In another 年度 or 期 it is numbered again.
 
     When a meeting that is still ahead moves, the members are asked again and the departments are told.
 
@@ -184,11 +186,17 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     _set_form(meeting, values.get("replies_due_on", meeting.replies_due_on))
     if items := unlawful_items(meeting):
         raise OnlyReported(items[0].title)
-    _require_same_count(meeting)
+    has_moved = meeting.held_on != before.held_on
+    if has_moved and meeting.term and not meeting.term.holds(meeting.held_on):
+        meeting.term = term_on(meeting.body, meeting.held_on) or meeting.term
     restart = rule_of(meeting.body, meeting.held_on).session_restart
     meeting.series = series_of(restart, meeting.held_on, meeting.term)
+    if has_moved and meeting.series != before.series and meeting.number == before.number:
+        meeting.number = next_meeting_number(meeting.body, meeting.series)
     require_all_within(meeting)
     save_meeting(meeting, actor, "edit_meeting")
+    if has_moved:
+        _renumber_consultations(meeting, actor)
     update_headings(meeting, headings, actor=actor, action="edit_meeting")
     if meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         _announce_move(meeting, before, actor)
@@ -340,15 +348,13 @@ def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     return meeting.store_as(actor, action="cancel_meeting", reason=reason)
 
 
-def _require_same_count(meeting: Meeting) -> None:
-    """A 諮問 that goes on from an earlier meeting keeps its number wherever it goes."""
-    restart = rule_of(meeting.body, meeting.held_on).consultation_restart
-    series = series_of(restart, meeting.held_on, meeting.term)
-    for item in meeting.items.filter(is_removed=False, consultation__isnull=False).select_related("consultation"):
-        number = item.consultation
-        goes_on = number.items.exclude(meeting=meeting).exists()
-        if number.series != series and not goes_on:
-            raise NumbersOfAnotherYear(number.number)
+def _renumber_consultations(meeting: Meeting, actor: Actor) -> None:
+    """In the count of the new day. A 諮問 that goes on from another meeting keeps its number wherever it goes."""
+    series = series_of(rule_of(meeting.body, meeting.held_on).consultation_restart, meeting.held_on, meeting.term)
+    for row in Consultation.objects.filter(items__meeting=meeting, items__is_removed=False).exclude(series=series):
+        if not row.items.exclude(meeting=meeting).exists():
+            number = next_consultation_number(meeting.body, series)
+            row.store_as(actor, action="edit_meeting", series=series, number=number)
 
 
 def _require_before_close(meeting: Meeting) -> None:
@@ -373,4 +379,4 @@ def save_meeting(meeting: Meeting, actor: Actor, action: str, reason: str = "") 
     try:
         return meeting.store_as(actor, action=action, reason=reason)
     except IntegrityError as refusal:
-        raise ValidationError({"number": "この回の会議は既にあります。"}) from refusal
+        raise ValidationError({"number": "この回の会議は既にあります。別の回にしてください。"}) from refusal

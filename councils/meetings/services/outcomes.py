@@ -25,6 +25,7 @@ from records.proposals.services.telling import tell_department
 from records.proposals.services.undoing import undo_decision
 from records.states import RESULTS, WAITING, Route, Status
 
+_RECOUNT = "人数か賛成の程度を修正してください。"
 CARRIED = "次回へ持越し"
 
 
@@ -32,7 +33,9 @@ class NotYetHeld(DomainError):
     """会議の日の前: nothing is decided before the meeting takes place."""
 
     def __init__(self, meeting: Meeting) -> None:
-        super().__init__(f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記録できません。")
+        super().__init__(
+            f"会議の日（{format_date(meeting.held_on)}）より前には、結果を記録できません。開催日を確認してください。"
+        )
 
 
 class NoQuorum(DomainError):
@@ -67,7 +70,7 @@ class ResultDoesNotFit(DomainError):
 
     def __init__(self, item: AgendaItem, result: str) -> None:
         super().__init__(
-            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
+            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。結果か採決を修正してください。"
             "別の結果を選択するか、この議題の選択を外してください。"
         )
 
@@ -173,7 +176,7 @@ def take_vote(
     taken_at = _moment(meeting, taken_at)
     _require_quorum(meeting, taken_at, present)
     if method == Method.WRITTEN and not meeting.is_written:
-        raise VoteDoesNotFit("書面による採決は、書面開催の会議に限り記録できます。")
+        raise VoteDoesNotFit("書面による採決は、書面開催の会議に限り記録できます。採決の方法を選択し直してください。")
     vote = Vote(
         meeting=meeting,
         method=Method.WRITTEN if meeting.is_written else method,
@@ -221,7 +224,9 @@ def record_outcome(
     if has_outcome(item):
         raise AlreadyHasOutcome(item)
     if conditions.strip() and result not in (Result.CONDITIONAL, Result.REPORTED):
-        raise VoteDoesNotFit("付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。")
+        raise VoteDoesNotFit(
+            "付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。結果を選択し直してください。"
+        )
     if vote is not None:
         _require_fitting(vote, result)
         moment = vote.taken_at
@@ -409,12 +414,12 @@ def _require_sense(vote: Vote) -> None:
         return
     if vote.extent == Extent.UNANIMOUS and vote.present is not None and favour < vote.present - 1:
         raise VoteDoesNotFit(
-            f"出席{vote.present}名のうち賛成{favour}名は、全員一致ではありません（議長を除いて数えます）。"
+            f"出席{vote.present}名のうち賛成{favour}名は、全員一致ではありません（議長を除いて数えます）。{_RECOUNT}"
         )
     if vote.extent == Extent.MAJORITY and against is not None and favour <= against:
-        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成多数ではありません。")
+        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成多数ではありません。{_RECOUNT}")
     if vote.extent == Extent.MINORITY and against is not None and favour >= against:
-        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成少数ではありません。")
+        raise VoteDoesNotFit(f"賛成{favour}名、反対{against}名は、賛成少数ではありません。{_RECOUNT}")
 
 
 def _require_fitting(vote: Vote, result: str) -> None:
@@ -423,9 +428,11 @@ def _require_fitting(vote: Vote, result: str) -> None:
         vote.in_favour is not None and vote.against is not None and vote.in_favour <= vote.against
     )
     if result in APPROVALS and lost:
-        raise VoteDoesNotFit(f"賛成が少数のため、結果を「{Result(result).label}」にはできません。")
+        raise VoteDoesNotFit(
+            f"賛成が少数のため、結果を「{Result(result).label}」にはできません。結果か採決を修正してください。"
+        )
     if result == Result.REJECTED and vote.extent == Extent.UNANIMOUS:
-        raise VoteDoesNotFit("全員一致で賛成した議題を、不承認にはできません。")
+        raise VoteDoesNotFit("全員一致で賛成した議題を、不承認にはできません。結果か採決を修正してください。")
 
 
 def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool = False, **more: object) -> Outcome:

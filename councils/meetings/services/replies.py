@@ -31,7 +31,7 @@ def record_replies(
         if day is None and text:
             raise ReplyRefused(f"{row}の回答日を入力してください。")
         if day is not None and day > timezone.localdate():
-            raise ReplyRefused(f"{row}の回答日が、本日より後の日になっています。")
+            raise ReplyRefused(f"{row}の回答日が、本日より後の日になっています。届いた日を入力してください。")
         if (day, text) != (row.replied_on, row.reply):
             row.store_as(actor, action=action, replied_on=day, reply=text)
     return meeting.save_as(actor, action=action)

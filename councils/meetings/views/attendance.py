@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.municipality import localize_lazy
-from councils.agenda import agenda
+from councils.meetings.chairs import chair_context
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import AttendanceForm, ChairForm, WardSideForm
 from councils.meetings.forms.replies import RepliesForm
@@ -24,7 +24,7 @@ from councils.meetings.views.steps import (
     MeetingPartMixin,
     find_meeting,
 )
-from councils.minutes.drafting import heads_of
+from councils.minutes.drafting import ward_side_of
 from councils.models import Attendance, Chairing, Meeting
 from organization import rules
 from web.editing import ActionView
@@ -134,7 +134,7 @@ class TakeChairView(MeetingFormView):
     service = services.take_chair
     heading = "議長の登録"
     submit_label = "登録"
-    explanation = "議長は、出欠とは別に登録します。"
+    explanation = "会長（不在の場合は副会長）が議長となるときは、登録は不要です。"
     section = SECTION
 
 
@@ -151,29 +151,7 @@ class NameWardSideView(MeetingFormView):
     section = SECTION
 
     def get_initial(self) -> dict[str, Any]:
-        """Before anybody is named, those of the agenda are offered."""
-        named = list(self.object.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
-        return {"titles": "\n".join(named or _offered(self.object))}
-
-
-def _offered(meeting: Meeting) -> list[str]:
-    return list(dict.fromkeys([*_regulars(meeting), *_presenters(meeting).values()]))
-
-
-def _presenters(meeting: Meeting) -> dict[str, str]:
-    return heads_of(
-        [name for part in agenda.read(meeting) for line in part.lines for name in line.item.presenter_names]
-    )
-
-
-def _regulars(meeting: Meeting) -> list[str]:
-    """Who came to the body's last meeting other than to present an item; the secretariat's head comes for both."""
-    earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
-    last = earlier.exclude(pk=meeting.pk).first()
-    if last is None:
-        return []
-    guests = {head for name, head in _presenters(last).items() if name not in meeting.body.office}
-    return [row.title for row in last.ward_attendees.filter(is_removed=False) if row.title not in guests]
+        return {"titles": "\n".join(ward_side_of(self.object))}
 
 
 def _attendances(meeting: Meeting) -> list[Attendance]:
@@ -194,8 +172,6 @@ def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict
         "discrepancies": discrepancies(meeting),
         "unseated": {row.pk for row in form.attendances} - seated,
         "moments": [(at, present, needed is None or present >= needed) for at, present in moments(meeting)],
-        "chairings": meeting.chairings.filter(is_removed=False).select_related(
-            "attendance__appointment__member", "from_item"
-        ),
+        **chair_context(meeting),
         "ward_side": meeting.ward_attendees.filter(is_removed=False),
     }

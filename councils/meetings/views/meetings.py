@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from common.text import row_number
 from councils.agenda import agenda
 from councils.agenda.changes import agenda_changes
 from councils.meetings.discrepancies import discrepancies
@@ -117,6 +118,8 @@ class CreateMeetingView(ServiceFormView):
     success_message = "{result}を登録しました。"
 
     def get_next_url(self, result: Any) -> Any:
+        if proposal := row_number(self.request.GET.get("proposal", "")):
+            return reverse("choose_meeting", args=[proposal])
         return reverse("put_on_agenda", args=[result.pk]) if self.request.POST.get("then") == "agenda" else result
 
 
@@ -159,6 +162,7 @@ class EditMeetingView(MeetingFormView):
     heading = "会議の編集"
     explanation = (
         "開会前に開催日、開会の時刻または開催方法を変更すると、出欠の回答を未回答に戻し、議題の所管課に通知します。"
+        "別の年度や期に延期しても、議題と資料は残ります。年度や期ごとに数える回と諮問番号は、付け直します。"
     )
 
 

@@ -11,9 +11,10 @@ from django.views.decorators.http import require_POST
 
 from common.views import answer_form, go_to
 from councils.agenda import agenda
+from councils.meetings.chairs import chair_context
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import CloseMeetingForm, ExceptionForm
-from councils.meetings.forms.running import BeginForm, SettleForm, UndoForm
+from councils.meetings.forms.running import BeginForm, SettleForm
 from councils.meetings.quorum import counts_since, members_present, out_of_the_room, quorum_shown
 from councils.meetings.sections import meeting_frame
 from councils.meetings.services import outcomes
@@ -23,6 +24,7 @@ from councils.meetings.views.steps import MeetingFormView, find_meeting
 from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
 from organization import rules
+from web.forms import ReasonForm
 from web.refusals import refusals_in
 
 _ACTIONS = [
@@ -101,7 +103,7 @@ class UndoOutcomeView(MeetingFormView):
     section = "run_meeting"
     template_name = "councils/undo_outcome.html"
     queryset = Outcome.objects.select_related("item__meeting__body", "item__consultation")
-    form_class = UndoForm
+    form_class = ReasonForm
     service = outcomes.undo_outcome
     heading = "結果の訂正"
     submit_label = "取消し"
@@ -178,12 +180,10 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         "needed": needed,
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
-        "absent": [row.appointment.member for row in roster if row.came is False],
-        "away": [row.appointment.member for row in came if row.pk in away],
-        "unrecorded": [row.appointment.member for row in roster if row.came is None and not meeting.is_written],
-        "chairings": meeting.chairings.filter(is_removed=False).select_related(
-            "attendance__appointment__member", "from_item"
-        ),
+        "absent": [row.member for row in roster if row.came is False],
+        "away": [row.member for row in came if row.pk in away],
+        "unrecorded": [row.member for row in roster if row.came is None and not meeting.is_written],
+        **chair_context(meeting),
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
     }
     return answer_form(

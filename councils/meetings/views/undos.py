@@ -6,13 +6,13 @@ from django.contrib import messages
 from django.http import HttpResponse
 
 from councils.meetings.forms.meetings import UndoCancellationForm
-from councils.meetings.forms.running import UndoForm
 from councils.meetings.services import meeting_undos
 from councils.meetings.views.steps import MeetingFormView
+from web.forms import ReasonForm
 
 
 class MeetingUndoView(MeetingFormView):
-    form_class: Any = UndoForm
+    form_class: Any = ReasonForm
     submit_label = "取消し"
     is_destructive = True
     success_message = "{view.title}を行いました。"

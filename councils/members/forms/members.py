@@ -6,9 +6,10 @@ from django import forms
 
 from common.forms import WardForm
 from common.rows import Column, RowsFormField
-from councils.meetings.forms.meetings import MOST, usual_body
+from councils.meetings.forms.meetings import count_field, usual_body
 from councils.models import Appointment, Body, Office, Term
 from councils.models.categories import categories
+from councils.models.members import FORMER_NAMES, NAME
 from web.forms import RowForm, day_box
 
 
@@ -39,14 +40,27 @@ class EditAppointmentForm(SeatForm):
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     member_lock = forms.IntegerField(widget=forms.HiddenInput)
+    surname = forms.CharField(label="姓", required=False, max_length=40)
+    renamed_on = day_box(
+        "氏名を変更した日",
+        required=False,
+        help_text="前日までの会議には、元の氏名が残ります。誤記の訂正では、空欄にします。",
+    )
+    former_names = RowsFormField(label="以前の氏名", columns=FORMER_NAMES, blank_rows=0)
+    field_order = (*NAME, "renamed_on", "former_names")
+    optional_notes = {"surname": "空欄のときは変更なし"}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not self.initial.get("former_names") or (self.is_bound and "former_names.surname" not in self.data):
+            del self.fields["former_names"]
 
     @classmethod
     def of(cls, appointment: Appointment) -> dict[str, Any]:
         """What the boxes show."""
         member = appointment.member
         return {
-            "given_name": member.given_name,
-            "distinction": member.distinction,
+            **{name: getattr(member, name) for name in (*NAME, "former_names")},
             "category": appointment.category,
             "starts_on": appointment.starts_on,
             "ends_on": appointment.ends_on,
@@ -79,7 +93,7 @@ class OfTermForm(WardForm):
         if body is None and term is None:
             self.add_error("body", "審議体か期を選択してください。")
         elif body and term and term.body_id != body.pk:
-            self.add_error("term", f"{body.short_name}の期ではありません。")
+            self.add_error("term", f"{body.short_name}の期ではありません。審議体か期を選択し直してください。")
         elif term is None and not given.get("ends_on") and body.terms.exists():
             self.add_error("term", "期を選択してください。期によらない委嘱のときは、解嘱の日を入力してください。")
         return given
@@ -104,10 +118,9 @@ class AppointAllForm(OfTermForm):
             label="委員",
             required=True,
             columns=[
-                Column("surname", "姓", needed=True),
-                Column("given_name", "名"),
-                Column("distinction", "同姓の区別", is_short=True),
+                *FORMER_NAMES[: len(NAME)],
                 Column("category", "区分", choices=offered_categories()),
+                Column("office", "役職", choices=dict(Office.choices)),
             ],
             blank_rows=5,
             help_text="名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。",
@@ -118,12 +131,7 @@ class TermForm(WardForm):
     """期の登録."""
 
     body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.all(), empty_label="選択してください")
-    number = forms.IntegerField(
-        label="期",
-        min_value=1,
-        max_value=MOST,
-        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-    )
+    number = count_field("期", least=1, required=True)
     starts_on = day_box("開始日", required=False, help_text="不明の場合は空欄にします。")
     ends_on = day_box("終了日", required=False)
 

@@ -37,7 +37,7 @@ def create_body(
     rules.require_action(actor, "create_body")
     others = list(Body.objects.all())
     if any(name_key(other.name) == name_key(name) for other in others):
-        raise ValidationError({"name": "この名称の審議体は、既に登録されています。"})
+        raise ValidationError({"name": "この名称の審議体は、既に登録されています。別の名称にしてください。"})
     keys = {other.key for other in others}
     key = next(key for number in count(1) if (key := f"{kind}-{number}") not in keys)
     body = Body(key=key, name=name, short_name=short_name, kind=kind, office=office, parent=parent)

@@ -1,6 +1,6 @@
 """委員と役職: a member, the seat in a term, and who is 会長 or 副会長 from when to when."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -10,7 +10,7 @@ from django.db.models import Max
 
 from common.wareki import format_date
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
-from councils.models.members import overlap
+from councils.models.members import NAME, overlap
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor
 from organization import rules
@@ -33,6 +33,7 @@ class CameOutside(DomainError):
         words = "、".join(format_date(day) for day in days)
         super().__init__(
             f"{appointment}は{words}の会議に出席しています。委嘱の期間から、その日を除くことはできません。"
+            "出席が誤りであれば、先にその会議の「出欠」を修正してください。"
         )
 
 
@@ -59,6 +60,7 @@ def appoint(
     starts_on: date | None = None,
     ends_on: date | None = None,
     source_note: str = "",
+    office: str = "",
 ) -> Appointment:
     """委嘱: the member of the body by that name, or a new one, sits in `term`; without a term, `body` says where.
 
@@ -77,7 +79,10 @@ def appoint(
         member = Member(body=body, source_note=source_note, **name)
         member.store_as(actor, action="appoint_member")
     last = Appointment.objects.filter(term=term, member__body=body).aggregate(last=Max("position"))["last"]
-    return row.store_as(actor, action="appoint_member", member=member, position=0 if last is None else last + 1)
+    row.store_as(actor, action="appoint_member", member=member, position=0 if last is None else last + 1)
+    if office:
+        hold_office(row, office=office, actor=actor)
+    return row
 
 
 @transaction.atomic
@@ -113,10 +118,14 @@ def edit_appointment(
     lock: int,
     member_lock: int,
     actor: Actor,
+    surname: str = "",
+    renamed_on: date | None = None,
+    former_names: Sequence[Mapping[str, str]] | None = None,
 ) -> Appointment:
     """委嘱の編集: what became known of the member and the seat.
 
-    Two locks, for the member's name is that of the seats in all terms.
+    Two locks, for the member's name is that of the seats in all terms. A new name holds from `renamed_on`; without
+    that day it is a correction.
     Raises StaleEdit, SameSurname, CameOutside, ValidationError.
     """
     rules.require_action(actor, "edit_appointment")
@@ -126,10 +135,17 @@ def edit_appointment(
         raise StaleEdit(appointment)
     appointment.check_lock(lock)
     appointment.category, appointment.starts_on, appointment.ends_on = category, starts_on, ends_on
-    _tell_apart(appointment, member.body_id, member.surname, distinction or given_name[:1])
-    if (given_name, distinction) != (member.given_name, member.distinction):
+    stored = {field: getattr(member, field) for field in NAME}
+    name = {"surname": surname or member.surname, "given_name": given_name, "distinction": distinction}
+    _tell_apart(appointment, member.body_id, name["surname"], distinction or given_name[:1])
+    former = list(member.former_names if former_names is None else former_names)
+    if renamed_on and name == stored:
+        raise ValidationError({"renamed_on": "氏名が変わっていません。新しい氏名を入力するか、空欄にしてください。"})
+    if renamed_on:
+        former.append(stored | {"changed_on": format_date(renamed_on, "short")})
+    if (name, former) != (stored, member.former_names):
         member.check_lock(member_lock)
-        member.store_as(actor, action="edit_appointment", given_name=given_name, distinction=distinction)
+        member.store_as(actor, action="edit_appointment", former_names=former, **name)
     appointment.store_as(actor, action="edit_appointment")
     came = appointment.attendances.filter(came=True)
     outside = came.exclude(pk__in=came.seated()).order_by("meeting__held_on")

@@ -1,9 +1,9 @@
 """委員のページ: who sits in the bodies on a day, in which office, and one member over all terms."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import F, Prefetch
+from django.db.models import F, Prefetch, Value
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
@@ -11,9 +11,9 @@ from django.views.decorators.http import require_GET
 
 from common.paging import page_of
 from common.templatetags.wording import wareki_dense
-from councils.meetings.views.steps import (
-    StepView,
-)
+from common.text import row_number
+from councils.meetings.forms.meetings import usual_body
+from councils.meetings.views.steps import StepView
 from councils.members.forms.members import (
     AppointAllForm,
     AppointForm,
@@ -25,6 +25,7 @@ from councils.members.forms.members import (
 from councils.members.services import members as services
 from councils.models import Appointment, Attendance, Body, Member, OfficeHolding, Term
 from councils.models.categories import category_name
+from councils.models.members import NAME
 from organization import rules
 from web.columns import Column
 from web.editing import ActionView, ServiceView
@@ -43,6 +44,11 @@ def offices(row: Appointment) -> str:
     return "、".join(one.get_office_display() for one in row.held)
 
 
+def named(row: Appointment) -> Member:
+    """Under the name of the list's day."""
+    return row.member.named_on(row.listed_on)
+
+
 def period(first: date | None, last: date | None) -> str:
     """From when to when; 不明 where no source has it."""
     return f"{wareki_dense(first) if first else UNKNOWN}〜{wareki_dense(last) if last else UNKNOWN}"
@@ -56,9 +62,9 @@ class MemberListView(ListView):
     ordering = ["member__body", F("term__number").asc(nulls_last=True), "position", "pk"]
     columns = [
         Column(
-            "委員", lambda row: row.member.surname + row.member.bracketed, "nowrap", link=link_to(SECTION, "member_id")
+            "委員", lambda row: named(row).surname + named(row).bracketed, "nowrap", link=link_to(SECTION, "member_id")
         ),
-        Column("名", lambda row: row.member.given_name or UNKNOWN),
+        Column("名", lambda row: named(row).given_name or UNKNOWN),
         Column("審議体", "member.body.short_name"),
         Column("期", lambda row: str(row.term or "")),
         Column("区分", lambda row: row.category_name or UNKNOWN),
@@ -74,7 +80,9 @@ class MemberListView(ListView):
 
     def get_queryset(self) -> Any:
         held = Prefetch("offices", OfficeHolding.objects.as_of(self.day), to_attr="held")
-        seats = Appointment.objects.as_of(self.day).annotate(category_name=category_name("category"))
+        seats = Appointment.objects.as_of(self.day).annotate(
+            category_name=category_name("category"), listed_on=Value(self.day)
+        )
         return seats.select_related("member__body", "term").prefetch_related(held)
 
 
@@ -110,6 +118,20 @@ class BeginTermView(RosterFormView):
     submit_label = "登録"
     template_name = "councils/roster_setup.html"
 
+    def get_initial(self) -> dict[str, Any]:
+        """The term after the last one of `?body=`, else of the usual body."""
+        last = Term.objects.filter(body=row_number(self.request.GET.get("body", "")) or usual_body()).last()
+        if last is None:
+            return {}
+        return {
+            "body": last.body_id,
+            "number": last.number + 1,
+            "starts_on": last.ends_on and last.ends_on + timedelta(1),
+        }
+
+    def get_next_url(self, result: Term) -> str:
+        return f"{reverse('appoint_members')}?term={result.pk}"
+
     def page_context(self, form: object) -> dict[str, object]:
         terms = Term.objects.select_related("body").order_by("body", "-number")
         return {
@@ -128,8 +150,24 @@ class AppointMemberView(RosterFormView):
 class AppointMembersView(RosterFormView):
     form_class = AppointAllForm
     service = services.appoint_members
+    template_name = "councils/appoint_members.html"
     heading = "名簿による委嘱"
     submit_label = "名簿に追加"
+    explanation = "委員が未登録の期には、前の期の名簿が入ります。退任する委員の行は空欄にし、役職を選択してください。"
+
+    def get_initial(self) -> dict[str, Any]:
+        """`?term=`, else the newest without members, with those who sat at the end of the term before it."""
+        key, empty = row_number(self.request.GET.get("term", "")), Term.objects.filter(appointments=None)
+        if (term := (empty.filter(pk=key) if key else empty).order_by("pk").last()) is None:
+            return {}
+        last = term.body.terms.filter(number__lt=term.number, appointments__isnull=False).last()
+        seats = (
+            last.appointments.as_of(last.ends_on or term.starts_on or self.today).select_related("member")
+            if last
+            else []
+        )
+        rows = [{name: getattr(seat.member, name) for name in NAME} | {"category": seat.category} for seat in seats]
+        return {"body": term.body_id, "term": term.pk, "seats": rows}
 
 
 class SeatMixin(ServiceView):

@@ -147,7 +147,10 @@ class MinutesEditorForm(WardForm):
             names = [key.replace("shown", name, 1) for name in _PARTS]
             if self._typed(names) != self.data[key]:
                 typed = self.data.get(names[1], "")
-                self.add_error(None, f"編集した発言は、他の職員が削除または移動しました（入力した内容：{typed}）。")
+                self.add_error(
+                    None,
+                    f"編集した発言は、他の職員が削除または移動しました（入力した内容：{typed}）。必要なら追加してください。",
+                )
 
     def _read(self, text: str, check: SpeakerCheck) -> None:
         try:

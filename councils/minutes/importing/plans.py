@@ -152,6 +152,8 @@ def _find_term(plan: Plan, body: Body, day: date) -> None:
 def _find_members(plan: Plan, body: Body, day: date) -> None:
     """Each name's seat on the day of the meeting."""
     roster = roster_of(body, day, plan.term) if plan.series else []
+    for seat in roster:
+        seat.member = seat.member.named_on(day)
     others = list(plan.term.appointments.select_related("member")) if plan.term else []
     taken: dict[int, Name] = {}
     for names, found in ((plan.text.members, plan.present), (plan.findings.absent, plan.absent)):

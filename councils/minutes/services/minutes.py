@@ -1,6 +1,6 @@
 """会議要録を作る: begun from what is known of the meeting, its headings, and the way to publication."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -8,8 +8,9 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 
 from councils.meetings import notifications
+from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
-from councils.minutes.changes import minutes_changes, outdated_headings
+from councils.minutes.changes import minutes_changes, outdated_chairs, outdated_headings
 from councils.minutes.drafting import headings_of, skeleton_of
 from councils.minutes.marks import unresolved
 from councils.minutes.sheets import CODE
@@ -37,7 +38,7 @@ PAPER_KIND = "minutes"
 class NothingSaid(DomainError):
     """発言なし: a 要録 without a word is not settled."""
 
-    default_message = "発言がないため、確認依頼はできません。"
+    default_message = "発言がないため、確認依頼はできません。先に発言を入力してください。"
 
 
 class UnresolvedMarks(DomainError):
@@ -62,7 +63,7 @@ class BesideClosed(DomainError):
 class ClosedMeeting(DomainError):
     """非公開の会議の要録."""
 
-    default_message = "非公開の会議の要録は、公開できません。"
+    default_message = "非公開の会議の要録は、公開できません。非公開が誤りであれば、「会議を編集」で修正してください。"
 
 
 class MeetingNotOverError(DomainError):
@@ -100,11 +101,13 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
 
 @transaction.atomic
 def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
-    """Headings that nobody typed follow the meeting. Settled minutes are returned, to be checked and settled again."""
+    """Headings and chairs that nobody typed follow the meeting. Settled minutes are returned, to be checked again."""
     minutes = locked(minutes)
     rules.require(actor, "refresh_minutes", minutes)
     if (found := minutes_changes(minutes)) and minutes.settled_on:
         minutes = return_minutes(minutes, reason=summary(found)[:500], actor=actor)
+    for row, speaker in outdated_chairs(minutes).items():
+        row.store_as(actor, action="refresh_minutes", speaker=speaker, lock=row.lock + 1)
     if not (headings := outdated_headings(minutes)):
         return minutes
     minutes.check_lock(minutes.lock)  # whoever has them open sees that they changed
@@ -123,8 +126,8 @@ def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 
 
 @transaction.atomic
-def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minutes:
-    """確認中 → 確定: slips of the source stay as they are.
+def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_side: Sequence[str] = ()) -> Minutes:
+    """確認中 → 確定: slips of the source stay as they are. `ward_side`: the titles, where they were still missing.
 
     Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
     """
@@ -137,6 +140,9 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "") -> Minut
         raise UnresolvedMarks(marks)
     if (count := beside_closed(minutes)) and not reason:
         raise BesideClosed(count)
+    if ward_side:
+        name_ward_side(minutes.meeting, ward_side, actor=actor)
+        minutes.ward_side = "、".join(ward_side)
     minutes.settled_on = timezone.localdate()
     minutes.store_as(actor, action="settle_minutes", reason=reason, status=MinutesStatus.SETTLED)
     issued.keep(CODE, minutes, actor=actor)
@@ -178,6 +184,7 @@ def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date
         else:
             correction.status = CorrectionStatus.ABANDONED
         correction.store_as(actor, action=action)
+    notifications.tell_departments(minutes.meeting, "の会議要録が公開されました。", actor, page="meeting_minutes")
     return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED)
 
 
@@ -210,6 +217,7 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
     notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
+    notifications.tell_departments(minutes.meeting, "の会議要録は、公開停止となりました。", actor)
     return minutes.store_as(actor, action=action, reason=reason, status=MinutesStatus.DRAFT)
 
 
@@ -223,6 +231,11 @@ def publication_refusal(meeting: Meeting) -> DomainError | None:
 def needs_reason(minutes: Minutes) -> bool:
     """Whether `settle_minutes` refuses without a reason."""
     return bool(marks_left(minutes) or beside_closed(minutes))
+
+
+def lacks_ward_side(minutes: Minutes) -> bool:
+    """Whether the pages have to ask for the 区側; nobody attends a written meeting."""
+    return not minutes.ward_side and not minutes.meeting.is_written
 
 
 def update_headings(

@@ -18,7 +18,7 @@ class MemberNamed(DomainError):
     """委員の氏名: members speak as （委員） only (domain §1.12)."""
 
     def __init__(self, speaker: str) -> None:
-        super().__init__(f"「{speaker}」は委員の氏名です。会議要録では、発言者を「委員」と表記します。")
+        super().__init__(f"「{speaker}」は委員の氏名です。会議要録では、発言者を「委員」と表記してください。")
 
 
 class SpeakerCheck:
@@ -26,12 +26,15 @@ class SpeakerCheck:
 
     def __init__(self, meeting: Meeting) -> None:
         self.titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
-        self.surnames = meeting.attendances.values_list("appointment__member__surname", flat=True)
+        self.names = meeting.attendances.values_list(
+            "appointment__member__surname", "appointment__member__former_names"
+        )
 
     def names_a_member(self, speaker: str) -> bool:
         """A title of the 区側 may hold the characters of a name; any other label that does names the member."""
         label = _label(speaker)
-        return label not in self.titles and any(name_key(surname) in name_key(label) for surname in self.surnames)
+        surnames = (one for now, former in self.names for one in [now, *(row["surname"] for row in former)])
+        return label not in self.titles and any(name_key(surname) in name_key(label) for surname in surnames)
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
+from common.municipality import localize
 from common.text import row_number
 from common.views import go_to
 from councils.meetings.sections import meeting_frame
@@ -166,7 +167,7 @@ class RemoveUtteranceView(UtteranceMixin, ActionView):
 class RefreshMinutesView(ActionView):
     queryset = MINUTES
     service = services.refresh_minutes
-    success_message = "最新の内容を反映しました。発言は変更していません。確認して確定してください。"
+    success_message = "最新の内容を反映しました。入力した発言は変更していません。確認して確定してください。"
 
 
 class SendMinutesView(ActionView):
@@ -179,6 +180,7 @@ class SendMinutesView(ActionView):
 
 class SettleMinutesView(MinutesFormView):
     form_class = SettleMinutesForm
+    form_takes = {"minutes": "object"}
     service = services.settle_minutes
     heading = "会議要録の確定"
     submit_label = "確定"
@@ -190,6 +192,8 @@ class SettleMinutesView(MinutesFormView):
         if count := services.beside_closed(self.object):
             about += f"　非公開の議題の後に、議題が未選択の発言が{count}件あります。"
             about += "確定して公開すると、誰でも閲覧できます。"
+        if services.lacks_ward_side(self.object):
+            about += localize("　区側の出席者が未入力です。候補を確認してください。記載しない場合は、空欄にします。")
         return about
 
 

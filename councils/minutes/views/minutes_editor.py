@@ -107,7 +107,7 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
             messages.success(request, sent_message(_user(request)))
         elif then == "settle":
             minutes.refresh_from_db()
-            if services.needs_reason(minutes):
+            if services.needs_reason(minutes) or services.lacks_ward_side(minutes):
                 return reverse("settle_minutes", args=[minutes.pk])
             services.settle_minutes(minutes, actor=_user(request))
             messages.success(request, "会議要録を確定しました。")

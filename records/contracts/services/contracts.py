@@ -33,7 +33,9 @@ _PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
 class NoContract(DomainError):
     """The record is no outsourcing that has taken effect."""
 
-    default_message = "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。"
+    default_message = (
+        "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。その後に登録してください。"
+    )
 
 
 def has_contract(record: RecordVersion) -> bool:

@@ -88,4 +88,6 @@ def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason:
 def require_new_name(partner: Partner) -> None:
     """ValidationError when the register has the name already in another spelling (㈱, blanks, widths)."""
     if (other := partner_spelt_like(partner.name, but=partner.pk)) is not None:
-        raise ValidationError({"name": f"この名称の相手方は、「{other.name}」として既にあります。"})
+        raise ValidationError(
+            {"name": f"この名称の相手方は、「{other.name}」として既にあります。その相手方を使用してください。"}
+        )

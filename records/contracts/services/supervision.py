@@ -29,7 +29,7 @@ _WRITTEN = (*FIELDS, "checks", "replaces_visit")  # the last two of an outsourci
 class NotSupervised(DomainError):
     """監督の記録のない種類: only what others do for the ward, or do with its computers, is supervised."""
 
-    default_message = "監督の記録は、外部委託と電算結合に付けます。"
+    default_message = "監督の記録は、外部委託と電算結合に付けます。その記録票のページから登録してください。"
 
 
 class NotRunning(DomainError):
@@ -42,7 +42,7 @@ class NotRunning(DomainError):
 class NotYet(DomainError):
     """先の日の記録: what has not happened is no entry."""
 
-    default_message = "本日より後の日付は入力できません。"
+    default_message = "本日より後の日付は入力できません。実施した後に登録してください。"
 
 
 def is_supervised(record: RecordVersion) -> bool:

@@ -82,7 +82,7 @@ def edit_checklist(
     items = {item["key"] for item in layout.wording["items"]} | standing.keys()
     for item, given in answers.items():
         if item not in items or given.answer not in {"", *layout.wording["answers"]}:
-            raise ValidationError("チェックリストにない項目または回答です。")
+            raise ValidationError("チェックリストにない項目または回答です。ページを開き直してください。")
         row = standing.get(item) or ChecklistAnswer(checklist=checklist, item=item)
         after = (given.answer, given.note.strip())
         if (row.answer, row.note) != after:

@@ -20,6 +20,7 @@ from records.interview.script import measures_of
 from records.models import Checklist, Paper, PaperSection, Proposal
 from records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
 from records.papers.services.paper_rows import keep_attachments, keep_measures
+from records.papers.sheet_facts import text_from_sheets
 from records.papers.sheets import PAPER
 from records.proposals.services.locks import lock_proposal
 from records.sheets.kinds import kind_of
@@ -74,7 +75,12 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
     old: Mapping[str, str] = {}
     if copy_of is None:
         paper.title = "" if layout.wording.get("fixed_title") else proposal.title
-        measures = measures_of(one for one in proposal.records() if kind_of(one).code in layout.code)
+        records = proposal.records()
+        for section in layout.wording["sections"]:
+            if not (section.get("fill") or section.get("default")):
+                key = section["key"]
+                texts[key] = text_from_sheets(key, texts[key], layout.code, records) or texts[key]
+        measures = measures_of(one for one in records if kind_of(one).code in layout.code)
         for section in sections_of(layout.wording, "measures")[-1:]:
             lines = [texts[section["key"]], *(f"・{line}" for line in measures)]
             texts[section["key"]] = "\n".join(filter(None, lines))

@@ -66,13 +66,13 @@ class NothingToDecide(DomainError):
     """決定する記録票なし: no accepted record of this proposal goes by the route."""
 
     def __init__(self, route_label: str) -> None:
-        super().__init__(f"この案件には、{route_label}の記録票がありません。")
+        super().__init__(f"この案件には、{route_label}の記録票がありません。案件のページで手続区分を確認してください。")
 
 
 class ChangeUnderWay(DomainError):
     """手続中の変更: at most one undecided version of a record."""
 
-    default_message = "この記録には手続中の変更があります。"
+    default_message = "この記録には手続中の変更があります。その案件で修正するか、手続の完了後に起案してください。"
 
 
 class NotATemplate(DomainError):
@@ -91,7 +91,10 @@ class ConsultationNumberMissing(DomainError):
 class AlreadySettled(DomainError):
     """決定・報告済み: what the council has dealt with cannot be taken back with the rest of its file."""
 
-    default_message = "一部の記録票が既に決定または報告済みのため、取り下げられません。"
+    default_message = (
+        "一部の記録票が既に決定または報告済みのため、取り下げられません。"
+        "結果が誤りであれば、先に「結果の取消し」を行ってください。"
+    )
 
 
 class AlreadyChanged(DomainError):
@@ -127,7 +130,9 @@ class Ended(DomainError):
     """終了した記録: what ended by a 終了 is neither changed nor ended again, and its end is not taken back."""
 
     def __init__(self, last_day: date) -> None:
-        super().__init__(f"この記録は、{format_date(last_day)}に終了したか、終了することが決まっています。")
+        super().__init__(
+            f"この記録は、{format_date(last_day)}に終了したか、終了することが決まっています。続けるときは、新しい案件を作成してください。"
+        )
 
 
 class NotInForce(DomainError):
@@ -140,7 +145,9 @@ class NotInForce(DomainError):
 class EndHasNoSheet(DomainError):
     """終了の編集: a 終了 has a day and a reason; the sheet itself stays that of the record."""
 
-    default_message = "終了の記録票は、終了する日と理由のみ編集できます。"
+    default_message = (
+        "終了の記録票は、終了する日と理由のみ編集できます。内容を改めるときは、変更の案件を作成してください。"
+    )
 
 
 class NotInForceYet(DomainError):

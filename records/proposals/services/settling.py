@@ -172,9 +172,11 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
     if isinstance(actor, SystemActor):
         return
     if council_day > timezone.localdate():
-        raise ImplausibleDate("審議会の日付が、本日より後の日になっています。")
+        raise ImplausibleDate("審議会の日付が、本日より後の日になっています。開催後に登録してください。")
     if council_day < proposal.form_date:
-        raise ImplausibleDate(f"審議会の日付が、提出日（{format_date(proposal.form_date)}）より前になっています。")
+        raise ImplausibleDate(
+            f"審議会の日付が、提出日（{format_date(proposal.form_date)}）より前になっています。日付を確認してください。"
+        )
 
 
 def bracket_of(record: RecordVersion) -> tuple[str, str]:

@@ -34,7 +34,7 @@ class HasSuccessor(AlreadyChanged):
         DomainError.__init__(
             self,
             f"記録票「{record}」には、後続の案件「{later}」（{later.get_status_display()}）があります。"
-            "先にその案件の結果や受理を取り消し、取り下げてください。",
+            "先にその案件の結果や受理を取り消し、取り下げてください。取り下げた案件の内容は残ります。",
         )
 
 
@@ -163,7 +163,9 @@ def _require_revivable(record: RecordVersion) -> None:
     if record.replaces is None:
         return
     if record.replaces.valid_from is None:
-        raise CannotUndo(f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、取り消せません。")
+        raise CannotUndo(
+            f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、取り消せません。効力のある記録票から起案してください。"
+        )
     require_latest(record.replaces, revived=record)
 
 

@@ -27,7 +27,7 @@ USUAL_DAYS = (90, 30)
 class NothingEnds(DomainError):
     """終わりのない記録: without a last day to come, nothing is asked."""
 
-    default_message = "この記録票には、今後満了する期間がありません。"
+    default_message = "この記録票には、今後満了する期間がありません。終了するときは、終了の案件を作成してください。"
 
 
 def reminder_days(day: date) -> list[int]:

@@ -24,7 +24,7 @@ CARRY = "carry_correction"
 class NothingToCorrect(DomainError):
     """直したところのない正誤."""
 
-    default_message = "訂正した箇所がありません。"
+    default_message = "訂正した箇所がありません。訂正する欄を書き換えてください。"
 
 
 class NotASlip(DomainError):

@@ -46,7 +46,9 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
         raise NotReversible("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
     if record.replaces is not None:
         if record.replaces.valid_from is None:
-            raise NotReversible(f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。")
+            raise NotReversible(
+                f"変更・終了の対象の記録票「{record.replaces}」に効力がないため、戻せません。効力のある記録票から起案してください。"
+            )
         require_latest(record.replaces, revived=record)
     record.status = Status.DRAFT
     return _save(record, "undo_record_removal", reason, actor)
@@ -135,7 +137,9 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
 
 def _require_unused(record: Any) -> None:
     if record.replaced_by.exclude(status__in=_GONE).exists():
-        raise NotReversible("この記録票には、変更または終了の案件があります。先に、その案件を取り下げてください。")
+        raise NotReversible(
+            "この記録票には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
+        )
     if entries_of(record).filter(is_struck=False).exists():
         raise NotReversible("この記録票には、監督の記録があります。先に、監督の記録の「訂正」で取り消してください。")
     if kind_of(record) is OUTSOURCING and (linkage := record.outsourcing.linkages.exclude(status__in=_GONE).first()):

@@ -83,7 +83,7 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
             raise AlreadyChanged
         if record.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).exists():
             raise DomainError(
-                f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。"
+                f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
             )
     was_in_force, replaced = record.valid_from is not None, record.replaces
     record.valid_from = record.valid_to = None

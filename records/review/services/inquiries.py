@@ -37,7 +37,7 @@ class NotAParty(DomainError):
 class NotTheAsker(DomainError):
     """照会した側でない人: only the side that asked ends the question or asks again."""
 
-    default_message = "照会の終了と再照会は、照会元のみ行えます。"
+    default_message = "照会の終了と再照会は、照会元のみ行えます。照会元に依頼してください。"
 
 
 class NotOfThisFile(DomainError):

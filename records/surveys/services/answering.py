@@ -72,7 +72,7 @@ class AnswersMissing(DomainError):
 class SurveyIsClosed(DomainError):
     """締切済: the campaign is over; a sheet is neither returned nor answered any more."""
 
-    default_message = "この状況調査は締め切られています。"
+    default_message = "この状況調査は締め切られています。回答するには、調査の担当に再開を依頼してください。"
 
 
 @dataclass(frozen=True)

@@ -28,14 +28,16 @@ class YearNotBegun(DomainError):
     """始まっていない年度: nothing can be in force in a fiscal year that is still to come."""
 
     def __init__(self, year: int) -> None:
-        super().__init__(f"{fiscal_year.label(year)}は、開始前です。")
+        super().__init__(f"{fiscal_year.label(year)}は、開始前です。開始後に行ってください。")
 
 
 class NothingToAsk(DomainError):
     """対象の記録なし: no use and no provision was in force in the year."""
 
     def __init__(self, year: int) -> None:
-        super().__init__(f"{fiscal_year.label(year)}に効力のあった目的外利用・外部提供の記録がありません。")
+        super().__init__(
+            f"{fiscal_year.label(year)}に効力のあった目的外利用・外部提供の記録がありません。年度を確認してください。"
+        )
 
 
 @transaction.atomic
@@ -72,7 +74,9 @@ def _write_once(survey: Survey, actor: Actor) -> Survey | None:
     except (ValidationError, IntegrityError) as refusal:
         existing = Survey.objects.filter(token=survey.token).first()
         if existing is None and isinstance(refusal, IntegrityError):
-            raise ValidationError({"fiscal_year": "この年度の状況調査は、既にあります。"}) from refusal
+            raise ValidationError(
+                {"fiscal_year": "この年度の状況調査は、既にあります。一覧から開いてください。"}
+            ) from refusal
         if existing is None:
             raise
         return existing

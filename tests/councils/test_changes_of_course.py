@@ -1,0 +1,210 @@
+"""What the secretariat meets in a year: a new term, an absent chair, a postponement, a new name."""
+
+import uuid
+from datetime import date, time
+
+import pytest
+from django.urls import reverse
+
+from councils.meetings.services.attendance import call_members, record_presence, take_chair
+from councils.meetings.services.outcomes import settle_items
+from councils.members.services.members import hold_office
+from councils.minutes.changes import minutes_changes
+from councils.minutes.drafting import headings_of
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes, send_minutes
+from councils.minutes.services.utterances import MemberNamed, add_utterance, edit_utterance
+from councils.models import Member, OfficeHolding, Restart, Term
+from councils.papers.services import add_paper
+from history.facts import FactsChanged
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from records.papers.services.papers import create_paper
+from records.sheets.kinds import LINKAGE, OUTSOURCING
+from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory, meeting_of
+from tests.councils.minutes import settled
+from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.incidents.factories import known
+from tests.organization.factories import person
+from tests.records.factories import accepted, draft, the_record
+from tests.records.paper_factories import layout
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import rolled_back
+
+pytestmark = pytest.mark.django_db
+
+
+def _secretary():
+    seed_layouts(SYSTEM)
+    return person(Role.SECRETARIAT)
+
+
+_rows, staff = shared(_secretary)
+
+
+@pytest.fixture
+def secretary(client, staff):
+    client.force_login(staff)
+    return client
+
+
+def send(client, url, **typed):
+    """The form as it opens, but for `typed`."""
+    form = client.get(url).context["form"]
+    shown = {field.name: field.value() for field in form if field.value() not in (None, False) or field.value() == 0}
+    return client.post(url, {name: value for name, value in shown.items() if value is not False} | typed)
+
+
+def seat(term, surname, **values):
+    return AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname=surname), **values)
+
+
+def test_a_new_term_begins_from_the_last_roster(secretary):
+    old = TermFactory(number=14, starts_on=date(2020, 4, 1), ends_on=date(2022, 3, 31))
+    hold_office(seat(old, "甲野", category="assembly"), office="chair", actor=SYSTEM)
+    seat(old, "乙川")
+    seat(old, "丙田", ends_on=date(2021, 3, 31))
+    begun = send(secretary, reverse("begin_term"), ends_on="R6.3.31")
+    new = Term.objects.get(number=15, starts_on=date(2022, 4, 1))
+    form = secretary.get(begun["Location"]).context["form"]
+    assert [(row["surname"], row["category"]) for row in form["seats"].value()] == [("甲野", "assembly"), ("乙川", "")]
+    typed = {"seats.surname": ["甲野", "丁山"], "seats.category": ["assembly", ""], "seats.office": ["", "chair"]}
+    assert secretary.post(begun["Location"], {"term": form["term"].value()} | typed).status_code == 303
+    first = meeting_of(new, date(2022, 5, 10))
+    assert first.numbering == "第15期第1回"
+    assert [str(row) for row in call_members(first, actor=SYSTEM)] == ["甲野委員", "丁山委員"]
+    assert str(OfficeHolding.objects.as_of(first.held_on).get()) == "会長　丁山委員"
+    assert Member.objects.count() == 4
+
+
+def test_who_presides_follows_from_the_attendance(secretary):
+    meeting = sitting()
+    chair, vice, *_ = meeting.attendances.all()
+    for row, office in ((chair, "chair"), (vice, "vice_chair")):
+        hold_office(row.appointment, office=office, actor=SYSTEM)
+    item = consulted(meeting, accepted())
+    settle_items(meeting, [item], result="approved", method="none", taken_at=time(11), actor=SYSTEM)
+
+    def speaker():
+        return begin_minutes(meeting, actor=SYSTEM).utterances.last().speaker
+
+    for absent, expected in (([], "会長"), ([chair], "副会長"), ([chair, vice], "議長")):
+        with rolled_back():
+            take_chair(meeting, office="chair", actor=SYSTEM)
+            for row in absent:
+                record_presence(row, came=False, actor=SYSTEM)
+            assert speaker() == expected
+    with rolled_back():
+        record_presence(chair, came=True, stretches=[(None, time(10, 30))], actor=SYSTEM)
+        assert speaker() == "副会長"
+
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    take_chair(meeting, office="vice_chair", actor=SYSTEM)
+    with rolled_back(), pytest.raises(FactsChanged):
+        settled(minutes)
+    with rolled_back():
+        said = minutes.utterances.last()
+        edit_utterance(said, speaker="議長", text=said.text, item=item, lock=said.lock, actor=SYSTEM)
+        assert minutes_changes(minutes) == []
+    assert (minutes_changes(refresh_minutes(minutes, actor=SYSTEM)), speaker()) == ([], "副会長")
+
+
+@pytest.mark.parametrize("restart", [Restart.FISCAL_YEAR, Restart.TERM])
+def test_a_meeting_put_off_into_the_next_year_keeps_its_agenda_and_papers(secretary, restart):
+    body, last = BodyRuleFactory(session_restart=restart).body, date(2022, 3, 31)
+    term = following = TermFactory(body=body, ends_on=last if restart == Restart.TERM else None)
+    if restart == Restart.TERM:
+        following = TermFactory(body=body, number=8, starts_on=date(2022, 4, 1))
+    seat(term, "甲野", ends_on=last)
+    seat(following, "乙川", starts_on=date(2022, 4, 1))
+    meeting = meeting_of(term, date(2022, 3, 24), number=6)
+    call_members(meeting, actor=SYSTEM)
+    item = consulted(meeting, accepted(), number=7)
+    paper = add_paper(item, title="説明資料", text="本文", actor=SYSTEM)
+    assert send(secretary, reverse("edit_meeting", args=[meeting.pk]), held_on="R4.4.14").status_code == 303
+    meeting.refresh_from_db()
+    kept = meeting.items.get(is_removed=False)
+    assert meeting.numbering == ("第8期第1回" if restart == Restart.TERM else "令和4年度第1回")
+    assert (kept, kept.papers.get(is_removed=False)) == (item, paper)
+    assert (kept.consultation.series, kept.consultation.number) == ("year:2022", 1)
+    assert [str(row) for row in meeting.attendances.seated()] == ["乙川委員"]
+
+
+def test_a_name_is_corrected_or_changed_from_a_day(secretary):
+    term = TermFactory()
+    renamed = seat(term, "甲の")
+    url = reverse("edit_appointment", args=[renamed.pk])
+    earlier, later = (sitting(members=0, term=term, held_on=date(2022, month, 10)) for month in (1, 6))
+    assert send(secretary, url, surname="甲野").status_code == 303
+    assert send(secretary, url, renamed_on="R4.4.1").status_code == 422  # of the same name
+    assert send(secretary, url, surname="乙川", renamed_on="R4.4.1").status_code == 303
+    assert send(secretary, url, surname="丙田", renamed_on="R4.3.1").status_code == 422
+    assert [headings_of(one)["members"] for one in (earlier, later)] == ["甲野委員", "乙川委員"]
+    assert "甲野" in secretary.get(reverse("meeting_attendance", args=[earlier.pk])).text
+    assert "乙川" not in secretary.get(reverse("member_list"), {"as_of": "R4.3.31"}).text
+    with pytest.raises(MemberNamed):
+        add_utterance(begin_minutes(earlier, actor=SYSTEM), speaker="甲野委員", text="意見です。", actor=SYSTEM)
+    assert Member.objects.count() == 1
+
+
+def test_the_page_of_a_waiting_proposal_leads_to_a_meeting_that_may_have_to_be_registered(secretary):
+    proposal, term = accepted(), TermFactory()
+    choice = reverse("choose_meeting", args=[proposal.pk])
+    steps = secretary.get(proposal.get_absolute_url()).context["steps"]
+    assert [step.button.url for step in steps if step.button and not step.optional] == [choice]
+    create = f"{reverse('create_meeting')}?proposal={proposal.pk}"
+    assert create in secretary.get(choice).text
+    assert send(secretary, create, term=term.pk, held_on="R4.1.12")["Location"] == choice
+
+
+def test_a_paper_starts_with_what_its_sheets_say(staff):
+    def begun(kind):
+        proposal = draft(kind)
+        paper = create_paper(proposal, layout=layout(f"paper-{kind.code}"), token=uuid.uuid4(), actor=SYSTEM)
+        return the_record(proposal), dict(paper.sections.values_list("key", "text"))
+
+    sheet, texts = begun(LINKAGE)
+    assert (texts["partner"], texts["start"]) == (sheet.partner_name, sheet.linked_on.text)
+    sent, received = texts["items"].split("受信する項目")
+    assert (sheet.provided_items[:5] in sent, sheet.received_items[:5] in received) == (True, True)
+    sheet, texts = begun(OUTSOURCING)
+    assert texts["items"][:5] == sheet.items[:5] != ""
+
+
+def test_an_incident_is_chosen_as_an_item_without_showing_its_title(secretary):
+    meeting, incident = meeting_of(TermFactory(), date(2024, 7, 1)), known(title="見本さんへの誤送付")
+    incident.store_as(SYSTEM, action="accept_incident", status="open", receipt_year=2024, receipt_serial=99)
+    url = reverse("add_agenda_item", args=[meeting.pk])
+    page = secretary.get(url).text
+    assert (incident.receipt_number in page, incident.title in page) == (True, False)
+    assert send(secretary, url, block="report").status_code == 422
+    assert send(secretary, url, block="report", incident=incident.pk).status_code == 303
+    item = meeting.items.get()
+    assert (item.incident, item.subject, item.presenter) == (incident, "incident", incident.department.name)
+    assert str(incident.kind) in item.title
+
+
+def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secretary):
+    meeting = sitting()
+    item = told(meeting)
+    item.store_as(SYSTEM, action="edit_agenda_item", presenter="税務課")
+    minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
+    shown = secretary.get(minutes.get_absolute_url()).context["form"]
+    asked = secretary.post(
+        reverse("save_minutes", args=[minutes.pk]), {"then": "settle", "token": shown["token"].value()}
+    )
+    assert asked["Location"] == reverse("settle_minutes", args=[minutes.pk])
+    assert send(secretary, asked["Location"]).status_code == 303
+    assert publish_minutes(minutes, actor=SYSTEM).ward_side == "税務課長"
+    assert '<span class="attendee">' in secretary.get(minutes.get_absolute_url()).text
+
+
+def test_published_minutes_tell_the_department_of_a_proposal(staff):
+    meeting, proposal = sitting(), accepted()
+    clerk, stranger = person(Role.CLERK, proposal.department), person(Role.CLERK)
+    consulted(meeting, proposal)
+    minutes = settled(begin_minutes(adjourned(meeting), actor=SYSTEM))
+    publish_minutes(minutes, actor=staff)
+    assert "会議要録が公開されました" in Notice.objects.get(user=clerk).text
+    assert not Notice.objects.filter(user=stranger).exists()

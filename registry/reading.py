@@ -1,13 +1,12 @@
 """The fields of a 業務登録 as a person reads them, and what differs between two versions."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from common.wareki import format_date
 from history.conflicts import Difference
 from registry.models import ActivityVersion
 
-_YES_NO = {None: "", True: "あり", False: "なし"}
+_YES_NO: dict[object, str] = {None: "", True: "あり", False: "なし"}
 
 
 @dataclass(frozen=True)
@@ -60,8 +59,8 @@ def differences(before: ActivityVersion, after: ActivityVersion) -> list[Differe
     return [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
 
 
-def shown(name: str, value: Any) -> str:
+def shown(name: str, value: object) -> str:
     """The value of a field as a person reads it."""
-    if words := ActivityVersion.CODE_LISTS.get(name):
+    if (words := ActivityVersion.CODE_LISTS.get(name)) and isinstance(value, list):
         return "、".join(words[code] for code in value)
     return _YES_NO[value] if name.startswith("has_") else str(value)

@@ -32,7 +32,7 @@ def action(version: FiledVersion, step: str) -> str:
     return str(getattr(register_of(version), step))
 
 
-def lead_of(version: FiledVersion) -> Any:
+def lead_of(version: FiledVersion) -> FiledVersion:
     """The undecided version of the business that it is filed with, else itself."""
     lead = getattr(version, "filed_with", None)
     return lead if lead is not None and lead.status in UNDECIDED else version
@@ -109,9 +109,9 @@ def send_back(version: Version, *, reason: str, actor: Actor) -> Version:
     return version
 
 
-def withdrawn_with(version: Any, parts: list[Any]) -> list[Any]:
+def withdrawn_with(version: FiledVersion, parts: list[Any]) -> list[Any]:
     """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
-    return [version] if version.status == Status.DRAFT and version != parts[0] else parts
+    return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
 
 
 @transaction.atomic

@@ -95,7 +95,7 @@ def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_pa
     page = client.get(reverse(f"create_{name}"))
     assert page.context["form"].fields["department"].empty_label == "選択してください"
     assert "へ提出" not in client.get(submit).text
-    assert client.post(submit, typed_into(client, submit)).headers["Location"] == register
+    assert client.post(submit).headers["Location"] == register  # the released POST; the page does it all
     typed = typed_into(client, register) | {"on": timezone.localdate()}
     assert "決裁の記録" in client.post(register, typed).text
     service = {"activity": register_activity, "personal_file": register_personal_file}[name]

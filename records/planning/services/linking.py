@@ -88,8 +88,9 @@ def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> No
 
 def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
     """Receives `activity_numbered`: the number goes onto each of its sheets that has none. That is no 正誤."""
-    boxes = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
-    for model, link, box in [*boxes, (OutOfPurposeUseVersion, "providing_activity", "providing_number")]:
+    boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
+    boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))
+    for model, link, box in boxes:
         sheets = model.objects.filter(**{link: activity, box: ""})
         for sheet in sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).select_for_update():
             setattr(sheet, box, activity.number)

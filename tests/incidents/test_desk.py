@@ -23,6 +23,7 @@ from tests.incidents.factories import answered, edited, known
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import drafted, page, texts
 from tests.incidents.test_steps import CLEAR
+from tests.public.factories import ward
 from tests.seeds import seed_layouts
 from tests.upgrade.finishing import values_of, words
 from tests.wards import shared
@@ -37,6 +38,7 @@ KNOWN = {"text_cause": "確認が不十分でした。", "secondary_damage": "no
 
 def _people():
     seed_layouts(SYSTEM)
+    ward()
     PublicationPolicy(basis="公表基準", at_once_heads="rule43-4").save_as(SYSTEM, action="load_demo")
     found, office, head = approval.office(), Client(), Client()
     office.force_login(found.clerk)
@@ -104,7 +106,7 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     outside = [str([row.title, texts(row)]) for row in (notice, release, drafted(incident, day=TODAY))]
     outside.append(client.get(reverse("public_entry", args=["incidents", incident.token])).text)
     outside.append(str(as_it_stands(YearlyTable(fiscal_year=incident.receipt_year))))
-    assert all(incident.public_summary in one and MARK not in one for one in outside)
+    assert [(incident.public_summary in one, MARK in one) for one in outside] == [(True, False)] * 5
 
 
 def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(people):

@@ -1,4 +1,4 @@
-"""docs/security.md: each test that it names is there, so that a protection cannot lose its test unseen."""
+"""docs/security.md and asvs.md: each test that they name is there, so no protection can lose its test unseen."""
 
 import re
 from pathlib import Path
@@ -10,7 +10,8 @@ NAMED = re.compile(r"`(tests/[\w/]+\.py)(?:::(\w+))?`")
 
 
 def test_every_test_that_the_document_names_exists():
-    named = set(NAMED.findall((ROOT / "docs" / "security.md").read_text(encoding="utf-8")))
+    pages = [(ROOT / "docs" / name).read_text(encoding="utf-8") for name in ("security.md", "asvs.md")]
+    named = set(NAMED.findall("".join(pages)))
     assert len(named) > 50
     missing = [
         f"{path}::{name}"

@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple, cast
 
+from django.utils.timezone import localdate
+
 from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
@@ -149,8 +151,15 @@ def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
 def new_kind_of(appeal: Appeal) -> str:
     """The result after its ruling; empty while there is none."""
     if appeal.new_kind or (letter := notice_of(appeal)) is None:
-        return str(appeal.new_kind)
+        return "" if appeal.has_draft else str(appeal.new_kind)
     return str(letter.layout_code).rpartition("-")[2]
+
+
+def drafted_on(appeal: Appeal) -> date | None:
+    """When the decision after its ruling was begun as a draft; None where its day was typed, or it was not entered."""
+    entries = Appeal.history.filter(id=appeal.pk, action="redecide_appeal").order_by("history_id")
+    days = list(entries.values_list("new_decided_on", "history_date")) if appeal.new_kind else []
+    return localdate(min(at for day, at in days if not day)) if days and not days[-1][0] else None
 
 
 def notice_of(appeal: Appeal) -> Letter | None:
@@ -200,9 +209,9 @@ def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[Part], str
     found: dict[Document, tuple[list[Part], str]] = {}
     rulings = filter(overturns, related_rows.standing(case, "appeals"))
     for appeal in sorted(rulings, key=lambda one: (one.ruled_on, one.pk)):
-        kind, parts = new_kind_of(appeal), parts_after(appeal)
+        kind, parts = new_kind_of(appeal), [] if appeal.has_draft else parts_after(appeal)
         if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
-            note = "裁決による見直し中です。新たな決定が入力されるまで、写しを作成しないでください。"
+            note = "裁決による見直し中です。新たな決定があるまで、写しを作成しないでください。"
         else:
             note = f"裁決に基づく決定：{result_words(cast(Outcome, appeal.outcome), kind)}"
         found |= {row: ([one for one in parts if one.document == row], note) for row in documents_of(appeal)}
@@ -265,6 +274,6 @@ def _earlier(appeal: Appeal) -> Appeal | None:
         for one in _rulings(appeal.outcome):
             if one.pk == appeal.pk:
                 break
-            if one.new_kind and one.organ_id == appeal.organ_id:
+            if one.new_decided_on and one.organ_id == appeal.organ_id:
                 found = one
     return found

@@ -6,7 +6,7 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from disclosures.appeals.decisions import Part, documents_of, in_force, parts_after, parts_before
+from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
 from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import check_report
 from disclosures.appeals.rules import NOTICES, results_allowed
@@ -25,6 +25,7 @@ from disclosures.models import (
     OutcomeKind,
     Ruling,
 )
+from dispatches.models import Mode, approval_mode
 from files.errors import FileRefused
 from organization.municipality import organ_name
 from web.forms import CaseForm, day_box, text_box
@@ -249,7 +250,7 @@ class RedecideForm(DocumentsForm):
     notified_on = day_box("通知した日", required=False)
     optional_notes = DocumentsForm.optional_notes | {
         "reason": "請求に応じないときは必須",
-        "notified_on": "通知書を別に作成したときのみ",
+        **dict.fromkeys(("decided_on", "notified_on"), "通知書を別に作成したときのみ"),
     }
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
@@ -264,16 +265,19 @@ class RedecideForm(DocumentsForm):
             titles = "、".join(f"{number}　{one.opened('title')}" for number, one in enumerate(self.documents, 1))
             numbers = f"「文書の行」には、つぎの番号を入力します：{titles}" if titles else ""
             self.fields["withheld"].help_text = f"新たに開示する部分は、その行を空欄にします。{numbers}"
-        self.order_fields(["kind", "decided_on", "withheld", "reason", "notified_on"])
+        if approval_mode() != Mode.NONE:
+            self.fields["decided_on"].required = False
+            self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
+        self.order_fields(["kind", "withheld", "reason", "decided_on", "notified_on"])
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
         """The decision as it was entered; at first, what the overturned one withheld."""
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
-        allowed = results_allowed(appeal)
+        allowed, typed = results_allowed(appeal), None if drafted_on(appeal) else appeal.new_decided_on
         return {
             "kind": appeal.new_kind or (allowed[0] if len(allowed) == 1 else ""),
-            "decided_on": appeal.new_decided_on or timezone.localdate(),
+            "decided_on": typed or (timezone.localdate() if approval_mode() == Mode.NONE else None),
             "reason": appeal.opened("new_reason"),
             "notified_on": appeal.new_notified_on,
             "withheld": [

@@ -117,7 +117,7 @@ def grants() -> Q:
     told = Letter.objects.issued().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
-    return _WON & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED))
+    return _WON & (is_examined | Q(accepted) | Q(new_kind=OutcomeKind.ACCEPTED, new_decided_on__isnull=False))
 
 
 def not_carried_out() -> Q:

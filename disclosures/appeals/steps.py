@@ -103,10 +103,11 @@ def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
     begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, LetterStatus.ISSUED)]
-    if appeal.new_decided_on:
+    if appeal.new_kind:
         links = [] if notice_of(appeal) else progress.links("決定を修正", "redecide_appeal", appeal.pk)
-        words = result_words(appeal.outcome, appeal.new_kind)
-        yield Step(f"裁決に基づく決定（{words}）", done=True, note=day_text(appeal.new_decided_on), links=links)
+        words = result_words(appeal.outcome, appeal.new_kind) + "の案" * appeal.has_draft
+        note = day_text(appeal.new_decided_on) if appeal.new_decided_on else "通知書の決裁日に決定します。"
+        yield Step(f"裁決に基づく決定（{words}）", done=True, note=note, links=links)
     is_to_enter = not appeal.new_kind and (len(subjects) > 1 or progress.case.kind == RequestKind.DISCLOSURE)
     if is_owed and not begun and is_to_enter:
         yield Step("裁決に基づく決定", button=progress.button("決定を入力", "redecide_appeal", appeal.pk))

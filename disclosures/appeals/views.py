@@ -24,6 +24,7 @@ from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.cases.views.rows import RemovalView, RowFormView
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
+from disclosures.letters.services.decisions import redecide_with_notice
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
 from disclosures.requesters.views.guarding import confidential
 from disclosures.requesters.views.reading import opened
@@ -84,6 +85,8 @@ def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
     if appeal.outcome is None or not overturns(appeal):
         return None
     words = result_words(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
+    if appeal.has_draft:
+        words = f"{result_words(appeal.outcome, appeal.new_kind)}の案（決裁前）"
     shown, withheld = changes(appeal) if reads else ([], [])
     parts = parts_after(appeal) if reads else []
     return ShownDecision(words, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
@@ -167,7 +170,7 @@ class RemoveAppealEventView(RemovalView):
 class RedecideView(RowFormView):
     form_class = forms.RedecideForm
     form_takes = {"appeal": "object"}
-    service = hearing.redecide_appeal
+    service = redecide_with_notice
     heading = "裁決に基づく決定"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"

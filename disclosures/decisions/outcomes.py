@@ -57,7 +57,7 @@ ACCEPTING = frozenset({OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED})
 # What is not there, or may not even be said to be there: its letter names no documents.
 WITHOUT_DOCUMENTS = frozenset({OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED})
 # These have pages of their own, and no draft.
-DECIDED_APART = frozenset({OutcomeKind.DISMISSED, OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED, *ENDINGS})
+DECIDED_APART = frozenset({OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED, *ENDINGS})
 # Whoever does not get what was asked for is told why; of 移送, to whom.
 REASONED = frozenset(
     {

@@ -6,7 +6,9 @@ from typing import NamedTuple
 from django.urls import reverse
 
 from disclosures.cases.steps.progress import Progress
-from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
+from disclosures.decisions.outcomes import is_decided_in_full, outcomes_of, under_revision, words_of
+from disclosures.desk.embedded_steps import CHANGE
+from disclosures.desk.letter_step import KIND
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
@@ -73,7 +75,7 @@ BENDS = (
          lambda now: now.case.kind == RequestKind.DISCLOSURE),
     Bend("refer_request", "他の課にも文書がある", "照会先の追加", lambda now: bool(now.rows("referrals"))),
     Bend("return_referral", "所管課の回答が不十分である", "回答の差戻し", _answers),
-    Bend("decide_request", "移送や却下をする、通知書を別に作成する", "決定のみの登録"),
+    Bend("decide_request", "移送をする、通知書を別に作成する", "決定のみの登録"),
     Bend("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _untold),
     Bend("withdraw_request", "請求者が請求を取り下げた", "取下げ", lambda now: not under_revision(now.case)),
     Bend("remove_outcome", "通知する前に、取下げまたは延長が必要になった", "未送付の決定の取消し",
@@ -113,6 +115,9 @@ def offered(now: Progress) -> list[tuple[str, str, str]]:
         for row in () if isinstance(rows, bool) else rows:
             name, url = _link(action, row)
             found.append((sentence, f"{term}（{name}）", url))
+    if "decide_request" in now.may and OutcomeKind.DISMISSED in outcomes_of(now.case):  # it waits for no other step
+        url = f"{now.case.get_absolute_url()}?{CHANGE}=1&{KIND}={OutcomeKind.DISMISSED}"
+        found.append(("補正がされないなど、請求が不適法である", "却下", url))
     return found
 
 

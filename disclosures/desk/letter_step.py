@@ -41,6 +41,7 @@ from web.inline_steps import InlineResult
 from web.refusals import refusals_in
 from web.routes import Route
 
+KIND = "kind"  # in the desk's query: the decision with which the form opens, whichever step is next
 _WEAK_REASON = "理由の記載に注意点があります。通知書の欄の注意を確認し、このままでよいときは、もう一度押してください。"
 
 
@@ -61,7 +62,7 @@ class LetterStep:
         self.paper = self.why = ""
         self.ours = municipality.current()  # as stored: a saving that is refused leaves what was typed in its place
         self.sender_fields = {} if self.stored else senders.fields_for(self.actor)
-        self.opened = self._form(None)
+        self.opened = self._form(None, {"kind": kind} if (kind := self.request.GET.get(KIND)) else None)
         self.form = self._form(self.sent or {one.name: one.value() for one in self.opened})
         self.found = FoundForm(self.sent, case=self.case) if self.decides else None
         # Another user has saved the letter since this page was opened.

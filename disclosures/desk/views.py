@@ -25,11 +25,12 @@ from disclosures.decisions.outcomes import draft_of
 from disclosures.decisions.services.drafts import is_changeable, reopen_decision
 from disclosures.desk import bends
 from disclosures.desk.embedded_steps import CHANGE, Embedded, embed
+from disclosures.desk.letter_step import KIND
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import letter_of
-from disclosures.models import DisclosureRequest, Letter, LetterStatus, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
 from disclosures.requesters.views.guarding import confidential
 from dispatches.models import Dispatch
 from organization import rules
@@ -82,7 +83,8 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     key = now.button.url if now and now.button else ""
     is_stale = request.method == "POST" and (not key or request.GET.get("step") != key)
     if now and now.button and not (is_stale or _is_standby()):
-        query = urlencode({"step": key, "letter": request.GET.get("letter", "")}, safe="/")
+        kind = {KIND: request.GET[KIND]} if KIND in request.GET else {}
+        query = urlencode({"step": key, "letter": request.GET.get("letter", ""), **kind}, safe="/")
         embedded = embed(request, progress, now.button, f"{reverse('advance_request', args=[case.pk])}?{query}")
     form = embedded.form
     if request.method == "POST" and not (form.html or form.next_url):
@@ -124,14 +126,17 @@ def _with_paper(request: SignedInRequest, progress: Progress, steps: list[Step])
     """With the approval that waits for the user, or what a link has led to, as the next step."""
     drafts = {str(one.pk): one for one in progress.letters if one.status == LetterStatus.DRAFT}
     asked, draft = drafts.get(request.GET.get("letter", "")), draft_of(progress.case)
-    change = progress.button("変更", "decide_request")
+    change = progress.button("変更" if draft else "作成", "decide_request")
+    is_asked = CHANGE in request.GET and (draft or KIND in request.GET)
     waiting = Dispatch.objects.to_approve().filter(kind=Letter.PAPER_KIND, row__in=[asked.pk] if asked else [*drafts])
     if one := rules.permitted(waiting.exclude(requested_by=request.user), request.user, "approve_dispatch").first():
         letter, button = drafts[str(one.row)], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
-    elif draft and change and CHANGE in request.GET and request.GET.get("step", change.url) == change.url:
+    elif is_asked and change and request.GET.get("step", change.url) == change.url:
         letter, button = None, change
     elif asked and asked != letter_of(draft) and (issue := progress.button("発出", "issue_letter", asked.pk)):
         letter, button = asked, issue
+    elif draft and draft.kind == OutcomeKind.DISMISSED:
+        return sorted(steps, key=lambda one: one.is_open and one.code not in (StepCode.DECIDE, StepCode.APPROVAL))
     else:
         return steps
     others = [one for one in steps if not (one.button and one.button.url == button.url)]

@@ -8,6 +8,7 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
+from disclosures.appeals.decisions import drafted_on
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.orphans import orphans_among
@@ -99,7 +100,7 @@ class Letters(PaperKind):
 
     def case_began_on(self, row: Any) -> date:
         if row.appeal:
-            return row.appeal.filed_on
+            return max(row.appeal.filed_on, (row.follows_ruling and drafted_on(row.appeal)) or date.min)
         # The 決裁 dates the decision, so one before its draft would shorten a third party's wait.
         drafts = Outcome.history.filter(id=row.outcome_id, is_draft=True)
         return max(row.case.received_on, min(drafts.values_list("decided_on", flat=True), default=date.min))

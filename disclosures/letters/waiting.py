@@ -1,10 +1,12 @@
 """The wait after a third party's objection (法第86条第3項, 第107条第1項), in a letter that discloses."""
 
 import re
+from copy import copy
 from datetime import date
 
 from common.wareki import format_date
 from disclosures.appeals.notices import wait_of
+from disclosures.appeals.rules import parties_of
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest, open_day
 from disclosures.execution.services.executing import earliest
@@ -21,6 +23,11 @@ def first_day(letter: Letter) -> date | None:
         return None
     letter.outcome.case = letter.case
     day = earliest(letter.outcome)
+    if letter.follows_ruling and letter.appeal and letter.appeal.has_draft:  # as if decided on the letter's day
+        planned = copy(letter.appeal)
+        planned.case, planned.new_decided_on = letter.case, letter.paper_day
+        if any(wait and wait.follows_decision for wait in map(wait_of, parties_of(planned))):
+            day = max(day or date.min, execution_earliest(policy_of(letter.case), letter.paper_day))
     return day and open_day(policy_of(letter.case), day)
 
 

@@ -154,6 +154,11 @@ class Appeal(AboutRequest, TrackedModel):
     def __str__(self) -> str:
         return f"{self.case.number}の審査請求"
 
+    @property
+    def has_draft(self) -> bool:
+        """Whether the decision after its ruling is entered and awaits its 決裁, which gives it its day."""
+        return bool(self.new_kind) and self.new_decided_on is None
+
 
 class AppealParty(AboutRequest, TrackedModel):
     """審査請求の関係人: someone who is owed notices about an appeal, and the days on which they were sent.

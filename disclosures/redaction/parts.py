@@ -51,7 +51,7 @@ def basis_of(document: Document) -> Basis:
     if appeal is None:
         is_shown = document.outcome is None or document.outcome.kind in SHOWING
         return Basis(typed_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
-    kind = decisions.new_kind_of(appeal)
+    kind = appeal.new_kind or decisions.new_kind_of(appeal)  # a draft's letter names the pages of its marks
     if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
         return Basis(_of(document, decisions.parts_before(appeal)), appeal, _NO_NEW_DECISION)
     return Basis(_of(document, decisions.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED)

@@ -150,8 +150,8 @@ const watch = (form, seen) => {
     sessionStorage.setItem(buffer.address, buffer.opening.value);
   });
   form.addEventListener("unsent", () => buffer.save());
-  // A form that came back with mistakes holds the newest text itself.
-  const isRefused = form.querySelector(".is-error, [role=alert]");
+  // A form that came back with mistakes, or after a conflict, holds the newest text itself.
+  const isRefused = form.matches(".outdated ~ form") || form.querySelector(".is-error, [role=alert]");
   if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
   else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);

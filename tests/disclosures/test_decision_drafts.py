@@ -11,17 +11,21 @@ from django.utils import timezone
 from lxml import html
 
 from common import fiscal_year
+from disclosures.appeals.decisions import in_force
+from disclosures.appeals.services.course import file_appeal
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters import services as letters
+from disclosures.letters import waiting
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import LetterKind
+from disclosures.models import LetterKind, Ruling
 from disclosures.statistics.reading import bases_of
 from dispatches.models import Mode
 from dispatches.services.approvals import approve_dispatch, record_approval, return_dispatch
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from organization.models import Department, Role
 from printing.prose.filling import TO_FILL
@@ -29,8 +33,20 @@ from tests.disclosures.factories import ground, received
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
-from tests.disclosures.steps import TITLE, answered, asked, decided, documented, executed, heard, name_withheld
+from tests.disclosures.steps import (
+    ON,
+    TITLE,
+    answered,
+    asked,
+    decided,
+    documented,
+    executed,
+    heard,
+    name_withheld,
+    notified,
+)
 from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, named, office, press
+from tests.disclosures.test_law_requests import ruled
 from tests.dispatches import desk as papers
 from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
 from tests.ending import end_transaction
@@ -175,6 +191,65 @@ def test_a_return_after_the_approval_leads_back_and_a_stored_decision_is_reopene
     assert [(one.pk, one.number, one.outcome.kind) for one in stored.case.letters.all()] == [
         (letter.pk, letter.number, "partial")
     ]
+
+
+@pytest.mark.parametrize("mode", [Mode.IN_APPLICATION, Mode.RECORDED])
+def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approval(desk, monkeypatch, mode):
+    choose(Mode.NONE)
+    heard(case := received())
+    outcome = notified(documented(again(case), Found("相談票")), kind="refused", reason="理由")
+    appeal = ruled(file_appeal(outcome, filed_on=ON, claim="", on=ON, actor=SYSTEM), Ruling.UPHELD, ON)
+    choose(mode)
+    url, day = reverse("redecide_appeal", args=[case.pk, appeal.pk]), TODAY + timedelta(7)
+    assert desk.clerk.get(url).context["form"]["decided_on"].value() is None
+    row = {"document": "1", "part": PART, "ground": ground().pk, "reason": "親族を識別できるため。"}
+    parts = {f"withheld.{name}": cell for name, cell in row.items()}
+    assert desk.clerk.post(url, {"kind": "partial"} | parts).status_code == 303
+    letter = edited(drafted(case, paper_day=TODAY, appeal=appeal), purpose="別の目的")
+    assert "部分開示の案" in desk.clerk.get(case.get_absolute_url()).text
+    with pytest.raises(NotExecutable, match="決裁前の案"):
+        executed(outcome, on=TODAY)
+    if mode == Mode.IN_APPLICATION:
+        dispatch = papers.approved(letter, desk.people)
+        assert case.appeals.get().new_decided_on == TODAY
+        return_dispatch(dispatch, reason="全部開示です。", actor=desk.people.head)
+    assert in_force(again(case).outcomes.get()).kind == ""
+    assert desk.clerk.post(url, {"kind": "full"}).status_code == 303
+    changed = case.letters.get()
+    assert (changed.pk, changed.number, text(changed, "purpose")) == (letter.pk, letter.number, "別の目的")
+    changed, before = edited(changed), waiting.first_day(changed)
+    monkeypatch.setattr(timezone, "now", clock(day))
+    given = {"on": day, "actor": SYSTEM}
+    if mode == Mode.IN_APPLICATION:
+        papers.approved(changed, desk.people, on=day)
+    else:
+        early = Particulars(approved_on=TODAY - timedelta(1), approver="課長")
+        with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
+            letters.issue_letter(changed, lock=changed.lock, particulars=early, **given)
+        given["particulars"] = Particulars(approved_on=day, approver="課長")
+    sent = letters.issue_letter(changed, lock=case.letters.get().lock, **given)
+    decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())
+    assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)
+    assert [waiting.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]
+    with pytest.raises(NotExecutable, match="第三者が反対"):
+        executed(outcome, on=day + timedelta(14))
+
+
+@pytest.mark.parametrize("mode", [Mode.IN_APPLICATION, Mode.RECORDED])
+def test_a_dismissal_is_a_draft_until_its_approval_although_answers_are_awaited(desk, mode):
+    choose(mode)
+    asked(case := received(TODAY), Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
+    bends = {term: url for _, term, url in desk.clerk.get(case.get_absolute_url()).context["bends"]}
+    typed = SUBMIT if mode == Mode.IN_APPLICATION else {"number": "1"}
+    assert press(desk.clerk, desk.clerk.get(bends["却下"]), reason="補正がないため。", **typed).status_code == 303
+    assert (again(case).status, case.outcomes.drafts().get().kind) == ("open", "dismissed")
+    if mode == Mode.IN_APPLICATION:
+        return_dispatch(dispatch_of(case.letters.get()), reason="理由を詳しく", actor=desk.people.head)
+        assert press(desk.clerk, case, reason="期限までに補正がないため。", **SUBMIT).status_code == 303
+        assert press(desk.head, case).status_code == 303
+    paper = {"approved_on": TODAY, "approver": "情報公開課長"} if mode == Mode.RECORDED else {}
+    assert press(desk.clerk, case, **paper).status_code == 303
+    assert (counted(case), case.letters.get().stage) == ([("dismissed", TODAY)], "sent")
 
 
 def test_nobody_decides_or_approves_a_document_that_came_after_their_page(desk):

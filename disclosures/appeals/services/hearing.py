@@ -89,7 +89,7 @@ def redecide_appeal(
     appeal: Appeal,
     *,
     kind: OutcomeKind,
-    decided_on: date,
+    decided_on: date | None,
     on: date,
     actor: Actor,
     withheld: Sequence[Part] = (),
@@ -98,6 +98,7 @@ def redecide_appeal(
 ) -> Appeal:
     """裁決に基づく決定, or its correction; `notified_on`: of a notice that was made elsewhere.
 
+    Without `decided_on` it is a draft until its letter's 決裁.
     Raises OutOfTurn, WrongDay, NoSuchGround, ValidationError.
     """
     action = "redecide_appeal"
@@ -109,7 +110,10 @@ def redecide_appeal(
         raise ValidationError({"kind": f"この裁決の後には、この決定を選択できません。{why}"})
     if kind in REASONED and not reason.strip():
         raise ValidationError({"reason": "請求に応じない理由を入力してください。"})
-    _check_days(appeal, decided_on, notified_on, on)
+    if decided_on:
+        _check_days(appeal, decided_on, notified_on, on)
+    elif notified_on:
+        raise ValidationError({"decided_on": "通知書を別に作成したときは、決定した日も入力してください。"})
     parts = [one._replace(part=one.part.strip(), reason=one.reason.strip()) for one in withheld]
     _check_parts(appeal, kind, parts)
     if parts != parts_after(appeal):

@@ -181,7 +181,8 @@ def decision(progress: Progress) -> Iterator[Step]:
         return
     title = "残りの部分の決定" if progress.outcomes else "決定"
     title = next((f"決定の見直し（{row.get_awaits_display()}）" for row in progress.outcomes if row.awaits), title)
-    if missing := waits(case, progress.today):
+    draft = draft_of(case)
+    if (missing := waits(case, progress.today)) and not (draft and draft.kind == OutcomeKind.DISMISSED):
         yield Step(title, code=StepCode.DECIDE, note="".join(missing), due=case.due_on)
         return
     step = Step(
@@ -191,7 +192,7 @@ def decision(progress: Progress) -> Iterator[Step]:
         button=progress.button("決定を入力", "decide_request"),
         due=case.due_on,
     )
-    if draft := draft_of(case):
+    if draft:
         step = _drafted(progress, step, draft)
     is_untold = any(row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN for row in progress.outcomes)
     yield replace(step, optional=is_untold)  # the notice of the first part comes first

@@ -100,7 +100,7 @@ def abandon_revision(outcome: Outcome, *, reason: str, on: date, actor: Actor) -
 def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
     """The documents go on with their originals and marks; the decision keeps a row of what it said of each."""
     appeal = in_force(outcome).appeal
-    ruled, parts = (documents_of(appeal), parts_after(appeal)) if appeal and appeal.new_kind else ([], [])
+    ruled, parts = (documents_of(appeal), parts_after(appeal)) if appeal and appeal.new_decided_on else ([], [])
     for document in outcome.documents.standing():
         document.case = outcome.case
         kept = Document(case=outcome.case, referral=document.referral, position=document.position, current=document)

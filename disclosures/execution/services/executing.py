@@ -150,6 +150,8 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
             "この開示決定は、裁決により取り消され、または変更されたため、実施できません（行政不服審査法第52条第1項）。"
             "先に、裁決に基づく決定をして通知してください。"
         )
+    if decision.appeal and decision.appeal.has_draft:
+        raise NotExecutable("裁決に基づく決定は、決裁前の案です。通知書の決裁の後に実施してください。")
     if not decision.discloses:
         raise NotExecutable("開示しない決定には、実施はありません。")
     if (told_on := first_told_on(outcome)) is None:

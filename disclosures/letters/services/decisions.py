@@ -3,11 +3,13 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date
-from typing import cast
+from typing import Any, cast
 
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeals.decisions import drafted_on
+from disclosures.appeals.services.hearing import redecide_appeal, why_not_redecidable
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.cases.services.entries import write
@@ -17,9 +19,10 @@ from disclosures.letters import carrying, drafting, waiting
 from disclosures.letters.services.drafts import compose, move_day, open_offer
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import letter_of
-from disclosures.models import Letter, LetterKind, LetterStatus, Outcome
+from disclosures.models import Appeal, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester, person_of
-from dispatches.models import Approval, Dispatch
+from dispatches.models import SUBMITTED, Approval, Dispatch
+from dispatches.services import approvals
 from history.errors import DomainError, StaleEdit
 from history.writing import Actor
 
@@ -49,12 +52,33 @@ def draft_notice(draft: Outcome, *, lock: int | None, on: date, actor: Actor) ->
     return compose_notice(draft, person, on).store_as(actor, action="edit_letter" if stored else "draft_letter")
 
 
+@transaction.atomic
+def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: Actor, **values: Any) -> Appeal:
+    """`redecide_appeal`; its draft letter follows with its number and all that was typed, and needs a new 決裁."""
+    case = locked(appeal.case, actor, "redecide_appeal")
+    drafts = case.letters.filter(appeal=appeal, kind=LetterKind.DECISION, status=LetterStatus.DRAFT)
+    for letter in drafts.all():  # first, or one of another result would end with its subject
+        write(letter, actor, "edit_letter", {"layout_code": drafting.decision_code(kind)}, {})
+    appeal = redecide_appeal(appeal, kind=kind, on=on, actor=actor, **values)
+    for letter in drafts.with_dispatch():
+        letter.case, letter.appeal = appeal.case, appeal
+        words = compose(letter, look_at_requester(case, purpose=f"{LetterKind.DECISION.label}の作成", actor=actor))
+        carrying.carry_over(words_of(letter), words)
+        seal_words(letter, words)
+        if letter.stage in SUBMITTED:  # a return stays, with its comment
+            approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
+        letter.store_as(actor, action="edit_letter", lock=letter.lock + 1)
+    return appeal
+
+
 def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) -> bool:
     """The approval of a locked letter was given, returned or corrected. Whether the letter has changed by that."""
     outcome, day = letter.outcome, dispatch.approved_on
-    if letter.kind != LetterKind.DECISION or letter.follows_ruling or outcome is None:
+    if letter.kind != LetterKind.DECISION or outcome is None:
         return False
     outcome.case = letter.case
+    if letter.appeal:
+        return _follow_after_ruling(letter, letter.appeal, day, on, actor)
     if not (outcome.is_draft or (outcome.follows_approval and _is_first_approved(letter))):
         return False
     if day is None:
@@ -69,20 +93,38 @@ def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) 
     return False
 
 
+def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: date, actor: Actor) -> bool:
+    appeal.case = letter.case
+    if not (appeal.has_draft or (drafted_on(appeal) and _is_first_approved(letter))):
+        return False
+    is_told = appeal.parties.standing().filter(disclosure_told_on__gte=appeal.new_decided_on or date.max).exists()
+    is_issued = letter.status == LetterStatus.ISSUED
+    if not (is_issued or appeal.has_draft) and (is_told or why_not_redecidable(appeal)):
+        return False
+    if day is None or is_issued:
+        write(appeal, actor, "record_approval", {"new_decided_on": day}, {})
+        return False
+    decide_with(letter, day, on, actor, follows_approval=True)
+    return True
+
+
 def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_approval: bool) -> None:
     """What a locked draft tells is decided on `day`. Its date and the days that count from the decision follow."""
     outcome, words, person = cast(Outcome, letter.outcome), words_of(letter), person_of(letter.case)
-    outcome.case, drafted_on = letter.case, letter.paper_day
+    outcome.case, dated_on = letter.case, letter.paper_day
     before = drafting.draft(letter, person)
-    if outcome.is_draft:
+    if letter.appeal:
+        letter.appeal.case = letter.case
+        write(letter.appeal, actor, "record_approval", {"new_decided_on": day}, {})
+    elif outcome.is_draft:
         make_decision(outcome, day, on, actor, follows_approval=follows_approval)
     else:
         write(outcome, actor, DATING, {"decided_on": day}, {})
     carrying.replace_lines(words, before, drafting.draft(letter, person))
-    if fact := words.get(carrying.FACTS, {}).get("decided_on"):
+    if not letter.appeal and (fact := words.get(carrying.FACTS, {}).get("decided_on")):
         fact[1] = format_date(day)
-    move_day(letter, words, max(day, drafted_on))
-    open_offer(words, drafted_on, max(letter.paper_day, waiting.first_day(letter) or date.min))
+    move_day(letter, words, max(day, dated_on))
+    open_offer(words, dated_on, max(letter.paper_day, waiting.first_day(letter) or date.min))
     seal_words(letter, words)
     letter.lock += 1
     letter.save_as(actor, action=DATING)
@@ -90,9 +132,8 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
 
 def _is_first_approved(letter: Letter) -> bool:
     """Neither a correction nor another 実施機関's letter moves a decision that has its 決裁."""
-    others = (
-        Letter.objects.with_dispatch().filter(outcome=letter.outcome, kind=LetterKind.DECISION).exclude(pk=letter.pk)
-    )
+    notices = Letter.objects.with_dispatch().filter(kind=LetterKind.DECISION)
+    others = notices.filter(outcome=letter.outcome, appeal=letter.appeal).exclude(pk=letter.pk)
     if letter.status == LetterStatus.ISSUED:
         return not others.issued().filter(pk__lt=letter.pk).exists()
     return all(one.stage != Approval.APPROVED for one in others)

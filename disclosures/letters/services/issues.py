@@ -114,10 +114,11 @@ def _decide_first(row: Letter, given: Particulars, on: date, actor: Actor) -> No
 
     A 決裁 that is missing, or whose day cannot be, is refused by the issue itself.
     """
-    if row.outcome is None or not row.outcome.is_draft:
+    follows_ruling = row.follows_ruling and row.appeal and row.appeal.has_draft
+    if row.outcome is None or not (row.outcome.is_draft or follows_ruling):
         return
     needs_approval = approval_mode() != Mode.NONE
-    day = given.approved_on if needs_approval else row.outcome.decided_on
+    day = given.approved_on if needs_approval else row.paper_day if follows_ruling else row.outcome.decided_on
     _require_fit(row, on)
     if day and row.case.received_on <= day <= on:
         decide_with(row, day, on, actor, follows_approval=needs_approval)

@@ -3,7 +3,13 @@
 Behind a heading of the file stands a comment with the names of the pages that the task is about; the first of them
 names the task's own page. Behind that of a role it is the role: `clerk_day`.
 
-A sentence that speaks of a module that is off is left out, so what holds for several modules names none of them.
+Other comments name the modules that a passage is about. It is left out when all of them are off:
+
+    <!--only requests-->             at the end of a line: the line; of a `###` heading: all up to the next heading;
+                                     of the comment with the pages: the task
+    <!--if files-->words<!--end-->   the words between, within a line
+
+No line or list item begins with one, because Markdown would take the rest of it for HTML.
 """
 
 import re
@@ -23,9 +29,11 @@ from common.municipality import localize
 from organization import modules
 from web.menu import PAGES, entries_of
 
-_TASK = re.compile(r"^## (?P<title>[^\n]+)\n<!-- (?P<pages>[a-z_ ]+) -->\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
-# A line of the file ends where it is full; a blank in its place would stand in the midst of a Japanese sentence.
-_LINE_END = re.compile(r"(?<=[^\x00-\x7f])\n *(?=[^\x00-\x7f])")
+_TASK = re.compile(r"^## ([^\n]+)\n<!-- ([a-z_ ]+) -->([^\n]*)\n(.*?)(?=^## |\Z)", re.M | re.S)
+_ONLY = re.compile(r"<!--only (.+?)-->")
+_IF = re.compile(r"<!--if (.+?)-->(.*?)<!--end-->")
+# A mark's short name for the four 記録票.
+GROUPS = {"records": ("linkage", "out-of-purpose", "outsourcing", "provision")}
 # static/manual leads to docs/images.
 _PICTURE = re.compile(r"\]\(images/")
 _IMAGE_SOURCE = re.compile(r'src="[^"]*/manual/([^"]+)"')
@@ -33,10 +41,6 @@ _IMAGE_SOURCE = re.compile(r'src="[^"]*/manual/([^"]+)"')
 _OTHER_TASK = re.compile(r"\]\(#([^)]+)\)")
 # The other files of docs/ speak to who runs the application.
 _OTHER_FILE = re.compile(r"（\[[^]]+\]\([\w-]+\.md\)）|\[([^]]+)\]\([\w-]+\.md\)")
-_LEAD = re.compile(r"^(?:- (?:\w+：)?|\d+\. )?")
-_SENTENCE = re.compile(r"(?:（[^）]*）|[^。])+(?:。(?:\*\* ?)?)?")
-_ITEM = re.compile(r"(?:\[.*?\)|（[^）]*）|[^、])+")
-_EMPTY_TABLE = re.compile(r"^\|.*\n\|[-|]+$(?!\n\|)", re.M)
 
 
 @dataclass(frozen=True)
@@ -46,6 +50,7 @@ class Task:
     title: str
     pages: tuple[str, ...]
     text: str
+    marks: str = ""
 
     @property
     def slug(self) -> str:
@@ -69,48 +74,39 @@ class Task:
     @property
     def is_on(self) -> bool:
         """Whether its subject and one of its pages are in use."""
-        return any(map(modules.is_on, self.pages)) and not modules.words_off_in(self.title)
+        return any(map(modules.is_on, self.pages)) and _applies(self.marks, modules.codes_off())
 
     @property
     def text_in_use(self) -> str:
         """Without what it says of modules that are off. A task that is off, opened by its address, stays whole."""
-        if not (modules.codes_off() and self.is_on):
-            return self.text
-        lines = [kept for line in self.text.splitlines() if (kept := _line_in_use(line)) or not line]
-        return _EMPTY_TABLE.sub("", "\n".join(lines))
+        return text_without(self.text, modules.codes_off() if self.is_on else frozenset())
 
     @property
     def html(self) -> SafeString:
         """The text as a page shows it; the file is the project's own."""
         from markdown import markdown
 
-        text = _LINE_END.sub("", _OTHER_FILE.sub(r"\1", self.text_in_use))
+        text = _OTHER_FILE.sub(r"\1", self.text_in_use)
+        text = text.replace("### ", "## ")  # the task's title is the page's h1
         text = _PICTURE.sub(f"]({static('manual/')}", text)
         text = _OTHER_TASK.sub(lambda found: f"]({_linked(found[1]).url})", text)
         html = markdown(localize(text), extensions=["tables", "sane_lists"])
         return mark_safe(_IMAGE_SOURCE.sub(lambda found: f"{found[0]} {_dimensions(found[1])}", html))  # noqa: S308
 
 
-def _line_in_use(line: str) -> str:
-    """Empty where nothing is left of it, or of one of a row's cells."""
-    if not _is_off(line):
-        return line
-    if line.startswith("|"):
-        cells = [(cell.strip(), _in_use(cell.strip())) for cell in line.split("|")]
-        return "" if any(cell and not kept for cell, kept in cells) else "|".join(kept for _, kept in cells)
-    text = _LEAD.sub("", line)
-    return line.removesuffix(text) + kept if (kept := _in_use(text)) else ""
+def text_without(text: str, off: frozenset[str]) -> str:
+    """`text` without its marks, and without the passages that are only about the modules `off`."""
+    parts = [part for part in re.split(r"^(?=### )", text, flags=re.M) if _applies(part.partition("\n")[0], off)]
+    lines = [line for line in "".join(parts).split("\n") if _applies(line, off)]
+    return _IF.sub(lambda found: found[2] if _any_on(found[1], off) else "", _ONLY.sub("", "\n".join(lines)))
 
 
-def _in_use(text: str) -> str:
-    """Prose by the sentence, a bare enumeration by the item."""
-    is_prose = re.search("[。「をはにでが]", re.sub(r"\[.*?\)", "", text))
-    parts, joint = (_SENTENCE, "") if is_prose else (_ITEM, "、")
-    return joint.join(part for part in parts.findall(text) if not _is_off(part))
+def _applies(line: str, off: frozenset[str]) -> bool:
+    return all(_any_on(names, off) for names in _ONLY.findall(line))
 
 
-def _is_off(text: str) -> bool:
-    return bool(modules.words_off_in(text)) or not all(_linked(one).is_on for one in _OTHER_TASK.findall(text))
+def _any_on(names: str, off: frozenset[str]) -> bool:
+    return any(code not in off for name in names.split() for code in GROUPS.get(name, [name]))
 
 
 @cache
@@ -126,7 +122,7 @@ def _dimensions(name: str) -> str:
 def tasks() -> Mapping[str, Task]:
     """The tasks by slug, in the order of the file."""
     text = (settings.BASE_DIR / "docs" / "manual.md").read_text(encoding="utf-8")
-    found = [Task(match["title"], tuple(match["pages"].split()), match["text"]) for match in _TASK.finditer(text)]
+    found = [Task(title, tuple(pages.split()), body, marks) for title, pages, marks, body in _TASK.findall(text)]
     return {task.slug: task for task in found}
 
 

@@ -1,21 +1,29 @@
 """画面の手引き: docs/manual.md inside the application; every page of the navigation leads to its own task."""
 
 import re
+from dataclasses import replace
 
 import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from home.manual import task_of, tasks
+from common import municipality
+from home.manual import GROUPS, task_of, tasks, text_without
+from organization import modules
 from organization.models import Role
 from organization.permissions import RULES
 from tests.organization.factories import person
 from tests.test_wording import files
 from web.menu import PAGES
 
+FILE = settings.BASE_DIR / "docs" / "manual.md"
+MARK = re.compile(r"<!--only ([a-z -]+)-->|<!--if ([a-z -]+)-->(?:(?!<!--).)+<!--end-->")
+# A module's word in another sense.
+NAMESAKES = re.compile("管理運営会議|重大事故")
+
 
 def test_every_heading_of_the_file_is_a_task_and_names_pages_that_there_are():
-    text = (settings.BASE_DIR / "docs" / "manual.md").read_text(encoding="utf-8")
+    text = FILE.read_text(encoding="utf-8")
     assert [task.title for task in tasks().values()] == re.findall(r"^## (.+)$", text, re.M)
     pages = [page for task in tasks().values() for page in task.pages]
     assert sorted(set(pages)) == sorted(pages)
@@ -58,7 +66,7 @@ def test_the_file_opens_with_one_short_page_a_role():
     readers = {*Role, "public"} - {Role.SYSTEM}
     opening = list(tasks().values())[: len(readers)]
     assert {task.pages[0] for task in opening} == {f"{role}_day" for role in readers}
-    assert max(len(task.text) for task in opening) < 700
+    assert max(len(text_without(task.text, frozenset())) for task in opening) < 700
 
 
 def test_every_link_and_picture_is_there_and_no_picture_is_left_over():
@@ -71,5 +79,65 @@ def test_every_link_and_picture_is_there_and_no_picture_is_left_over():
 def test_every_quoted_label_is_one_of_the_application():
     sources = "".join((settings.BASE_DIR / name).read_text() for name in files() if "/migrations/" not in name)
     quoted = {label for task in tasks().values() for label in re.findall("「(.+?)」", task.text)}
-    composed = {"確報を作成"}  # of a paper's name; test_lead_incidents.py presses it
-    assert {label for label in quoted if label not in sources} == composed
+    assert {label for label in quoted if label not in sources} == set()
+
+
+def test_every_mark_is_whole_and_names_modules_that_there_are():
+    text = FILE.read_text(encoding="utf-8")
+    names = {name for only, within in MARK.findall(text) for name in (only or within).split()}
+    codes = {code for name in names for code in GROUPS.get(name, [name])}
+    assert codes - modules.all_modules().keys() == set()
+    assert [task.title for task in tasks().values() if "<!--" in MARK.sub("", task.marks + task.text)] == []
+
+
+def test_the_marks_leave_the_file_plain_markdown():
+    """CommonMark takes a line or a list item that begins with a comment for HTML, links and all."""
+    text = "".join(task.text for task in tasks().values())
+    assert re.findall(r"^(?:- |\d+\. )?<!--.*", text, re.M) == []
+
+
+@pytest.mark.parametrize(
+    ("off", "left"),
+    [
+        ("", "甲、乙。\n- 丙\n### 丁\n戊\n### 己\n庚"),
+        ("files", "甲。\n- 丙\n### 丁\n戊\n### 己\n庚"),
+        ("files requests", "甲。\n### 丁\n戊\n### 己\n庚"),
+        ("audits", "甲、乙。\n### 己\n庚"),
+    ],
+)
+def test_a_mark_holds_for_words_a_line_or_a_subsection(off, left):
+    text = (
+        "甲<!--if files-->、乙<!--end-->。\n- 丙<!--only files requests--><!--only audits-->\n"
+        "### 丁<!--only audits-->\n戊\n### 己\n庚"
+    )
+    assert text_without(text, frozenset(off.split())) == left
+
+
+@pytest.fixture
+def shown_without(monkeypatch):
+    """By slug, the tasks of a municipality that has switched some modules off."""
+
+    def shown(codes):
+        facts = replace(municipality.Municipality(), modules_off=" ".join(modules.with_dependants(codes)))
+        monkeypatch.setattr(municipality, "last_read", lambda: facts)
+        return {task.slug: task.title + task.html for task in tasks().values() if task.is_on}
+
+    return shown
+
+
+def test_the_manual_neither_speaks_of_a_module_that_is_off_nor_links_to_it(shown_without):
+    every = modules.all_modules()
+    alone = [every.keys() - {code, *module.needs[:1]} for code, module in every.items()]
+    for off in [*({code} for code in every), *alone, GROUPS["records"], every]:
+        shown = shown_without(off)
+        said = {slug: modules.words_off_in(NAMESAKES.sub("", text)) for slug, text in shown.items()}
+        assert {slug: words for slug, words in said.items() if words} == {}, off
+        text = "".join(shown.values())
+        assert set(re.findall(r'href="/manual/([\w-]+)/"', text)) <= shown.keys(), off
+        assert re.findall(r"<!--|\||\*\*|<tbody>\n<tr>\n<td></td>|、(?:[、。]|</)|<li></li>", text) == [], off
+
+
+def test_switching_meetings_off_drops_no_unrelated_exception(shown_without):
+    review = shown_without(["meetings"])["accept-proposal"]
+    assert "庁内の管理運営会議がある場合を除き、届出または報告です" in review
+    assert "会議に付議" not in review

@@ -30,6 +30,7 @@ from organization import rules
 from organization.http import SignedInRequest
 from web import typed_texts
 from web.inline_steps import InlineResult
+from web.refusals import refusals_as_message
 from web.routes import Route
 from web.sheets import sheet_html
 from web.steps import Button, Step, current
@@ -92,7 +93,8 @@ def _desk(request: SignedInRequest, progress: Progress) -> dict[str, Any]:
             name: request.GET[name] for name in ("paper", CHANGE) if name in request.GET
         }
         posts_to = f"{reverse('advance_incident', args=[incident.pk])}?{urlencode(query)}"
-        embedded = embed(request, progress, now.button, posts_to, token)
+        with refusals_as_message(request):  # a paper that cannot be made must not hide the case
+            embedded = embed(request, progress, now.button, posts_to, token)
     form, row = embedded.form, embedded.statement
     if request.method == "POST" and not (form.html or form.next_url):
         messages.error(request, _MOVED_ON)

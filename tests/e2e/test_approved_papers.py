@@ -85,9 +85,7 @@ class Office:
 def fill_letter(page):
     for box in page.locator("main textarea:visible").all():
         box.fill(box.input_value().replace(TO_FILL, "見本") or "見本")
-    for box, value in zip(
-        page.locator("main [name^=blank_]:visible").all(), (DAY, DAY, "9", "17時", "3", "110円"), strict=False
-    ):
+    for box, value in zip(page.locator("main [name^=blank_]:visible").all(), (DAY, DAY, "3", "110円"), strict=False):
         box.fill(value)
 
 

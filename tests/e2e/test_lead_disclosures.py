@@ -94,7 +94,7 @@ def test_an_ordinary_disclosure_takes_fifteen_pages_and_its_letter_one_typed_fie
     visit(clerk, "発出")
     clerk.next("発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
-    said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "9時から17時まで", "110円", "全3枚で30円", "審査請求")
+    said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "8時30分から", "110円", "全3枚で30円", "審査請求")
     assert [words for words in said if fold(words) not in notice] == []
 
     visit(clerk, "対応")
@@ -136,5 +136,5 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     office.goto(case.get_absolute_url())
     request.press(office, "発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
-    assert [words for words in ("部分開示", "8総第1号", WITHHELD, "9時から17時まで") if fold(words) not in notice] == []
+    assert [words for words in ("部分開示", "8総第1号", WITHHELD, "8時30分から") if fold(words) not in notice] == []
     assert (case.letters.count(), case.outcomes.count()) == (1, 1)

@@ -81,7 +81,8 @@ def fill_first_letter(page, number="8総第1号"):
     today = timezone.localdate()
     typed = (today, today + timedelta(days=30), "9", "17時", "３", "110円")
     for box, value in zip(page.locator("main [name^=blank_]").all(), typed, strict=True):
-        box.fill(str(value))
+        if not box.input_value():  # the hours, where the public page names them
+            box.fill(str(value))
 
 
 def decide_and_notify(page):

@@ -69,8 +69,8 @@ REGISTRY = {
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)},
         only=EDITS,
     ),
-    "resume_activity": Rule("業務登録の入力の再開", _SEE_ACTIVITY, only=READS),
-    "choose_change": page("変更する業務・ファイルの選択", *DEPARTMENT, Role.OFFICE, only=READS),
+    "resume_activity": Rule("業務登録の入力の再開", _SEE_ACTIVITY),
+    "choose_change": page("変更する業務・ファイルの選択", *DEPARTMENT, Role.OFFICE),
     "edit_collecting_forms": Rule(
         "帳票の編集",
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)},
@@ -159,7 +159,7 @@ FILES = {
     "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE, reverse="withdraw_personal_file"),
     "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE, only=EDITS),
     "answer_personal_file": Rule("個人情報ファイルの質問への回答", _DRAFT_FILE, only=EDITS),
-    "resume_personal_file": Rule("個人情報ファイルの入力の再開", _SEE_ACTIVITY, only=READS),
+    "resume_personal_file": Rule("個人情報ファイルの入力の再開", _SEE_ACTIVITY),
     "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE, reverse="return_personal_file"),
     "approve_personal_file": Rule("個人情報ファイルの課長承認", _APPROVE, reverse="return_personal_file"),
     "return_personal_file": Rule(

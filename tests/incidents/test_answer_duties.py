@@ -284,11 +284,11 @@ def test_a_case_that_may_fall_under_a_head_shows_the_days_it_would_have_until_al
     assert (done.reference, done.is_free) == ([], True)
 
 
-def test_the_page_of_a_case_and_its_questions_ask_the_same_for_many_answers_as_for_none():
+def test_the_duties_of_a_case_and_its_questions_ask_the_same_for_many_answers_as_for_none():
     incident = known(figures="2名分")
     sent(incident, "incident-notice", DAY)
     office = Visitor(person(Role.OFFICE))
-    pages = [incident.get_absolute_url(), url(incident)]
+    pages = [tab_url(incident, "duties"), url(incident)]  # test_desk.py holds each step of the desk to its limit
     none = [statements(lambda page=page: office.get(page)) for page in pages]
     incident = answered(incident, DAY, rule43_1="yes", rule43_4="yes")
     sent(incident, "leak-report-prompt", DAY, law="act")

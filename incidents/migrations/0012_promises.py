@@ -71,7 +71,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='historicalincidentkind',
             name='is_attack',
-            field=models.BooleanField(default=False, verbose_name='不正アクセス等（年度の表に含めない）'),
+            field=models.BooleanField(default=False, verbose_name='不正アクセス等（個人情報に係る事務処理ミスに数えない）'),
         ),
         migrations.AddField(
             model_name='historicalmeasure',
@@ -111,7 +111,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='incidentkind',
             name='is_attack',
-            field=models.BooleanField(default=False, verbose_name='不正アクセス等（年度の表に含めない）'),
+            field=models.BooleanField(default=False, verbose_name='不正アクセス等（個人情報に係る事務処理ミスに数えない）'),
         ),
         migrations.AddField(
             model_name='measure',

@@ -12,7 +12,7 @@ class IncidentKind(TrackedModel):
 
     name = models.CharField("種別", max_length=40)
     position = models.PositiveSmallIntegerField("表での順")
-    is_attack = models.BooleanField("不正アクセス等（年度の表に含めない）", default=False)
+    is_attack = models.BooleanField("不正アクセス等（個人情報に係る事務処理ミスに数えない）", default=False)
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     source_note = models.CharField("出典・注記", max_length=300, blank=True)

@@ -123,13 +123,10 @@ def first_visit(watched: Page) -> Page:
 @pytest.mark.parametrize("path", ["/", "/list/", "/editor/"])
 def test_a_page_stays_light(ui, first_visit, path):
     """At most 60 kB of compressed script and 150 kB for the whole page, compressed as a proxy would."""
-    weights: dict[str, int] = {}
-
-    def weigh(answer):
-        weights[answer.url] = len(gzip.compress(answer.body(), mtime=0))
-
-    first_visit.on("response", weigh)
+    responses = []
+    first_visit.on("response", lambda response: responses.append(response))  # a body read here may come too late
     first_visit.goto(ui + path, wait_until="networkidle")
+    weights = {one.url: len(gzip.compress(one.body(), mtime=0)) for one in responses}
     scripts = sum(weight for url, weight in weights.items() if url.endswith(".js"))
     assert 0 < scripts < 60_000
     assert sum(weights.values()) < 150_000

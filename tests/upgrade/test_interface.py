@@ -1,6 +1,7 @@
 """Programs keep working: what a release offered (RELEASE-interface.json) is still there."""
 
 import json
+import re
 from importlib import import_module
 from pathlib import Path
 from pkgutil import resolve_name
@@ -25,8 +26,15 @@ def members(lines):
     return {(owner, name) for owner, names in (line.split(": ") for line in lines) for name in names.split()}
 
 
+def for_each_app(routes):
+    """The admin joins its apps into one pattern, in the order in which they register: a route for each."""
+    for route in routes:
+        apps = re.search(r"(?<=<app_label>)[\w|]+", route)
+        yield from (route.replace(apps[0], app) for app in apps[0].split("|")) if apps else [route]
+
+
 def test_every_released_route_has_its_name_and_pattern():
-    assert released("routes") - set(interface.routes()) == set()
+    assert set(for_each_app(released("routes"))) - set(for_each_app(interface.routes())) == set()
 
 
 def test_every_released_command_has_its_flags():

@@ -1,5 +1,7 @@
 """Pages of the demo ward whose words and status the test client can show; tests/e2e has those that need a browser."""
 
+from functools import cache
+
 import pytest
 from django.test import Client
 from lxml import html
@@ -9,7 +11,9 @@ from records.models import Paper
 from tests.e2e import pages
 from tests.e2e.drafts import FILLED, collection_draft, person
 from tests.e2e.filing import COLLECTION_TITLE
+from tests.ending import end_transaction
 from tests.wards import standing_ward
+from tests.web.page_costs import open_page
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]
 
@@ -45,12 +49,17 @@ def test_every_page_of_the_resolver_is_opened_in_the_browser_or_excused_with_a_r
 
 
 @pytest.mark.sweep
-def test_the_page_of_a_final_step_says_so_once_and_why():
-    said = {}
+def test_every_page_is_cheap_writes_nothing_and_says_once_why_a_step_is_final():
+    """One test, because the rows behind the pages take long to make."""
+    said, costs, client_of = {}, [], cache(lambda name: signed_in(name) if name else Client())
     for part in pages.PARTS:  # each is opened before the next one moves its rows on
-        for page in part():
+        listed = list(part())
+        end_transaction()
+        for page in listed:
+            answer, faults = open_page(client_of(page.username), page)
+            costs += faults
+            end_transaction()
             if page.name in RULES and (reason := RULES[page.name].final) and page.name not in said:
-                answer = signed_in(page.username).get(page.address)
                 assert answer.status_code == 200, page
                 if page.name == "issue_statement" and answer.context["missing"]:
                     continue  # it offers no issuing yet
@@ -58,6 +67,7 @@ def test_the_page_of_a_final_step_says_so_once_and_why():
                 said[page.name] = notes.count(f"この操作は取り消せません。{reason}")
     assert {"erase_request", "convene_meeting", "publish_batch"} <= set(said)
     assert said == dict.fromkeys(said, 1)
+    assert not costs, "\n".join(costs)
 
 
 def test_an_unfinished_file_does_not_leave_the_department():

@@ -11,6 +11,7 @@ DASHES = "-‐‑‒–—―−⁃⁻₋─━﹘﹣－ーｰ"
 TILDES = "~〜～∼∽˜〰"
 _DASH_TABLE = str.maketrans(dict.fromkeys(DASHES, "-"))
 _TILDE_TABLE = str.maketrans(dict.fromkeys(TILDES, "~"))
+_WIDE = {code: code + 0xFEE0 for code in range(0x21, 0x7F)}
 
 # The usual form first, then its variants in names and old print (domain: characters).
 _VARIANT_SETS = """
@@ -104,6 +105,12 @@ def search_key(text: str) -> str:
     key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _SELECTORS.sub("", without_radicals(text)))
     key = unicodedata.normalize("NFKC", key.casefold())
     return " ".join(unicodedata.normalize("NFKC", key.translate(_FOLDED)).split())
+
+
+def spellings(word: str) -> set[str]:
+    """As typed, in narrow and in wide letters: for a column that has no search key."""
+    narrow = unicodedata.normalize("NFKC", word)
+    return {word, narrow, narrow.translate(_WIDE)}
 
 
 def company_key(text: str) -> str:

@@ -27,7 +27,7 @@ class PersonalFileVersionAdmin(RegisterAdminMixin, ListAdmin):
     list_display = ["name", "department", "status", "valid_from", "valid_to"]
     list_filter = ["status"]
     search_fields = ["department__name"]
-    sections = SECTIONS
+    sections, exclude = SECTIONS, ["file"]
 
 
 @admin.register(PublicEntry)

@@ -1,5 +1,8 @@
 """管理画面の土台: how tracked tables appear in the admin."""
 
+from collections.abc import Callable
+from functools import partial, reduce
+from operator import or_
 from typing import Any
 
 from django import forms
@@ -8,12 +11,19 @@ from django.contrib.admin.utils import unquote
 from django.contrib.admin.widgets import AdminTextInputWidget
 from django.db.models import DateField, Model, QuerySet
 from django.http import HttpRequest
+from django.utils.text import smart_split
 
 from common.formfields import WholeDateField
 from common.limits import limit_texts
+from common.text import spellings
 from history import changes
 from organization import modules, rules
 from organization.module_fields import hide_settings
+
+
+def text_cell(label: str, text: Callable[[Any], str], ordering: str | None) -> Callable[[Model], str]:
+    """For `list_display` and `fields`."""
+    return admin.display(lambda row: text(row) or "―", description=label, ordering=ordering)
 
 
 class _WithReason(forms.ModelForm):
@@ -59,6 +69,18 @@ class ReadOnlyAdmin(admin.ModelAdmin):
         rows = super().get_queryset(request)
         return rows if self.view_action == "admin" else rules.permitted(rows, request.user, self.view_action)
 
+    def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
+        """Each word in narrow or wide letters."""
+        found, search = queryset, partial(super().get_search_results, request, queryset)
+        for word in smart_split(search_term):
+            found = found.filter(pk__in=reduce(or_, (search(one)[0] for one in spellings(word))).values("pk"))
+        return found, False
+
+    def field_cell(self, name: str) -> Callable[[Model], str]:
+        """The text that the trail shows: in 和暦, and no link."""
+        field: Any = self.opts.get_field(name)
+        return text_cell(field.verbose_name, partial(changes.text_of, field=field), name)
+
     def has_module_permission(self, request: HttpRequest) -> bool:
         """As the site itself, while the table's module is on."""
         return rules.may(request.user, "admin") and modules.is_on(*self.module_names)
@@ -92,6 +114,10 @@ class ReferenceAdmin(ReadOnlyAdmin):
     # The line of the permission table that allows editing, and the trail's name for it.
     action = "edit_reference"
     formfield_overrides = {DateField: {"form_class": WholeDateField, "widget": AdminTextInputWidget}}
+
+    def get_list_display(self, request: HttpRequest) -> list[Any]:
+        """With the period in 和暦."""
+        return [self.field_cell(one) if one in ("valid_from", "valid_to") else one for one in self.list_display]
 
     def has_add_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """By the table."""

@@ -2,22 +2,20 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from functools import partial
 from typing import Any
 
-from django.contrib import admin
 from django.contrib.admin.utils import NotRelationField, get_fields_from_path
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import CharField, F, Field, Model, QuerySet, Subquery, TextField
 from django.http import HttpRequest
 
 from common import wareki
-from history.changes import UNREAD_FIELDS, text_of
+from history.changes import UNREAD_FIELDS
 from history.versions import in_force_on
-from organization.admin_base import ReadOnlyAdmin
+from organization.admin_base import ReadOnlyAdmin, text_cell
 from web.columns import Column
 
-_INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock"}
+_INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock", "series"}
 
 
 class ListAdmin(ReadOnlyAdmin):
@@ -43,7 +41,7 @@ class ListAdmin(ReadOnlyAdmin):
 
     def get_list_display(self, request: HttpRequest) -> list[Any]:
         cells = [column_cell(self.model, one) for one in self._columns]
-        return [*cells, *(self._field_cell(name) for name in self.list_display)]
+        return [*cells, *(self.field_cell(name) for name in self.list_display)]
 
     def get_list_select_related(self, request: HttpRequest) -> bool | list[str] | tuple[str, ...]:
         shown = [name for name in self.list_display if self.opts.get_field(name).is_relation]
@@ -69,7 +67,7 @@ class ListAdmin(ReadOnlyAdmin):
         left, fieldsets = [name for name in fields if name not in {*_INTERNAL, *(self.exclude or ())}], []
         for heading, names in [*self.sections, (self.rest if self.sections else None, fields)]:
             if own := [name for name in names if name in left]:
-                fieldsets.append((heading, {"fields": [self._field_cell(name) for name in own]}))
+                fieldsets.append((heading, {"fields": [self.field_cell(name) for name in own]}))
                 left = [name for name in left if name not in own]
         return fieldsets
 
@@ -78,14 +76,10 @@ class ListAdmin(ReadOnlyAdmin):
         stored = [one for one in self.columns[1:] if not one.is_extra and (one.expression or _path(one))]
         return [*self.columns[:1], *stored]
 
-    def _field_cell(self, name: str) -> Callable[[Model], str]:
-        field: Any = self.opts.get_field(name)
-        return _cell(field.verbose_name, partial(text_of, field=field), name)
-
 
 def column_cell(model: type[Model], column: Column) -> Callable[[Model], str]:
     """For `list_display`; it sorts where the column is a field."""
-    return _cell(column.label, column.text, _path(column) if _field(model, _path(column)) else None)
+    return text_cell(column.label, column.text, _path(column) if _field(model, _path(column)) else None)
 
 
 def _field(model: type[Model], path: str) -> Field | None:
@@ -97,7 +91,3 @@ def _field(model: type[Model], path: str) -> Field | None:
 def _path(column: Column) -> str:
     paths = [one for one in (column.expression, column.value) if isinstance(one, str)]
     return paths[0].replace(".", "__") if paths else ""
-
-
-def _cell(label: str, text: Callable[[Any], str], ordering: str | None) -> Callable[[Model], str]:
-    return admin.display(lambda row: text(row) or "―", description=label, ordering=ordering)

@@ -24,6 +24,8 @@ from history.keyed_texts import Decrypted
 from history.links import Link
 from history.sealed import STAND_IN
 from history.sealed_rows import SealableRow
+from records.models import RecordVersion
+from records.register.stories import identifying
 
 # How many links a page reads before it is shown; some tenths of a second.
 AT_ONCE = 500
@@ -100,12 +102,12 @@ def earlier(links: Iterable[Link]) -> list[Link]:
     return found
 
 
-def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record, str]) -> IndexedChange:
+def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record, list[str]]) -> IndexedChange:
     """Who, when and why from the link itself, as it was signed."""
     said = json.loads(link.content)["values"]
     register = model.instance_type._meta.label_lower if model else link.table
-    subject = subjects.get((register, said["id"]), register if model else said["action_label"])
-    words = [subject, *(text for change in changes for text in (change.before, change.after))]
+    subject, *names = subjects.get((register, said["id"]), [register if model else said["action_label"]])
+    words = [subject, *names, *(text for change in changes for text in (change.before, change.after))]
     return IndexedChange(
         sequence=link.sequence,
         written_at=parse_datetime(said["history_date"]),
@@ -124,10 +126,10 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
     )
 
 
-def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Record, str]]:
+def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Record, list[str]]]:
     """What each history row changed, and what its record is called; some statements for each table."""
     changes: dict[Row, list[Change]] = {}
-    subjects: dict[Record, str] = {}
+    subjects: dict[Record, list[str]] = {}
     known = tables()
     for table, keys in _by_table(links).items():
         if table not in known:
@@ -139,11 +141,15 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         told_of = compare((before.get(row.earlier_key), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
         for key, record in deleted.in_bulk(model, {row.id for row in rows}).items():
-            is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
-            subjects[model._meta.label_lower, key] = (record.trail_subject if is_sealed else str(record))[
-                :_LONGEST_SUBJECT
-            ]
+            subjects[model._meta.label_lower, key] = _names(record)
     return changes, subjects
+
+
+def _names(record: Any) -> list[str]:
+    """Its subject first. A sheet is named after its business, so it is also found by what tells it from the others."""
+    is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
+    subject = (record.trail_subject if is_sealed else str(record))[:_LONGEST_SUBJECT]
+    return [subject, *(identifying(record).values() if isinstance(record, RecordVersion) else ())]
 
 
 def _by_table(links: Iterable[Link]) -> dict[str, list[int]]:

@@ -23,9 +23,10 @@ from history.verifying import INSERTED, Fault, check
 from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
+from records.contracts.services.supervision import entries_of
 from records.models import RecordVersion
 from records.register import stories
-from records.sheets.kinds import KINDS, kind_of
+from records.sheets.kinds import KINDS
 from registry import presenting as activities
 from registry.models import Activity, ActivityVersion
 
@@ -52,7 +53,9 @@ def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
         return files.story(user, getattr(row, "file", row)), []
     if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
         story = stories.story(user, record)
-        return story, [getattr(record, record.IDENTITY), *dict.fromkeys(one.proposal for one in story.versions)]
+        proposals = dict.fromkeys(one.proposal for one in story.versions)
+        supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
+        return story, [getattr(record, record.IDENTITY), *proposals, *supervision]
     return Story([], [row]), []
 
 
@@ -94,31 +97,30 @@ class Recorded:
         if row is None:
             return State(entered_by, None, f"{words}：基準日に効力のある版はありません。")
         names = [chapter.name for chapter in self.story.chapters if chapter.version.pk == row.id]
+        if self.story.versions and row.valid_from is None:
+            names.append("この時点では効力なし")
         return State(in_force_on or entered_by, row, "".join([words, *(f"（{name}）" for name in names)]))
 
     def _last(self, row: Any, day: date) -> Any:
         rows = [one for one in self.trails[type(row), row.pk] if timezone.localdate(one.history_date) <= day]
         return rows[-1] if rows else None
 
-    def cover(self) -> list[tuple[str, str]]:
-        """What tells it from every other record, and its versions."""
-        lines = [("台帳", registers.label_of(self.register))]
+    def identity(self) -> list[tuple[str, str]]:
+        """What tells it from every other record of the same title."""
         current = self.story.current if self.story.versions else None
-        if isinstance(current, RecordVersion):
-            lines += [
-                ("種類", kind_of(current).label),
-                ("件名", getattr(current, "subject", "")),
-                ("相手方", getattr(current, "partner_name", "") or getattr(current, "providing_department_name", "")),
-                ("業務登録番号", current.activity_number or (current.activity and current.activity.number)),
-                ("諮問番号", current.consultation_number),
-            ]
-        elif isinstance(current, ActivityVersion):
-            lines.append(("業務登録番号", current.activity.number))
+        found = stories.identifying(current) if isinstance(current, RecordVersion) else {}
+        if activity := getattr(current, "activity", None):
+            found["業務登録番号"] = found.get("業務登録番号") or activity.number
+        return [(label, words) for label, words in found.items() if words]
+
+    def cover(self) -> list[tuple[str, str]]:
+        """Of its evidence: what it is, and its versions."""
+        lines = [("台帳", registers.label_of(self.register)), *self.identity()]
         for chapter in reversed(self.story.chapters):
             version = chapter.version
             proposal = f"　案件「{version.proposal}」" if isinstance(version, RecordVersion) else ""
             lines.append((chapter.name, f"{chapter.state}　{chapter.period}{proposal}"))
-        return [(label, words) for label, words in lines if words]
+        return lines
 
     def changed_before(self, day: date) -> date | None:
         """前の変更: the last day before `day` on which it was changed."""

@@ -4,8 +4,10 @@ from collections.abc import Mapping
 from datetime import date
 from functools import reduce
 from operator import or_
+from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models import DateTimeField, Exists, ExpressionWrapper, F, OuterRef, Q, Subquery
+from django.db.models.functions import TruncDate
 
 from audits.models import IndexedChange
 from audits.trail.searching import found
@@ -16,11 +18,12 @@ from exchange.lives import ACTION as IMPORT
 from exchange.models import ImportRun, RunState
 from file_register.models import PersonalFileVersion
 from history.models import TrackedModel, TrackedWrites
-from organization.models import AccessChange, AccessChangeStatus
+from organization.models import AccessChange, AccessChangeStatus, Assignment, Role
 from organization.paper_approvals import SKIPPED
 from records.proposals.self_approvals import OWN_FILINGS
 from records.sheets.kinds import KINDS
 from registry.models import ActivityVersion
+from registry.procedure.steps import Status
 
 _SHEETS = [kind.model for kind in KINDS.values()]
 _VERSIONS: list[type[TrackedModel]] = [ActivityVersion, PersonalFileVersion, *_SHEETS]
@@ -42,7 +45,7 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
     own_access = Q(user=F("actor"), status=AccessChangeStatus.DONE)
     kinds = {
         "紙の決裁": Q(reason__contains=SKIPPED) | _wrote(Dispatch, issued & Q(approval=Approval.RECORDED)),
-        "自ら起案して提出": Q(action__in=OWN_FILINGS),
+        "自ら起案して提出": Q(action__in=OWN_FILINGS) | _head_filed(ActivityVersion) | _head_filed(PersonalFileVersion),
         "自己承認": asked_and_approved
         | _wrote(Copy, Q(action="approve_copy", is_self_approved=True))
         | _wrote(AccessChange, own_access),
@@ -72,6 +75,15 @@ def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
     history = model.history  # type: ignore[attr-defined]
     rows = history.filter(condition, id=OuterRef("record"), history_date=OuterRef("written_at"))
     return Q(Exists(rows), register=model._meta.label_lower)
+
+
+def _head_filed(model: type[TrackedModel]) -> Q:
+    """A head's own draft that went straight to the office, as it does where filings need no approval."""
+    day: Any = TruncDate(ExpressionWrapper(OuterRef("history_date"), DateTimeField()))
+    writer = OuterRef("history_user_id")
+    heads = Assignment.objects.as_of(day).filter(user=writer, role=Role.HEAD, department=OuterRef("department"))
+    drafted = model.history.filter(id=OuterRef("id"), history_type="+", history_user_id=writer)
+    return _wrote(model, Q(Exists(heads), Exists(drafted), action__startswith="submit_", status=Status.SUBMITTED))
 
 
 def _grants_abolition(model: type[TrackedModel]) -> Q:

@@ -184,7 +184,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
     """要確認操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
     left, form = indexing.catch_up(), PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}
-    until = chosen.get("until") or timezone.localdate()
+    until = chosen.get("until") or max(chosen.get("since") or date.min, timezone.localdate())
     since = chosen.get("since") or until - timedelta(days=unusual.DAYS)
     policy = WatchPolicy.objects.as_of(until).first()
     context = {

@@ -7,14 +7,17 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from audits.trail import indexing, searching
 from history.links import Link
 from history.writing import SYSTEM
 from organization.models import Role
+from records.contracts.services.supervision import add_supervision
 from records.models import LinkageVersion
 from records.proposals.services import drafting, steps
 from records.register.services import amending
 from records.states import Status
 from registry.services import register_activity, request_activity_abolition
+from tests.audits.factories import picture
 from tests.audits.test_evidence import unpacked, verified
 from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
@@ -122,8 +125,11 @@ def test_in_force_on_a_day_and_entered_by_a_day_are_asked_apart_and_together(ver
 
 
 def test_the_evidence_of_any_version_holds_the_whole_record(versions, tmp_path):
+    values = {"kind": "manager", "on": date(2023, 2, 1), "text": "見本"}
+    entry = add_supervision(versions[1], values=values, token=token(), actor=SYSTEM, upload=picture())
+    end_transaction()
     folder = unpacked(signed_in(Role.AUDITOR).get(history_url(versions[0], "record_evidence")), tmp_path)
-    rows = [versions[0].linkage, *versions, *(one.proposal for one in versions)]
+    rows = [versions[0].linkage, entry, entry.files.get(), *versions, *(one.proposal for one in versions)]
     written = {
         Link.objects.get(table=one._meta.db_table, row=one.pk).sequence for row in rows for one in row.history.all()
     }
@@ -133,6 +139,24 @@ def test_the_evidence_of_any_version_holds_the_whole_record(versions, tmp_path):
     cover = "".join(text_of((folder / "changes.pdf").read_bytes()).partition("変更の一覧")[0].split())
     named = ["電算結合", "株式会社NTTデータ", "1309-14", "第1版", "第2版", "令和5年1月1日から", "照会項目の追加"]
     assert [words for words in named if words not in cover] == []
+
+
+def test_every_change_of_a_record_is_found_by_its_partner_and_its_page_names_it(versions):
+    indexing.complete()
+    found = searching.found({"q": "電算結合 NTTデータ 1309-14", "register": "records.linkageversion"})
+    assert found.count() == LinkageVersion.history.count()
+    assert ("相手方", versions[1].partner_name) in signed_in(Role.AUDITOR).get(history_url(versions[1])).context[
+        "recorded"
+    ].identity()
+
+
+def test_a_draft_is_not_shown_as_a_version_in_force(versions):
+    draft = the_record(change_of(LinkageVersion.objects.get(pk=versions[1].pk), purpose="案"))
+    auditor = signed_in(Role.AUDITOR)
+    assert ["効力なし" in auditor.get(history_url(one)).context["state"].words for one in (draft, versions[1])] == [
+        True,
+        False,
+    ]
 
 
 def test_an_activity_has_its_story_and_both_days_too():

@@ -107,6 +107,14 @@ def test_contracts_of_one_activity_are_told_apart_and_found_by_what_the_list_sho
     assert all(text in client.get(url).text for text in ("甲の委託", "乙社", "令和3年4月1日"))
     for text, rows in (("乙社", [second]), ("甲の委託", [first]), ("R2.6.1", [first]), ("丙社", [])):
         assert list(client.get(url, {"q": text}).context["cl"].queryset) == rows, text
+    for partner, typed in (("見本ＡＢ社", "見本AB社 委託"), ("見本CD社", '"見本ＣＤ社"')):
+        record = the_record(migrated(OUTSOURCING, subject="丁の委託", partner_name=partner))
+        assert list(client.get(url, {"q": typed}).context["cl"].queryset) == [record]
     shown = client.get(page("change", "outsourcingversion", first)).text
     assert all(text in shown for text in ("外部委託記録票</h2>", "手続・効力", "令和2年4月1日"))
     assert not any(text in shown for text in ("保存回数", "2020年", page("change", "proposal", first.proposal)))
+
+
+def test_reference_data_are_listed_in_wareki(sign_in):
+    shown = sign_in(person(Role.ADMIN)).get(reverse("admin:printing_sheetlayout_changelist")).text
+    assert ("令和5年4月1日" in shown, "2023年" in shown) == (True, False)

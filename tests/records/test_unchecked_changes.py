@@ -1,20 +1,28 @@
 """要確認操作: what no second person saw, and what changed a register outside its procedure."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from audits.trail import indexing, unchecked
+from councils.meetings.services.convening import convene_meeting
+from dispatches.models import Dispatch, Mode
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
-from organization.models import Role
+from organization.models import AccessChange, Role
 from organization.paper_approvals import SKIPPED, PaperApproval
 from records.importing.services.completing import complete_record
 from records.proposals.services import settling, steps
 from registry.procedure import filings
 from registry.services import abolish_activity, register_activity, request_activity_abolition, submit_activity
+from tests.councils.factories import TermFactory, meeting_of
+from tests.dispatches.desk import choose
 from tests.ending import end_transaction
 from tests.organization.factories import AssignmentFactory, person
 from tests.organization.one_officer import choose_one_officer
+from tests.organization.test_access_changes import add_role
 from tests.records import factories as made
 from tests.records.test_submit_proposal import written_by
 from tests.registry.factories import activity_draft, registered_activity
@@ -100,3 +108,47 @@ def test_a_filing_is_listed_where_its_head_approves_their_own_and_a_requested_ab
     filings.register(request, on=today, actor=person(Role.OFFICE))
     own = filings.hand_on(activity_draft(version.department), actor=head)
     assert listed() == [("自己承認", "activityversion", own.pk)]
+
+
+def test_a_head_s_own_business_is_listed_where_filings_need_no_approval():
+    department = made.section("住民課")
+    clerk, head = (person(role, department) for role in (Role.CLERK, Role.HEAD))
+    today = timezone.localdate()
+
+    def abolition(actor):
+        return request_activity_abolition(registered_activity(department), on=today, reason="終了", actor=actor)
+
+    abolition(clerk)
+    filings.hand_on(activity_draft(department), actor=head)  # somebody else's draft
+    own = abolition(head)
+    assert listed() == [("自ら起案して提出", "activityversion", own.pk)]
+
+
+@pytest.mark.parametrize(("mode", "kind"), [(Mode.NONE, "決裁を経ない発出"), (Mode.RECORDED, "紙の決裁")])
+def test_a_paper_that_nobody_approved_in_the_application_is_listed_once(mode, kind):
+    choose(mode)
+    today = timezone.localdate()
+    meeting = meeting_of(TermFactory(), held_on=today + timedelta(20))
+    given = Particulars(approved_on=today, approver="総務部長") if mode == Mode.RECORDED else Particulars()
+    convene_meeting(meeting, actor=person(Role.SECRETARIAT), particulars=given)
+    assert listed() == [(kind, "dispatch", Dispatch.objects.get().pk)]
+
+
+def test_a_role_that_the_only_administrator_gives_themselves_is_listed():
+    admin, department = person(Role.ADMIN), made.section("総務課")
+    for user in (person(Role.CLERK), admin):
+        add_role(admin, user, department, change_reason="兼務")
+    assert listed() == [("自己承認", "accesschange", AccessChange.objects.get(user=admin, actor=admin).pk)]
+
+
+def test_nothing_found_is_said_only_of_what_was_searched(client, monkeypatch):
+    client.force_login(person(Role.AUDITOR))
+    url, nothing, later = reverse("unusual_changes"), "該当する操作はありません", timezone.localdate() + timedelta(5)
+    end_transaction()
+    monkeypatch.setattr(indexing, "AT_ONCE", 1)
+    assert nothing not in client.get(url).text
+    monkeypatch.undo()
+    indexing.complete()
+    assert nothing in client.get(url).text
+    assert nothing not in client.get(url, {"since": "いつか"}).text
+    assert client.get(url, {"since": later}).context["until"] == later

@@ -19,7 +19,7 @@ from django.http import QueryDict
 
 from common import wareki
 from common.fields import MAX_TYPED
-from common.text import search_key
+from common.text import search_key, spellings
 from web.columns import Kind
 from web.facets.definitions import DAYS, EMPTY, FILLED, Facet, as_day
 
@@ -29,7 +29,6 @@ _MOST_VALUES, _LONGEST = 300, 200
 _NAMED = 3  # values that a chip spells out
 _NUMBER = re.compile(r"(-?[0-9]{1,15})[件人回枚]?")
 _YEAR = re.compile(r"[1-8][0-9]{3}")
-_WIDE = {code: code + 0xFEE0 for code in range(0x21, 0x7F)}
 
 
 class Unreadable(ValueError):
@@ -56,7 +55,7 @@ class Condition:
             narrow = unicodedata.normalize("NFKC", word)
             # PostgreSQL would turn each long text into capitals, also for a word that has none.
             lookup = "contains" if narrow.upper() == narrow.lower() else "icontains"
-            found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in {word, narrow, narrow.translate(_WIDE)}))
+            found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in spellings(word)))
         for lookup, limit in (("gte", self.lowest), ("lte", self.highest)):
             if limit is not None:
                 found &= Q((f"{name}__{lookup}", limit))

@@ -67,6 +67,7 @@ from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
 from tests.printing.papers import text_of
+from tests.records.test_unchecked_changes import listed
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 from web.steps import current
@@ -128,6 +129,7 @@ class TestSubmitted:
         reference(CopyPolicy, is_check_waived=True)
         entry = approve(self.document, self.maker).history.latest()
         assert (entry.is_self_approved, entry.history_change_reason) == (True, copies.WAIVED)
+        assert ("自己承認", "copy", entry.id) in listed()
 
     def test_so_does_the_setting_of_one_officer(self):
         choose_one_officer()

@@ -9,8 +9,8 @@ from common.formfields import asked_back, written_half
 Stretch = tuple[time | None, time | None]
 
 _CLOCK = r"(午前|午後)?\s*(\d{1,2})\s*[:：時]\s*(\d{1,2})?\s*分?"
-# A lone time is that of coming.
-_STRETCH = re.compile(rf"{_CLOCK}|(?:{_CLOCK})?\s*(?:から|[-－‐−〜～~])\s*(?:{_CLOCK}(?:まで)?)?")
+# A lone time is that of coming, unless まで follows it.
+_STRETCH = re.compile(rf"{_CLOCK}|(?:{_CLOCK})?\s*(?:から|[-－‐−〜～~]|^(?=.+まで$))\s*(?:{_CLOCK}(?:まで)?)?")
 _DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
 
 
@@ -20,7 +20,7 @@ def parse(text: str) -> list[Stretch]:
     for word in filter(None, re.split(r"[、,，;；\s]+(?=[\d０-９\-－〜～~午])", text.strip())):
         match = _STRETCH.fullmatch(word.strip().translate(_DIGITS))
         if match is None:
-            raise ValueError(f"「{word}」を在席時間として読み取れません。例：10:20から、10:00から10:40まで")
+            raise ValueError(f"「{word}」を在席時間として読み取れません。例：「10:20から」「11:30まで」")
         came, left = _clock(*match.group(1, 2, 3)) or _clock(*match.group(4, 5, 6)), _clock(*match.group(7, 8, 9))
         if came is not None and left is not None and left <= came:
             raise ValueError(f"「{word}」は、退場の時刻が来場の時刻より後ではありません。時刻を確認してください。")
@@ -32,11 +32,8 @@ def parse(text: str) -> list[Stretch]:
 
 def format_stretches(stretches: Iterable[Stretch]) -> str:
     """What `parse` reads back; empty for the whole meeting."""
-    words = [
-        f"{_written(came) if came else ''}から{f'{_written(left)}まで' if left else ''}" if came or left else ""
-        for came, left in stretches
-    ]
-    return "、".join(word if not word.startswith("から") else "-" + word.removeprefix("から") for word in words if word)
+    words = (_written(came, "から") + _written(left, "まで") for came, left in stretches)
+    return "、".join(filter(None, words))
 
 
 def _clock(half: str | None, hour: str | None, minute: str | None) -> time | None:
@@ -50,5 +47,5 @@ def _clock(half: str | None, hour: str | None, minute: str | None) -> time | Non
     return at
 
 
-def _written(at: time) -> str:
-    return f"{written_half(at)}{at:%H:%M}"
+def _written(at: time | None, particle: str) -> str:
+    return f"{written_half(at)}{at:%H:%M}{particle}" if at else ""

@@ -18,6 +18,8 @@ CLOCKS = st.times().map(lambda at: at.replace(second=0, microsecond=0))
         ("10:20から", [(time(10, 20), None)]),
         ("１０時２０分から", [(time(10, 20), None)]),
         ("-11:30", [(None, time(11, 30))]),
+        ("11:30まで", [(None, time(11, 30))]),
+        ("10時30分まで、11:00から", [(None, time(10, 30)), (time(11), None)]),
         ("10:20", [(time(10, 20), None)]),
         ("午後1時から", [(time(13), None)]),
         ("午後1時30分から午後2時まで", [(time(13, 30), time(14))]),
@@ -29,10 +31,14 @@ def test_it_reads_what_secretaries_type(text, stretches):
     assert parse(text) == stretches
 
 
-@pytest.mark.parametrize("text", ["遅れて", "25:00から", "10:40-10:20", "10:00-11:00、10:30-", "10:70から"])
+@pytest.mark.parametrize("text", ["遅れて", "まで", "25:00から", "10:40-10:20", "10:00-11:00、10:30-", "10:70から"])
 def test_it_refuses_what_is_no_stretch(text):
     with pytest.raises(ValueError, match="「"):
         parse(text)
+
+
+def test_leaving_early_is_written_as_it_is_typed():
+    assert format_stretches(parse("-11:30")) == "11:30まで"
 
 
 def test_a_member_who_came_at_two_came_in_the_afternoon():

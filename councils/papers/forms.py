@@ -86,12 +86,7 @@ class AddPaperForm(WardForm):
     audit_paper = forms.ModelChoiceField(
         label="監査の資料", queryset=AuditPaper.objects.none(), required=False, empty_label="選択しない"
     )
-    title = forms.CharField(
-        label="標題",
-        required=False,
-        max_length=300,
-        help_text="発出済みの報告書の場合、空欄にするとその件名が入ります。",
-    )
+    title = forms.CharField(label="標題", required=False, max_length=300)
     file = forms.FileField(
         label="PDF",
         required=False,
@@ -100,6 +95,7 @@ class AddPaperForm(WardForm):
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
     token = token_field()
+    optional_notes = {"title": "空欄のときは報告書や議題の件名"}
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -115,11 +111,9 @@ class AddPaperForm(WardForm):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
 
     def clean(self) -> dict[str, Any]:
-        """A title, unless what was issued has one; one PDF, not two."""
+        """One PDF, not two."""
         given = super().clean()
         issued = [one for one in (given.get("report"), given.get("audit_paper")) if one]
-        if not (issued or given.get("title")):
-            self.add_error("title", "標題を入力してください。")
         if issued and given.get("file"):
             self.add_error("file", "事故の報告書か監査の資料を選択したときは、PDFを選択しないでください。")
         if len(issued) > 1:
@@ -130,8 +124,8 @@ class AddPaperForm(WardForm):
         """The service's arguments."""
         given = dict(self.cleaned_data)
         file, report, audit_paper = given.pop("file"), given.pop("report"), given.pop("audit_paper")
+        given["title"] = given["title"] or (report or audit_paper or given["item"]).title
         if issued := report or audit_paper:
-            given["title"] = given["title"] or issued.title
             given |= {"content": content_of(issued.file), "file_name": issued.file.name, "is_ready": True}
         return given | {"branch": given["branch"] or 0} | uploaded(file)
 

@@ -237,7 +237,8 @@ def test_a_report_that_is_still_a_draft_is_not_offered(secretary, meeting):
     form = secretary.get(page("add_meeting_paper", meeting)).context["form"]
     assert list(form.fields["report"].queryset) == []
     untitled = {"item": meeting.items.get().pk, "number": "", "branch": "", "token": str(uuid.uuid4())}
-    assert secretary.post(page("add_meeting_paper", meeting), untitled).status_code == 422
+    assert secretary.post(page("add_meeting_paper", meeting), untitled).status_code == 303
+    assert meeting.papers.get().title == meeting.items.get().title
 
 
 def test_another_pdf_takes_the_place_of_the_one_of_a_paper(secretary, meeting):

@@ -3,7 +3,9 @@
 from collections.abc import Sequence
 
 from records.models import RecordVersion
-from records.sheets.kinds import kind_of
+from records.models.parts import WithGrounds
+from records.sheets.kinds import PROVISION, kind_of
+from registry.kinds import ItemKind
 
 _START = ("changed_on", "linked_on", "period_from", "continues_from")
 # By the key of a section: the fields that may hold its text. The first that a sheet has filled in counts.
@@ -20,6 +22,8 @@ _FIELDS = {
     "period": _START,
     "applied_on": ("applied_on", *_START),
 }
+# The paper of a 目的外利用 serves an 外部提供 too, where the department is the one that provides.
+_PROVISION_FIELDS = _FIELDS | {"using": ("partner_name",), "providing": ("department_name",)}
 
 
 def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
@@ -27,15 +31,25 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
     kinds = ("out-of-purpose", "provision") if "criterion" in layout_code else layout_code
     sheets = [one for one in records if kind_of(one).code in kinds]
     headings = [line for line in starter.splitlines() if line.strip() not in ("", "(1)")]
-    parts = [_said(sheets, _FIELDS.get(key, ()))]
+    fields = _PROVISION_FIELDS if all(kind_of(one) is PROVISION for one in sheets) else _FIELDS
+    parts = [_said(sheets, fields.get(key, ()))]
     if key == "items" and "linkage" in layout_code:
         parts = [_said(sheets, ["provided_items"]), _said(sheets, ["received_items"])]
         headings = headings or ["【送信する項目】", "【受信する項目】"]
+    elif key == "items" and "criterion" in layout_code:
+        used = (_items_used(one) for one in sheets if isinstance(one, WithGrounds))
+        parts = ["\n".join(dict.fromkeys(filter(None, used)))]
     elif key == "period" and parts[0] and (last := _said(sheets, ["linked_until", "period_to"])):
         parts = [f"{parts[0]}から{last}まで"]
     if not any(parts) or len(headings) not in (0, len(parts)):
         return ""
     return "\n".join(f"{heading}\n{part}" for heading, part in zip(headings, parts, strict=False)) or parts[0]
+
+
+def _items_used(sheet: WithGrounds) -> str:
+    """A 目的外利用記録票 lists no items, only their kinds (記録の種別)."""
+    kinds = [ItemKind(code).short for code in sheet.kinds if code != ItemKind.OTHER]
+    return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))
 
 
 def _said(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:

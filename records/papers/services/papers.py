@@ -77,9 +77,9 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
         paper.title = "" if layout.wording.get("fixed_title") else proposal.title
         records = proposal.records()
         for section in layout.wording["sections"]:
-            if not (section.get("fill") or section.get("default")):
+            if not section.get("default"):
                 key = section["key"]
-                texts[key] = text_from_sheets(key, texts[key], layout.code, records) or texts[key]
+                texts[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
         measures = measures_of(one for one in records if kind_of(one).code in layout.code)
         for section in sections_of(layout.wording, "measures")[-1:]:
             lines = [texts[section["key"]], *(f"・{line}" for line in measures)]

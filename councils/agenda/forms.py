@@ -121,6 +121,8 @@ class AddItemForm(ItemForm):
         self.fields["block"].choices = [  # type: ignore[attr-defined]
             (str(part.block.pk), f"{part.numeral}　{part.block.heading}") for part in parts
         ] + [(kind, f"{label}（区分を追加）") for kind, label in BlockKind.choices if kind not in kinds]
+        reports = (key for key, block in self._blocks.items() if block.kind == BlockKind.REPORT)
+        self.fields["block"].initial = next(reports, BlockKind.REPORT)
 
     def clean(self) -> dict[str, Any]:
         """An amendment belongs to an item of that kind. It or an incident gives the words that were not typed."""

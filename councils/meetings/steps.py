@@ -7,6 +7,7 @@ from functools import cached_property
 
 from django.urls import reverse
 
+from common.municipality import localize
 from common.wareki import format_date
 from councils.agenda.agenda import Part
 from councils.agenda.services.carry_overs import carried_over
@@ -16,7 +17,7 @@ from councils.meetings.services.meetings import can_open_on
 from councils.minutes import editions
 from councils.minutes.drafting import is_drafted
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
-from councils.minutes.services.minutes import needs_reason, publication_refusal
+from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
 from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
@@ -269,4 +270,5 @@ class MeetingSteps:
             if (dispatch := Dispatch.objects.of(MINUTES_KIND, minutes.pk).first()) and dispatch.stage in UNDER_WAY:
                 return self._under_way(title, dispatch, "会議要録", "publish_minutes", "公開")
             button = self._button("publish_minutes", "確認して公開", reverse("confirm_publication", args=[minutes.pk]))
-        return Step(title, note="公開すると、誰でも閲覧できます。" if button else _BY_SECRETARIAT, button=button)
+        note = localize("区側の出席者の記載がありません。") if lacks_ward_side(minutes) else ""
+        return Step(title, note=f"{note}公開すると、誰でも閲覧できます。" if button else _BY_SECRETARIAT, button=button)

@@ -219,7 +219,7 @@ class OfficeHolding(CountedSaves, TrackedModel):
             if overlap((began, left), (starts, ends)):
                 raise ValidationError(
                     f"この期間には、{other.appointment}が既に{other.get_office_display()}です。"
-                    "先に、その退任の日を入力してください。"
+                    "役職を選択し直すか、交代であれば、先にその退任の日を入力してください。"
                 )
 
 

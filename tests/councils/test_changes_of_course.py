@@ -1,11 +1,13 @@
 """What the secretariat meets in a year: a new term, an absent chair, a postponement, a new name."""
 
 import uuid
-from datetime import date, time
+from datetime import date, time, timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from councils.agenda.services.agenda import add_block
 from councils.meetings.services.attendance import call_members, record_presence, take_chair
 from councils.meetings.services.outcomes import settle_items
 from councils.members.services.members import hold_office
@@ -20,10 +22,11 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
 from records.papers.services.papers import create_paper
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory, meeting_of
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.dispatches import desk
 from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.records.factories import accepted, draft, the_record
@@ -69,13 +72,23 @@ def test_a_new_term_begins_from_the_last_roster(secretary):
     new = Term.objects.get(number=15, starts_on=date(2022, 4, 1))
     form = secretary.get(begun["Location"]).context["form"]
     assert [(row["surname"], row["category"]) for row in form["seats"].value()] == [("甲野", "assembly"), ("乙川", "")]
-    typed = {"seats.surname": ["甲野", "丁山"], "seats.category": ["assembly", ""], "seats.office": ["", "chair"]}
+    typed = {
+        "seats.surname": ["甲野", "", "丁山"],  # a leaver's 区分 stays behind
+        "seats.category": ["assembly", "expert", ""],
+        "seats.office": ["", "", "chair"],
+    }
     assert secretary.post(begun["Location"], {"term": form["term"].value()} | typed).status_code == 303
     first = meeting_of(new, date(2022, 5, 10))
     assert first.numbering == "第15期第1回"
     assert [str(row) for row in call_members(first, actor=SYSTEM)] == ["甲野委員", "丁山委員"]
     assert str(OfficeHolding.objects.as_of(first.held_on).get()) == "会長　丁山委員"
     assert Member.objects.count() == 4
+
+
+def test_the_roster_of_a_coming_term_is_shown_once_it_is_saved(secretary):
+    term = TermFactory(starts_on=timezone.localdate() + timedelta(30), ends_on=None)
+    saved = secretary.post(reverse("appoint_members"), {"term": term.pk, "seats.surname": ["甲野"]}, follow=True)
+    assert "甲野" in saved.text
 
 
 def test_who_presides_follows_from_the_attendance(secretary):
@@ -159,9 +172,9 @@ def test_the_page_of_a_waiting_proposal_leads_to_a_meeting_that_may_have_to_be_r
 
 
 def test_a_paper_starts_with_what_its_sheets_say(staff):
-    def begun(kind):
-        proposal = draft(kind)
-        paper = create_paper(proposal, layout=layout(f"paper-{kind.code}"), token=uuid.uuid4(), actor=SYSTEM)
+    def begun(kind, code="", **values):
+        proposal = draft(kind, **values)
+        paper = create_paper(proposal, layout=layout(f"paper-{code or kind.code}"), token=uuid.uuid4(), actor=SYSTEM)
         return the_record(proposal), dict(paper.sections.values_list("key", "text"))
 
     sheet, texts = begun(LINKAGE)
@@ -170,16 +183,23 @@ def test_a_paper_starts_with_what_its_sheets_say(staff):
     assert (sheet.provided_items[:5] in sent, sheet.received_items[:5] in received) == (True, True)
     sheet, texts = begun(OUTSOURCING)
     assert texts["items"][:5] == sheet.items[:5] != ""
+    sheet, texts = begun(OUT_OF_PURPOSE, "criterion", kinds=["family_register", "other"], kinds_other="学校名")
+    assert (texts["items"], texts["providing"]) == ("戸籍等事項、学校名", sheet.providing_department_name)
+    assert "収納課" in texts["using"]
+    sheet, texts = begun(PROVISION, "criterion")
+    assert (texts["items"], texts["using"]) == (sheet.items, sheet.partner_name)
+    assert texts["providing"] == sheet.department_name
 
 
 def test_an_incident_is_chosen_as_an_item_without_showing_its_title(secretary):
     meeting, incident = meeting_of(TermFactory(), date(2024, 7, 1)), known(title="見本さんへの誤送付")
     incident.store_as(SYSTEM, action="accept_incident", status="open", receipt_year=2024, receipt_serial=99)
     url = reverse("add_agenda_item", args=[meeting.pk])
+    add_block(meeting, kind="consultation", actor=SYSTEM)
     page = secretary.get(url).text
     assert (incident.receipt_number in page, incident.title in page) == (True, False)
     assert send(secretary, url, block="report").status_code == 422
-    assert send(secretary, url, block="report", incident=incident.pk).status_code == 303
+    assert send(secretary, url, incident=incident.pk).status_code == 303
     item = meeting.items.get()
     assert (item.incident, item.subject, item.presenter) == (incident, "incident", incident.department.name)
     assert str(incident.kind) in item.title
@@ -198,6 +218,33 @@ def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secret
     assert send(secretary, asked["Location"]).status_code == 303
     assert publish_minutes(minutes, actor=SYSTEM).ward_side == "税務課長"
     assert '<span class="attendee">' in secretary.get(minutes.get_absolute_url()).text
+
+
+def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secretary):
+    desk.choose()
+    desk.office()
+    meeting = sitting()
+    told(meeting)
+    minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
+
+    def press():
+        token = secretary.get(minutes.get_absolute_url()).context["form"]["token"].value()
+        return secretary.post(reverse("save_minutes", args=[minutes.pk]), {"then": "settle-submit", "token": token})
+
+    record_presence(meeting.attendances.last(), came=False, actor=SYSTEM)
+    assert press()["Location"] == minutes.get_absolute_url()  # where 最新の内容を反映 is
+    refresh_minutes(minutes, actor=SYSTEM)
+    assert send(secretary, press()["Location"], titles="").status_code == 303
+    assert "決裁を依頼しました" in secretary.get(minutes.get_absolute_url()).text
+
+
+def test_every_page_that_publishes_says_that_the_ward_side_is_missing(secretary):
+    meeting = sitting()
+    told(meeting)
+    minutes = settled(begin_minutes(adjourned(meeting), actor=SYSTEM))
+    publication = reverse("confirm_publication", args=[minutes.pk])
+    for url in (meeting.get_absolute_url(), minutes.get_absolute_url(), publication):
+        assert "区側の出席者の記載がありません" in secretary.get(url).text
 
 
 def test_published_minutes_tell_the_department_of_a_proposal(staff):

@@ -68,12 +68,10 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     walk.next("確認依頼")
     walk.next("確定して公開の決裁依頼" if is_asked else "確定")
     expect(page.get_by_label("区側の出席者")).to_have_value(re.compile("課長"))
-    walk.next("確定")
-    if is_asked:
-        walk.next("決裁依頼")
+    walk.next("確定して公開の決裁依頼" if is_asked else "確定")
     heads += approve(ward, walk) if is_asked else 0
     walk.next("公開")
-    assert walk.loads + heads <= 15 + (2 * ADDED + 1) * is_asked <= 30
+    assert walk.loads + heads <= 15 + 2 * ADDED * is_asked <= 30
     assert warnings == []
 
     ward.settle()

@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from common.forms import WardForm
-from common.rows import Column, RowsFormField
+from common.rows import Column, RowsFormField, RowsWidget
 from councils.meetings.forms.meetings import count_field, usual_body
 from councils.models import Appointment, Body, Office, Term
 from councils.models.categories import categories
@@ -106,6 +106,14 @@ class AppointForm(OfTermForm, SeatForm):
     field_order = ("body", "term", "surname")
 
 
+class SeatsWidget(RowsWidget):
+    """A leaver is taken off the last roster by emptying the name: the 区分 that stays behind is no row."""
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
+        rows = super().value_from_datadict(data, files, name)
+        return [row for row in rows if any(row.get(column) for column in (*NAME, "office"))]
+
+
 class AppointAllForm(OfTermForm):
     """名簿の委嘱: a member a row."""
 
@@ -114,17 +122,14 @@ class AppointAllForm(OfTermForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["seats"] = RowsFormField(
-            label="委員",
-            required=True,
-            columns=[
-                *FORMER_NAMES[: len(NAME)],
-                Column("category", "区分", choices=offered_categories()),
-                Column("office", "役職", choices=dict(Office.choices)),
-            ],
-            blank_rows=5,
-            help_text="名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。",
-        )
+        columns = [
+            *FORMER_NAMES[: len(NAME)],
+            Column("category", "区分", choices=offered_categories()),
+            Column("office", "役職", choices=dict(Office.choices)),
+        ]
+        help_text = "名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。"
+        self.fields["seats"] = RowsFormField(label="委員", required=True, columns=columns, help_text=help_text)
+        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=5)
 
 
 class TermForm(WardForm):

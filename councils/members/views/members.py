@@ -153,7 +153,7 @@ class AppointMembersView(RosterFormView):
     template_name = "councils/appoint_members.html"
     heading = "名簿による委嘱"
     submit_label = "名簿に追加"
-    explanation = "委員が未登録の期には、前の期の名簿が入ります。退任する委員の行は空欄にし、役職を選択してください。"
+    explanation = "委員が未登録の期には、前の期の名簿が入ります。退任する委員は氏名を空欄にし、役職を選択してください。"
 
     def get_initial(self) -> dict[str, Any]:
         """`?term=`, else the newest without members, with those who sat at the end of the term before it."""
@@ -161,13 +161,15 @@ class AppointMembersView(RosterFormView):
         if (term := (empty.filter(pk=key) if key else empty).order_by("pk").last()) is None:
             return {}
         last = term.body.terms.filter(number__lt=term.number, appointments__isnull=False).last()
-        seats = (
-            last.appointments.as_of(last.ends_on or term.starts_on or self.today).select_related("member")
-            if last
-            else []
-        )
-        rows = [{name: getattr(seat.member, name) for name in NAME} | {"category": seat.category} for seat in seats]
-        return {"body": term.body_id, "term": term.pk, "seats": rows}
+        day = (last and last.ends_on) or term.starts_on or self.today
+        seats = last.appointments.as_of(day) if last else Appointment.objects.none()
+        rows = seats.values("category", **{name: F(f"member__{name}") for name in NAME})
+        return {"body": term.body_id, "term": term.pk, "seats": list(rows)}
+
+    def get_next_url(self, result: list[Appointment]) -> str:
+        """The list on a day that shows them."""
+        first = result[0].first_day
+        return reverse("member_list") + (f"?as_of={first}" if first and first > self.today else "")
 
 
 class SeatMixin(ServiceView):

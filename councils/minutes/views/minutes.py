@@ -12,11 +12,7 @@ from common.municipality import localize
 from common.text import row_number
 from common.views import go_to
 from councils.meetings.sections import meeting_frame
-from councils.meetings.views.steps import (
-    MeetingActionView,
-    MeetingFormView,
-    find_meeting,
-)
+from councils.meetings.views.steps import MeetingActionView, MeetingFormView, find_meeting
 from councils.minutes.changes import minutes_changes
 from councils.minutes.forms.minutes import (
     AddUtteranceForm,
@@ -30,6 +26,7 @@ from councils.minutes.services import utterances
 from councils.minutes.sheets import CODE
 from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message, view_minutes  # noqa: F401  its released path
 from councils.models import Minutes, MinutesStatus, Utterance
+from dispatches.views.mixins import ask_approval
 from organization import rules
 from web.editing import ActionView, ServiceView
 from web.refusals import refuse_output
@@ -183,7 +180,21 @@ class SettleMinutesView(MinutesFormView):
     form_takes = {"minutes": "object"}
     service = services.settle_minutes
     heading = "会議要録の確定"
-    submit_label = "確定"
+
+    @property
+    def asks_approval(self) -> bool:
+        """Whether the editor's button that led here also asked for 決裁."""
+        return self.request.GET.get("then") == "submit"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "確定して公開の決裁依頼" if self.asks_approval else "確定"
+
+    def succeed(self, result: Any) -> HttpResponse:
+        response = super().succeed(result)
+        if self.asks_approval:
+            ask_approval(self.request, services.PAPER_KIND, result)
+        return response
 
     def get_explanation(self) -> str:
         """Open marks need a reason to stay."""

@@ -107,8 +107,9 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
             messages.success(request, sent_message(_user(request)))
         elif then == "settle":
             minutes.refresh_from_db()
-            if services.needs_reason(minutes) or services.lacks_ward_side(minutes):
-                return reverse("settle_minutes", args=[minutes.pk])
+            # What has changed is refused here, on the page that has 最新の内容を反映.
+            if (services.needs_reason(minutes) or services.lacks_ward_side(minutes)) and not minutes_changes(minutes):
+                return reverse("settle_minutes", args=[minutes.pk]) + ("?then=submit" if key == "submit" else "")
             services.settle_minutes(minutes, actor=_user(request))
             messages.success(request, "会議要録を確定しました。")
             if key == "submit":

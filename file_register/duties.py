@@ -8,7 +8,7 @@ from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Value, Wh
 from django.db.models.functions import Coalesce
 from django.db.models.lookups import Exact
 
-from common import regime
+from common import persons, regime
 from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import (
     FileCount,
@@ -169,9 +169,13 @@ def decision_on(file: PersonalFile, day: date) -> Decision | None:
     return judged(version, day=day)[0] if version is not None else None
 
 
-def decision_of(version: PersonalFileVersion, day: date) -> Decision:
-    """掲載の要否 if `version` were in force on `day`."""
-    return judged(with_facts(PersonalFileVersion.objects.filter(pk=version.pk), day).get(), day=day)[0]
+def as_filed(version: PersonalFileVersion, day: date) -> PersonalFileVersion:
+    """Its row of `with_facts`, with the count that its registration brings."""
+    row = with_facts(PersonalFileVersion.objects.filter(pk=version.pk), day).get()
+    if text := row.coming_count:
+        found = persons.parse(text)
+        row.count_text, row.lowest, row.highest = text, found.lowest, found.highest
+    return row
 
 
 def open_duty(day: date) -> Q:

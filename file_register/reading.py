@@ -65,6 +65,8 @@ def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list
     """What a change changes, in the order of the form; the businesses of the file last."""
     pairs = [(str(_field(name).verbose_name), *_both(name, before, after)) for name in EDITABLE]
     pairs.append(("ファイルを利用する業務", _businesses(before), _businesses(after)))
+    if coming := after.coming_count:
+        pairs.append(("本人の数", after.filed_with.replaces.persons, coming))
     return [Difference(*pair) for pair in pairs if pair[1] != pair[2]]
 
 

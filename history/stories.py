@@ -104,7 +104,7 @@ class Story:
         for write in reversed(self.writes):
             if not (steps and _is_same_step(steps[-1], write)):
                 steps.append([])
-            steps[-1].append(replace(write, subject=names.get(write.row, write.subject)))
+            steps[-1].append(replace(write, subject=names.get(write.row, write.subject), changes=_changes(write)))
         # Each new object() differs from the one before, so only edits run together.
         runs = groupby(steps, key=lambda step: (_actor(step[0]), self._edited_drafts(step) or object()))
         return [[write for step in run for write in step] for _, run in runs][::-1]
@@ -136,6 +136,12 @@ def _procedure(writes: Sequence[Entry]) -> list[Entry]:
         if write.before.status != write.after.status or write.action.startswith("approve_"):
             steps.append(write)
     return [*writes[:1], *(next(same) for _, same in groupby(steps, key=lambda step: step.action))]
+
+
+def _changes(write: Entry) -> list[Change]:
+    """None where a request for 廃止 is granted, which only stores it as withdrawn."""
+    is_granted = write.action.startswith("register_") and getattr(write.after, "ends_on", None)
+    return [] if is_granted and write.after.status == "withdrawn" else write.changes
 
 
 def _actor(write: Entry) -> tuple[int | None, str]:

@@ -16,7 +16,7 @@ _ICONS = {"outsourcing": "out", "linkage": "link", "out-of-purpose": "flow", "pr
 _FILINGS = [
     ("create_activity", "個人情報を扱う業務を始める", "docs", "業務登録"),
     ("create_personal_file", "名簿やデータベースを作る", "plus", "個人情報ファイル"),
-    ("choose_change", "登録した内容を変更する", "pen", "業務登録などの変更"),
+    ("choose_change", "登録した内容を変更する", "pen", "変更、廃止"),
 ]
 
 

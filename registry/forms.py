@@ -128,12 +128,13 @@ class CreateActivityForm(ActivityForm):
 class _InCourse(DatedForm):
     """Versions of reorganisations to come do not hold a step back."""
 
-    def first_day(self, ending: ActivityVersion) -> date | None:
+    def first_day(self, ending: Any) -> date | None:
         """That of what holds now, or will hold next."""
-        return course_of(ending, today=timezone.localdate()).first.valid_from
+        is_activity = isinstance(ending, ActivityVersion)
+        return (course_of(ending, today=timezone.localdate()).first if is_activity else ending).valid_from
 
 
-class FilingRegistrationForm(RegistrationForm):
+class FilingRegistrationForm(_InCourse, RegistrationForm):
     """登録 of a whole filing: from when it holds, the number where it has none, and the publication of its files."""
 
     number = forms.CharField(
@@ -182,11 +183,6 @@ class FilingRegistrationForm(RegistrationForm):
         if lead.ends_on:
             self.fields["on"].label, self.fields["on"].help_text = "廃止の日", "この日から効力を失います。"
             del self.fields["registered_on"]
-
-    def first_day(self, ending: Any) -> date | None:
-        """Versions of reorganisations to come do not hold a business back."""
-        is_activity = isinstance(ending, ActivityVersion)
-        return (course_of(ending, today=timezone.localdate()).first if is_activity else ending).valid_from
 
     def clean_number(self) -> str:
         """Any of the four spellings."""

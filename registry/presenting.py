@@ -16,8 +16,8 @@ from organization.models import User
 from registry import links
 from registry.coming import through
 from registry.corrections import ACTIVITIES
-from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion
-from registry.procedure import menu
+from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion, FiledVersion
+from registry.procedure import filings, menu
 from registry.reading import Line, differences, lines
 from registry.scans import SCANS
 
@@ -82,6 +82,7 @@ class ActivityPage:
     lines: list[Line]
     undecided: ActivityVersion | None
     differences: list[Difference]
+    companions: list[FiledVersion]  # the files that are filed with what is undecided
     registered: list[ActivityVersion]
     events: list[Entry]
     deceased_article: str
@@ -109,6 +110,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
     shown = in_force or next(iter(registered), undecided or versions[0])
     changing = undecided if registered else None
     replaced = next((version for version in registered if changing and version.pk == changing.replaces_id), shown)
+    companions = filings.parts_of(undecided)[1:] if undecided else []
     transfers = transfers_of(shown)
     last = next((one for one in transfers if not one.is_undone and rules.may(user, "undo_activity_transfer")), None)
     corrections = menu.corrections(ACTIVITIES, user, shown, registered)
@@ -121,6 +123,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         lines=lines(shown),
         undecided=changing,
         differences=differences(replaced, changing) if changing else [],
+        companions=[one for one in companions if rules.may_on(user, f"view_{one._meta.model_name}", one)],
         registered=registered,
         events=Story(versions).outcomes,
         deceased_article=regime.on(day).living_only if shown.has_deceased else "",

@@ -193,6 +193,7 @@ def request_activity_abolition(version: ActivityVersion, *, on: date, reason: st
 def _draft_after(version: ActivityVersion, write: Write, ends_on: date | None = None) -> ActivityVersion:
     first = _require_newest(version).first
     draft = ActivityVersion(activity=version.activity, replaces=version, department=version.department)
+    draft.is_searchable = version.is_searchable
     steps.ask_for_end(draft, ends_on, write, since=first.valid_from)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
     draft.save_as(write.actor, action=write.action, reason=write.reason)

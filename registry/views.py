@@ -14,11 +14,7 @@ from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
 from registry import impact_paper, offers, presenting, reading, services
-from registry.forms import (
-    AbolishActivityForm,
-    EditActivityForm,
-    NumberForm,
-)
+from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
 from registry.misfits import leftovers
 from registry.models import Activity, ActivityVersion

@@ -23,7 +23,7 @@ def keeping_of(file: PersonalFileVersion) -> str:
 
 
 def facts_of(version: Version) -> dict[str, Any]:
-    """Under the names of the file's fields; `persons` is its newest count."""
+    """Under the names of the file's fields; `persons` is the count that is filed with it, else its newest."""
     if isinstance(version, ActivityVersion):
         sources = "、".join(version.collected_from_labels)
         note = f"（{version.collection_note}）" if version.collection_note else ""
@@ -31,7 +31,7 @@ def facts_of(version: Version) -> dict[str, Any]:
         return facts | {"collection_method": f"{sources}収集{note}" if sources else version.collection_note}
     count = version.file.counts.as_of(timezone.localdate()).first()
     facts = {name: getattr(version, name) for name in [*_OF_ACTIVITY, "collection_method"] if name != "persons"}
-    return facts | {"persons": count.text if count else ""}
+    return facts | {"persons": version.coming_count or (count.text if count else "")}
 
 
 def is_same(one: object, other: object) -> bool:

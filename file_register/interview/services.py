@@ -5,26 +5,19 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import transaction
-from django.utils import timezone
 
 from file_register import services as files
-from file_register.interview.facts import (
-    KEEPING,
-    Version,
-    carried,
-    current,
-    facts_of,
-    files_of,
-    is_same,
-    keeping_of,
-)
-from file_register.interview.steps import kind_of, questions
+from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
+from file_register.interview.steps import is_new, kind_of, questions
 from file_register.models import PersonalFileVersion
+from file_register.services.counting import count_today
 from history.writing import Actor
 from organization import rules
 from organization.models import Department
 from registry import services as activities
 from registry.models import Activity, ActivityStatus, ActivityVersion
+
+Facts = Mapping[str, Any]
 
 
 def may_change(actor: Actor, version: Version) -> bool:
@@ -62,7 +55,7 @@ def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, 
             values = {**values, "media": choices[keeping].sentence}
     saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
     followers = [one for one in used if may_change(actor, one)]
-    followed = _carry(saved, before, followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if keeping:
         _keep(saved, keeping, actor)
     return followed
@@ -70,21 +63,28 @@ def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, 
 
 @transaction.atomic
 def change_filing(
-    version: Version, *, values: Mapping[str, Any], followers: Iterable[Version], reason: str, actor: Actor
+    version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], reason: str, actor: Actor
 ) -> tuple[Version, list[Version]]:
     """The draft of a change with `values`, and the drafts of those `followers` that held a value which changes."""
-    before, draft = facts_of(version), _change(version, values, reason, None, actor)
-    return draft, _carry(draft, before, followers, reason, actor)
+    before, own, waiting = facts_of(version), dict(values), {}
+    leads = [one for one in followers[:1] if isinstance(one, ActivityVersion) and one.valid_from]
+    if own.get("persons") and any(is_same(one.persons, before["persons"]) for one in leads):
+        waiting["persons"] = own.pop("persons")  # as the file's `coming_count`
+    draft = _change(version, own, reason, None, actor)
+    return draft, _carry(draft, before, facts_of(draft) | waiting, followers, reason, actor)
 
 
 def _carry(
-    source: Version, before: Mapping[str, Any], followers: Iterable[Version], reason: str, actor: Actor
+    source: Version, before: Facts, after: Facts, followers: Iterable[Version], reason: str, actor: Actor
 ) -> list[Version]:
     """`followers`: a 業務 before the files, which then travel with it."""
-    after, drafts = facts_of(source), []
+    drafts = []
     lead = source if isinstance(source, ActivityVersion) else None
     for follower in followers:
         if values := carried(follower, before, after):
+            is_changed_file = isinstance(follower, PersonalFileVersion) and not is_new(follower)
+            if is_changed_file and lead and lead.replaces_id and lead.persons and lead.persons == values.get("persons"):
+                del values["persons"]  # it waits as the file's `coming_count`
             drafts.append(draft := _change(follower, values, reason, lead, actor))
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
@@ -94,9 +94,7 @@ def _carry(
     return drafts
 
 
-def _change(
-    version: Version, values: Mapping[str, Any], reason: str, lead: ActivityVersion | None, actor: Actor
-) -> Version:
+def _change(version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor) -> Version:
     """Its draft with `values`. A file's count alone is no 変更, and needs none."""
     if isinstance(version, PersonalFileVersion) and values.keys() == {"persons"}:
         _count(version, values["persons"], actor)
@@ -127,15 +125,8 @@ def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
-    """Today's count; another figure on the same day corrects it."""
-    today = timezone.localdate()
-    last = file.file.counts.as_of(today).first()
-    if not text or (last and is_same(last.text, text)):
-        return
-    if last and last.counted_on == today:
-        files.correct_file_count(last, counted_on=today, text=text, note=last.note, reason="回答の変更", actor=actor)
-    else:
-        files.count_personal_file(file.file, counted_on=today, text=text, actor=actor)
+    if text and not is_same(facts_of(file)["persons"], text):
+        count_today(file.file, text, actor)
 
 
 def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:

@@ -21,6 +21,7 @@ from file_register.interview import forms, services
 from file_register.interview.facts import Version, is_same, related_to
 from file_register.interview.steps import ACTIVITY, FILE, Kind, Step, check_url, resume_url, steps_of, url_for
 from file_register.models import PersonalFileVersion
+from file_register.services import create_personal_file
 from organization import modules, rules
 from organization.http import SignedInRequest
 from organization.models import Department, Role
@@ -116,7 +117,10 @@ class CreatePersonalFileView(CreateActivityView):
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
         used_by = [*([given["activity"].activity] if given.get("activity") else []), *given.get("activities", [])]
-        return self.call_service(department=given["department"], values=given, used_by=used_by, token=given["token"])
+        same = {"department": given["department"], "values": given, "token": given["token"]}
+        if self.is_released:  # which takes nothing over from the 業務
+            return create_personal_file(activities=used_by, together=True, actor=self.user, **same)
+        return self.call_service(used_by=used_by, **same)
 
 
 class AnswerView(QuestionsView):
@@ -161,7 +165,7 @@ class AnswerView(QuestionsView):
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         decision = None
         if isinstance(self.object, PersonalFileVersion) and self.step.page.slug == "entry":
-            decision = duties.decision_of(self.object, self.today)
+            decision = duties.judged(duties.as_filed(self.object, self.today), day=self.today)[0]
         return {"steps": steps_of(self.object), "current": self.step, "decision": decision}
 
 
@@ -249,4 +253,5 @@ class ChangeView(QuestionsView):
         else:
             touched = of_file(version.file, version.name, self.today)
         closed = [forms.label_of(one) for one, is_open in self.related.items() if not is_open]
-        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed}
+        ending = next((one for one in self.kind.ending if rules.may_on(self.user, one, version)), "")
+        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "ending": ending}

@@ -185,6 +185,15 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
         links = self.activity_links.filter(is_linked=True).select_related("activity")
         return [link.activity for link in links.order_by(F("activity__number").asc(nulls_last=True), "activity")]
 
+    @property
+    def coming_count(self) -> str:
+        """The new 人数 of the business whose change it goes with, if the file holds the old one; else empty."""
+        lead = self.filed_with if self.status in UNDECIDED and self.replaces_id else None
+        if lead is None or lead.replaces is None or lead.persons == lead.replaces.persons:
+            return ""
+        counted = self.file.counts.as_of(timezone.localdate()).values_list("text", flat=True).first() or ""
+        return lead.persons if counted.split() == lead.replaces.persons.split() else ""
+
 
 class PersonalFileScan(DepartmentScoped, Scan):
     """個人情報ファイルの写し: a scan of the paper on which a version of the registration stands."""

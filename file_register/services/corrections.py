@@ -57,7 +57,7 @@ class Files(Register):
 
     def summary(self, version: Any) -> dict[str, Any]:
         today = timezone.localdate()
-        facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=version.pk), today).get()
+        facts = duties.as_filed(version, today)
         return {
             "lines": reading.filing_lines(facts),
             "differences": reading.differences(version.replaces, version) if version.replaces else [],

@@ -53,6 +53,15 @@ def correct_file_count(
     return count.store_as(actor, action="correct_file_count", reason=reason)
 
 
+def count_today(file: PersonalFile, text: str, actor: Actor) -> None:
+    """The count that a filing gives; another figure on the same day corrects it."""
+    today = timezone.localdate()
+    if last := file.counts.filter(counted_on=today).first():
+        correct_file_count(last, counted_on=today, text=text, note=last.note, reason="回答の変更", actor=actor)
+    else:
+        count_personal_file(file, counted_on=today, text=text, actor=actor)
+
+
 def _refuse_ahead(day: date) -> None:
     if day > timezone.localdate():
         raise ValidationError({"counted_on": COUNTED_AHEAD})

@@ -13,6 +13,7 @@ from common.wareki import format_date
 from file_register.defaults import organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
+from file_register.services.counting import count_today
 from file_register.services.drafting import EDITABLE, link_activities
 from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from file_register.services.locks import locked_file, locked_version
@@ -79,6 +80,8 @@ def register_personal_file(
         abolish_personal_file(version.replaces, on=on, reason=version.end_reason, actor=actor)
         return version
     refuse_before_activity(version, on)
+    if coming := version.coming_count:
+        count_today(version.file, coming, actor)
     return steps.register(version, write, on=on, registered_on=registered_on)
 
 

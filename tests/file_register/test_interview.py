@@ -1,15 +1,20 @@
 """A 業務 and its files are filed and changed by questions, and nothing is typed twice."""
 
+from uuid import uuid4
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
 from file_register.models import PersonalFileVersion
+from file_register.services import count_personal_file
 from history.writing import SYSTEM
 from organization.models import Role
+from organization.services import choose_modules, name_ward
 from registry.models import ActivityVersion
 from registry.procedure import filings
+from registry.services import request_activity_abolition
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
 from tests.registry.factories import VALUES, registered_activity
@@ -142,6 +147,56 @@ def test_a_count_alone_needs_no_change(clerk, registered):
     file = registered[3]
     send(clerk, open_page(clerk, "revise_personal_file", file), persons="1,500人", reason="数え直し")
     assert (file.file.versions.count(), file.file.counts.get().lowest) == (1, 1500)
+
+
+@pytest.mark.parametrize(("route", "at"), [("revise_activity", 0), ("revise_personal_file", 1)])
+def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk, department, route, at):
+    today, activity = timezone.localdate(), registered_activity(department, persons="12,000人")
+    file = registered_file(department, activities=[activity.activity])
+    count_personal_file(file.file, counted_on=today, text="12,000人", actor=SYSTEM)
+    page = send(clerk, open_page(clerk, route, (activity, file)[at]), persons="800人", reason="縮小")
+    lead, part = page.context["filing"]
+    assert [(one.before, one.after) for one in part["differences"]] == [("12,000人", "800人")]
+    assert part["decision"].outcome == "not_required"
+    send(clerk, open_page(clerk, "answer_personal_file", part["version"], "file"))
+    landed = send(clerk, open_page(clerk, "submit_activity", lead["version"]))
+    assert (landed.context["page"].companions, file.file.counts.get().text) == ([part["version"]], "12,000人")
+    filings.register(lead["version"], on=today, actor=SYSTEM)
+    assert file.file.counts.get().text == "800人"
+
+
+def test_a_change_keeps_the_answer_on_files_and_leads_to_an_end(clerk, registered):
+    registered[0].store_as(SYSTEM, action="edit_activity", is_searchable=True)
+    page = open_page(clerk, "revise_activity", registered[0])
+    assert reverse("request_activity_abolition", args=[registered[0].pk]) in page.text
+    assert send(clerk, page, purpose="別の目的", reason="見直し").context["lead"].is_searchable
+
+
+def test_an_end_names_its_files_and_is_not_called_withdrawn_once_granted(clerk, department, registered):
+    today, asker = timezone.localdate(), person(Role.CLERK, department)
+    request = request_activity_abolition(registered[0], on=today, reason="終了", actor=asker)
+    filings.send_back(request, reason="再確認", actor=person(Role.OFFICE))
+    page = open_page(clerk, "submit_activity", request)
+    assert "個人情報ファイル「丙」の廃止" in page.text
+    send(clerk, page)
+    filings.register(request, on=today, actor=SYSTEM)
+    assert "取下げ" not in clerk.get(reverse("activity_history", args=[request.activity_id])).text
+
+
+def test_the_released_form_takes_nothing_over_from_the_activity(clerk, department):
+    name = registered_activity(department, persons="12,000人").name
+    sent = {"name": "台帳", "department": department.pk, "token": uuid4(), "activities": name, "purpose": ""}
+    clerk.post(reverse("create_personal_file"), sent)
+    file = PersonalFileVersion.objects.get()
+    assert (file.purpose, file.file.counts.exists(), len(file.activities)) == ("", False, 1)
+
+
+def test_the_home_leads_to_a_change_of_a_file_without_the_register_of_activities(clerk, department):
+    registered_file(department, name="台帳")
+    name_ward("見本町", actor=SYSTEM)
+    choose_modules(used=["files"], actor=SYSTEM)
+    assert reverse("choose_change") in clerk.get("/").text
+    assert "台帳</option>" in clerk.get(reverse("choose_change")).text
 
 
 def test_the_home_offers_what_has_no_change_under_way(clerk, registered):

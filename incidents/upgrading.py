@@ -1,4 +1,4 @@
-"""Adds the kinds and causes of attacks to a database in use, through the trail, which a migration cannot write."""
+"""What an upgrade changes in a database in use, through the trail, which a migration cannot write."""
 
 import logging
 
@@ -7,7 +7,7 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
-from incidents.models import CauseCode, IncidentKind
+from incidents.models import CauseCode, Incident, IncidentKind, Publication, YearlyTable
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -19,8 +19,9 @@ def after_migrate(using: str, **kwargs: object) -> None:
         return
     try:
         add_attacks("edit_reference")
+        _make_notes_private()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
-        logging.getLogger(__name__).warning("鍵が合わないため、事故の種別は追加していません。")
+        logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 
 
 @transaction.atomic
@@ -32,3 +33,14 @@ def add_attacks(action: str) -> None:
                 position = max(model.objects.values_list("position", flat=True), default=-1) + 1
                 row = model(position=position, source_note="見本：標準の区分として登録した例", **values)
                 row.store_as(SYSTEM, action=action, reason="不正アクセス等の区分の追加")
+
+
+@transaction.atomic
+def _make_notes_private() -> None:
+    """An earlier release published a department's note. One that is not out yet now stays internal."""
+    stored = Incident.objects.filter(has_private_note=False, filed_on__isnull=False, published_on__start="")
+    for year in YearlyTable.objects.exclude(issued_on=None).values_list("fiscal_year", flat=True):
+        stored = stored.exclude(pk__in=Incident.objects.in_fiscal_year(year).exclude(publication=Publication.WITHHELD))
+    for incident in stored:
+        incident.has_private_note = True
+        incident.save_as(SYSTEM, action="word_incident", reason="未公表の報告の内容を内部用に変更")

@@ -4,6 +4,7 @@ from datetime import date
 
 from common.municipality import current, localize
 from incidents.models import Incident, IncidentStatus, ResponsePolicy
+from organization.charge_holders import holders
 from organization.models import Role, User
 
 _STEPS = """情報公開課に電話で連絡する。
@@ -20,10 +21,9 @@ def standard_response() -> dict[str, str]:
 
 def first_hour(incident: Incident, user: User, day: date) -> ResponsePolicy | None:
     """For its department: until the incident is accepted, and for the rest of the day of the report."""
-    is_new = incident.status == IncidentStatus.REPORTED or (incident.status, incident.filed_on) == (
-        IncidentStatus.OPEN,
-        day,
-    )
-    if not is_new or Role.OFFICE in user.roles_today or user.roles_today.isdisjoint({Role.CLERK, Role.HEAD}):
+    is_of_today = incident.status == IncidentStatus.OPEN and incident.filed_on == day
+    if not (is_of_today or incident.status == IncidentStatus.REPORTED) or Role.OFFICE in user.roles_today:
+        return None
+    if user not in holders((Role.CLERK, Role.HEAD), day, incident.department):
         return None
     return ResponsePolicy.objects.as_of(day).first() or ResponsePolicy(**standard_response())

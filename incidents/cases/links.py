@@ -108,3 +108,12 @@ def _naming(field: str, named: Q) -> Q:
     """An incident that does not name one itself has that of its contract."""
     contracts = OutsourcingVersion.objects.filter(named, valid_from__isnull=False)
     return named | Q(outsourcing__in=contracts.values("outsourcing"), **{field: None})
+
+
+def contract_of(incident: Incident) -> OutsourcingVersion | None:
+    """Its contract as it was when the incident occurred, else in its last version."""
+    if incident.outsourcing_id is None:
+        return None
+    versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
+    day = incident.occurred_on.start
+    return (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()

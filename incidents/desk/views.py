@@ -17,6 +17,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from common.repeated_reads import reading_once, remember
 from dispatches.models import Approval, Dispatch
+from dispatches.steps import UNDER_WAY
 from incidents.cases.steps import Progress, paper_url
 from incidents.cases.views.answering import find_incident
 from incidents.cases.views.case import case_context
@@ -101,10 +102,10 @@ def _desk(request: SignedInRequest, progress: Progress) -> dict[str, Any]:
         messages.error(request, _MOVED_ON)
         typed = typed_texts.typed_in(request.POST)
         form = InlineResult(status=409) if typed else InlineResult(next_url=incident.get_absolute_url())
-    elif form.next_url:  # a draft that was asked for stays open
+    elif form.next_url:  # a draft that was asked for stays open for its writer; an approver goes on to the next
         is_open = asked and Statement.objects.filter(pk=asked.pk, status=StatementStatus.DRAFT).exists()
-        form = replace(form, next_url=paper_url(incident, asked) if asked and is_open else incident.get_absolute_url())
-        return {"result": form}
+        url = paper_url(incident, asked) if asked and is_open and "draft_statement" in progress.may else ""
+        return {"result": replace(form, next_url=url or incident.get_absolute_url())}
     if not form.html:
         row = asked or row or next((one for one in papers.values() if one.stage == Approval.REQUESTED), None)
     return {
@@ -161,13 +162,19 @@ def _with_paper(request: SignedInRequest, progress: Progress, asked: Statement |
         return list(_held(steps, progress))
     own = next((one for one in steps if one.is_open and one.code == progress.code_of(row.kind, row.law)), None)
     chosen = replace(own or Step(row.get_kind_display()), button=button, optional=False)
+    if row.stage not in UNDER_WAY and _is_waiting(progress):
+        chosen = replace(chosen, note=chosen.note + _HELD)
     listed = [chosen if one is own else replace(one, optional=True) for one in steps]
     return listed if own else [chosen, *listed]
 
 
+def _is_waiting(progress: Progress) -> bool:
+    return any(row.stage == Approval.REQUESTED for row in progress.statements)
+
+
 def _held(steps: list[Step], progress: Progress) -> Iterator[Step]:
     """While a paper waits for its approval, what would change its facts is not led to."""
-    waits = any(row.stage == Approval.REQUESTED for row in progress.statements)
+    waits = _is_waiting(progress)
     for step in steps:
         name = Route.of(step.button.url).name if waits and step.button and step.is_open else ""
         is_held = name in ("draft_statement", "complete_statement", "decide_publication", "publish_incident")

@@ -1,7 +1,7 @@
 """What the persons and the public read of an incident: the office's wording, or else one made of classified facts.
 
 The title and note of a department's report are internal. Only an incident without `has_private_note` falls back on
-them: it came from a published table, or from a release that published the note.
+them: it came from a published table, or an earlier release has published its note.
 """
 
 from common.municipality import localize

@@ -13,6 +13,7 @@ from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from common.regime import Body
 from common.repeated_reads import read_once
 from common.wareki import format_date
+from incidents.cases.links import contract_of
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
 from incidents.duties.standing import duties_of
@@ -161,6 +162,8 @@ def _contractor(incident: Incident) -> str:
     if incident.actor in (ActorKind.WARD, ActorKind.RECIPIENT):
         return "なし"
     name = incident.partner.name if incident.partner else f"名称　{TO_FILL}"
+    if not incident.partner and incident.actor != ActorKind.SUBCONTRACTOR and (contract := contract_of(incident)):
+        name = name if contract.partner_is_open else contract.partner_name or name
     return f"あり：{incident.actor_words}\n{name}"
 
 

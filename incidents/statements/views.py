@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
@@ -96,7 +96,13 @@ class DraftStatementView(IncidentFormView):
 @_unkept
 def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
-    statement = _find(request, "view_statement", pk, number)
+    try:
+        statement = _find(request, "view_statement", pk, number)
+    except Http404:  # the notice of a joint release has the URL under its first incident, for every department
+        joint = Statement.objects.issued().filter(pk=number, incident=pk).values("joint__incident")
+        if own := rules.permitted(Incident.objects.filter(pk__in=joint), request.user, "view_statement").first():
+            return redirect("view_statement", own.pk, number)
+        raise
     is_draft = statement.status == StatementStatus.DRAFT
     incidents = incidents_of(statement)
     # An issued joint release is public; the other incidents, and what has changed in them since, are not.

@@ -16,6 +16,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
 from incidents.publication.wording import public_words
+from incidents.upgrading import after_migrate
 from organization.models import Role
 from tests.dispatches import desk as approval
 from tests.ending import end_transaction
@@ -115,7 +116,35 @@ def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(peop
         row = drafted(incident, kind, day=TODAY)
         assert MARK not in str([row.title, texts(row)])
     assert public_words(incident) == "区の事務において、個人情報を含む電子メールに係る事故（誤送付）が発生しました。"
-    assert public_words(stored := leak(has_private_note=False)) == stored.summary
+
+
+def test_an_upgrade_makes_a_stored_note_private_unless_it_is_out_or_was_imported(people):
+    waiting, published, imported = (leak(has_private_note=False) for _ in range(3))
+    published.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    imported.store_as(SYSTEM, action="edit_incident", filed_on=None)
+    in_a_table = known("R6.5.10", summary=MARK)
+    YearlyTable(fiscal_year=2024, issued_on=TODAY, printed={}).save_as(SYSTEM, action="load_demo")
+    after_migrate("default")
+    rows = [Incident.objects.get(pk=one.pk) for one in (waiting, published, imported, in_a_table)]
+    assert [MARK in public_words(row) for row in rows] == [False, True, True, True]
+    with nothing_written():
+        after_migrate("default")
+
+
+def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):
+    approval.choose()
+    (office, head), known_facts = people, {"cause": "確認不足", "secondary_damage": "none", "contact": "電話　1234"}
+    incident = leak(public_title="誤送信", public_summary="誤送信しました。", **known_facts)
+    press(office, incident, "保存して決裁依頼", number="第1号")
+    prompt, notice = Statement.objects.get(), drafted(incident, StatementKind.NOTICE, day=TODAY)
+    shown = opened(office, incident, f"?paper={notice.pk}")
+    assert "決裁の取り直し" in words(shown)
+    assert send(office, shown, "保存して決裁依頼", number="第2号").status_code == 303
+    shown = opened(head, incident, f"?paper={notice.pk}")
+    assert "直ちに行うこと" not in words(shown)
+    following = html.fromstring(head.get(send(head, shown, "決裁")["Location"]).text)
+    assert prompt.title in words(following.get_element_by_id("paper"))
+    assert send(head, following, "決裁").status_code == 303
 
 
 def test_a_recovery_after_the_prompt_report_is_in_the_notice_and_the_final_report(people):

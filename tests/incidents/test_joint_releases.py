@@ -13,9 +13,11 @@ from incidents.models import Publication, Statement, StatementKind
 from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.statements import services
 from incidents.statements.checks import NotJoinable, behind_the_facts
+from notices.models import Notice
 from organization.models import Role
 from tests.incidents.factories import edited, known
 from tests.incidents.pages import signed_in
+from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.seeds import seed_layouts
 
@@ -31,11 +33,11 @@ def cases():
     )
 
 
-def issued(statement):
+def issued(statement, actor=SYSTEM):
     words = {"contact": services.Words("問合せ", "電話 00-0000-0000")}
     given = {name: getattr(statement, name) for name in ("title", "issuer", "paper_day", "lock")}
     statement = services.edit_statement(statement, words=words, actor=SYSTEM, **given)
-    return services.issue_statement(statement, issued_on=TODAY, lock=statement.lock, on=TODAY, actor=SYSTEM)
+    return services.issue_statement(statement, issued_on=TODAY, lock=statement.lock, on=TODAY, actor=actor)
 
 
 def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_it_is_out(cases):
@@ -48,10 +50,12 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
     release = Statement.objects.get()
     assert release.title == "個人情報に係る事故（2件）について"
     page = reverse("view_statement", args=[second.pk, release.pk])
-    assert clerk.get(page).status_code == 404
+    assert [clerk.get(one).status_code for one in (page, release.get_absolute_url())] == [404, 404]
     assert signed_in(Role.CLERK, first.department).get(release.get_absolute_url()).status_code == 404
 
-    release = issued(release)
+    release = issued(release, person(Role.OFFICE))
+    told = Notice.objects.get(user=clerk.session["_auth_user_id"], text__contains="プレスリリース")
+    assert (clerk.get(told.url)["Location"], signed_in(Role.CLERK).get(told.url).status_code) == (page, 404)
     assert page in clerk.get(tab_url(second, "statements")).content.decode()
     pdf = b"".join(clerk.get(reverse("download_file", args=[release.file_id])))
     assert fold("事案１　通知の誤送付 通知を別人に送付した。事案２　名簿の紛失 名簿を紛失した。") in fold(text_of(pdf))

@@ -156,6 +156,7 @@ def test_closing_takes_a_reason_for_no_measures_and_a_day_for_undated_ones(offic
     measures.edit_measures(undated, values={"text": TEXT}, **BY)
     url = reverse("close_incident", args=[undated.pk])
     assert TEXT in office.post(url, boxes(office, url)).text
+    assert "発生日以降" in office.post(url, boxes(office, url) | {"due_on": "R2.4.1"}).text
     assert office.post(url, boxes(office, url) | {"due_on": str(SOON)}).status_code == 303
     assert undated.measures.get().due_on == SOON
 

@@ -17,6 +17,7 @@ from records.register.impact import partner_slug
 from records.sheets.kinds import OUTSOURCING
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import case, drafted, judged, texts
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import decided, the_record
 from tests.registry.factories import registered_activity
@@ -85,6 +86,8 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     clerk, stranger = signed_in(Role.CLERK, contract.owner), signed_in(Role.CLERK)
     offered = f"封入封かんの委託（{contract.department_name}）［{contract.outsourcing_id}］"
     assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]
+    url = reverse("report_incident")
+    assert "発生元を変更してください" in clerk.post(url, boxes(clerk, url) | {"outsourcing": offered}).text
     _, incident = report(clerk, contract.owner, outsourcing=offered, actor="contractor")
     assert (incident.partner, incident.activity) == (partner, activity)
     pages = [
@@ -104,3 +107,12 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     assert shown(clerk) == [True] * 6
     cancel_incident(incident, reason="誤り", actor=SYSTEM)
     assert shown(clerk) == [False] * 6
+
+
+def test_a_contractor_that_the_register_of_partners_lacks_is_named_from_the_contract():
+    seed_layouts(SYSTEM)
+    contract = the_record(decided(OUTSOURCING))
+    contract.partner, contract.partner_name = None, "台帳にない株式会社"
+    contract.save_as(SYSTEM, action="load_demo")
+    incident = judged(case(actor="contractor", outsourcing=contract.outsourcing))
+    assert "台帳にない株式会社" in texts(drafted(incident, models.StatementKind.PROMPT, "act"))["contractor"]

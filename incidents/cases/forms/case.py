@@ -6,13 +6,13 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.municipality import localize_lazy
+from common.municipality import localize, localize_lazy
 from common.validators import long_text
 from common.wareki import PartialDate, Precision, format_date
 from incidents.cases import figures, sharing
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.cases.services.reporting import EDITABLE
-from incidents.models import Counted, Incident
+from incidents.models import ActorKind, Counted, Incident
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
@@ -20,6 +20,9 @@ from organization.models import Department, User
 from records.models import OutsourcingVersion
 from web.forms import text_box, token_field
 
+_WHOSE = (
+    "発生元が「区直営」です。委託先の事故は、発生元を変更してください。区直営の事故は、外部委託を空欄にしてください。"
+)
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
 
 
@@ -60,6 +63,13 @@ class ReportIncidentForm(IncidentForm):
         self.order_fields(self.field_order)  # the contract is added after the declared fields
         self.fields["noticed_on"].initial = format_date(timezone.localdate())
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
+
+    def clean_outsourcing(self) -> Any:
+        """発生元 begins as 区直営. Left so beside a contract, the 速報 would say that there is no contractor."""
+        contract = self.cleaned_data["outsourcing"]
+        if contract and self.cleaned_data.get("actor") == ActorKind.WARD and "asks_noticed_on" in self.data:
+            raise forms.ValidationError(localize(_WHOSE))
+        return contract
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -100,6 +100,7 @@ class CloseIncidentForm(CaseForm):
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.occurred_on = incident.occurred_on.start
         # What was typed is kept, also when somebody has entered a measure meanwhile.
         if not self.data.get("measures") and (rows := list(incident.measures.in_use())):
             is_undated = any(not (row.due_on or row.done_on) for row in rows)
@@ -112,5 +113,7 @@ class CloseIncidentForm(CaseForm):
         given = self.cleaned_data
         if given.get("measures") and given.get("due_on", True) is None:
             self.add_error("due_on", _NO_DAY)
+        if given.get("due_on") and self.occurred_on and given["due_on"] < self.occurred_on:
+            self.add_error("due_on", "再発防止策の期限は、事故の発生日以降の日にしてください。")
         if "measures" in self.data and given.get("measures") == given.get("reason") == "":
             self.add_error("measures", "再発防止策か、再発防止策を定めない理由を入力してください。")

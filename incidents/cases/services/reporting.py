@@ -15,6 +15,7 @@ from history.once import AlreadySent, sent_before
 from history.writing import Actor
 from incidents import occurrence
 from incidents.cases.figures import Figure, of
+from incidents.cases.links import contract_of
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
@@ -27,7 +28,6 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Department, Role
-from records.models import OutsourcingVersion
 from records.sheets.kinds.base import partner_named
 
 EDITABLE = (
@@ -228,20 +228,14 @@ def _public_facts(incident: Incident) -> dict[str, object]:
 
 
 def _of_contract(incident: Incident) -> dict[str, Any]:
-    """The contractor and the activity of its contract when it occurred, else in the contract's last version."""
-    versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
-    day = incident.occurred_on.start
-    version = (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()
-    return (
-        {"partner": version.partner or partner_named(version.partner_name), "activity": version.activity}
-        if version
-        else {}
-    )
+    if (version := contract_of(incident)) is None:
+        return {}
+    return {"partner": version.partner or partner_named(version.partner_name), "activity": version.activity}
 
 
 def _fill_in(incident: Incident) -> None:
     """What follows from other facts. A 不明 date counts in the fiscal year of its discovery, else its report."""
-    for name, value in _of_contract(incident).items() if incident.outsourcing_id else ():
+    for name, value in _of_contract(incident).items():
         setattr(incident, name, getattr(incident, name) or value)
     if incident.is_wrongful is None and incident.kind_id and incident.is_attack:
         incident.is_wrongful = True

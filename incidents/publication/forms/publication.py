@@ -21,13 +21,6 @@ from web.forms import CaseForm, LockedForm, day_box, text_box
 _TELEPHONE = "\n電話　"
 
 
-def _summary(incident: Incident) -> str:
-    """What the office begins from: never the department's note, unless everybody has read it."""
-    if is_published(incident) or incident.filed_on is None:
-        return wording.public_words(incident)
-    return incident.public_summary or wording.proposed_summary(incident)
-
-
 class WordingForm(LockedForm):
     """対外的な件名と概要."""
 
@@ -59,7 +52,7 @@ class WordingForm(LockedForm):
         contact, _, telephone = incident.contact.partition(_TELEPHONE)
         return {
             "public_title": incident.public_title or wording.proposed_title(incident),
-            "public_summary": _summary(incident),
+            "public_summary": wording.public_words(incident),
             "contact": contact or f"{ours.name}　{names[0] if names else ours.office}\n{ours.address}".strip(),
             "telephone": telephone.replace("\n", "　"),
             "lock": incident.lock,
@@ -108,7 +101,8 @@ class DecidePublicationForm(LockedForm):
         """What the boxes show."""
         day = incident.published_on
         shown = {"published_on": day.text if day.precision == Precision.DAY else ""}
-        return super().of(incident) | shown | ({} if incident.publication else {"public_summary": _summary(incident)})
+        proposed = {} if incident.publication else {"public_summary": wording.public_words(incident)}
+        return super().of(incident) | shown | proposed
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

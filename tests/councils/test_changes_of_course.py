@@ -20,13 +20,13 @@ from councils.papers.services import add_paper
 from history.facts import FactsChanged
 from history.writing import SYSTEM
 from notices.models import Notice
-from organization.models import Role
+from organization.models import Assignment, Role
 from records.papers.services.papers import create_paper
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory, meeting_of
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, consulted, sitting, told
-from tests.dispatches import desk
+from tests.dispatches.desk import choose
 from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.records.factories import accepted, draft, the_record
@@ -87,8 +87,8 @@ def test_a_new_term_begins_from_the_last_roster(secretary):
 
 def test_the_roster_of_a_coming_term_is_shown_once_it_is_saved(secretary):
     term = TermFactory(starts_on=timezone.localdate() + timedelta(30), ends_on=None)
-    saved = secretary.post(reverse("appoint_members"), {"term": term.pk, "seats.surname": ["甲野"]}, follow=True)
-    assert "甲野" in saved.text
+    saved = secretary.post(reverse("appoint_members"), {"term": term.pk, "seats.surname": ["甲野"]})
+    assert "甲野" in secretary.get(saved["Location"]).text
 
 
 def test_who_presides_follows_from_the_attendance(secretary):
@@ -220,9 +220,9 @@ def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secret
     assert '<span class="attendee">' in secretary.get(minutes.get_absolute_url()).text
 
 
-def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secretary):
-    desk.choose()
-    desk.office()
+def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secretary, staff):
+    choose()
+    person(Role.HEAD, Assignment.objects.get(user=staff).department)
     meeting = sitting()
     told(meeting)
     minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)

@@ -359,6 +359,7 @@ def activities():
     registered = ActivityVersion.objects.get(name="特別区民税・都民税に関する業務")
     draft, sent = activity_draft("滞納整理に関する業務"), activity_draft("納付相談に関する業務", "submitted")
     ended = abolished_activity(registered.department, name="見本の廃止した業務")
+    awaiting = awaiting_activity(registered.department, name="見本の承認待ちの業務")
     moved = registered_activity(registered.department, name="見本の移管した業務")
     transfer = transfer_activity(
         moved,
@@ -386,7 +387,7 @@ def activities():
         *[Page("answer_activity", "shuno-tanto", [draft.pk, slug]) for slug in ("items", "keeping")],
         Page("choose_change", "shuno-tanto"),
         Page("submit_activity", "shuno-tanto", [draft.pk]),
-        Page("approve_activity", "shuno-kacho", [awaiting_activity(registered.department).pk]),
+        Page("approve_activity", "shuno-kacho", [awaiting.pk]),
         Page("number_activity", "kokai-tanto", [moved.pk]),
         Page("request_activity_abolition", "shuno-tanto", [registered.pk]),
         Page("return_activity", "kokai-tanto", [sent.pk]),

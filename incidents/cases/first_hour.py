@@ -4,7 +4,6 @@ from datetime import date
 
 from common.municipality import current, localize
 from incidents.models import Incident, IncidentStatus, ResponsePolicy
-from organization.charge_holders import holders
 from organization.models import Role, User
 
 _STEPS = """情報公開課に電話で連絡する。
@@ -24,6 +23,7 @@ def first_hour(incident: Incident, user: User, day: date) -> ResponsePolicy | No
     is_of_today = incident.status == IncidentStatus.OPEN and incident.filed_on == day
     if not (is_of_today or incident.status == IncidentStatus.REPORTED) or Role.OFFICE in user.roles_today:
         return None
-    if user not in holders((Role.CLERK, Role.HEAD), day, incident.department):
+    charges = [one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD)]
+    if incident.department_id not in user.departments_of(charges):
         return None
     return ResponsePolicy.objects.as_of(day).first() or ResponsePolicy(**standard_response())

@@ -14,6 +14,7 @@ from incidents.models import (
     Counted,
     Incident,
     IncidentDepartment,
+    Quantity,
     StatementKind,
     Strand,
     Telling,
@@ -54,6 +55,12 @@ class Facts:
 
 
 @read_once
+def quantities_of(incident: Incident) -> list[Quantity]:
+    """Its figures as they stand."""
+    return list(incident.quantities.filter(is_removed=False))
+
+
+@read_once
 def facts_of(incident: Incident, day: date) -> Facts:
     """The facts of a case for a paper of `day`, in seven statements; what was yet to come on that day is not in it.
 
@@ -62,7 +69,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
     events = list(incident.events.in_use())
     shares = incident.departments.filter(is_removed=False).select_related("department__parent")
     figures: dict[str, list[str]] = {counted: [] for counted in Counted.values}
-    quantities = list(incident.quantities.filter(is_removed=False))
+    quantities = quantities_of(incident)
     persons = persons_of(quantities)
     for one in quantities:
         figures[one.counted].append(str(one))

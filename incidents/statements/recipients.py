@@ -10,12 +10,13 @@ from incidents.duties.facts import persons_of
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
 from incidents.models import Reach, Statement
+from incidents.statements.facts import quantities_of
 
 
 def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     """The groups, which of them is offered (none for a correction), and its number while the count is exact."""
     groups = duties_of(statement.incident, timezone.localdate()).notice.groups
-    counted = persons_of(statement.incident.quantities.filter(is_removed=False))
+    counted = persons_of(quantities_of(statement.incident))
     sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
     reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
     if replaced := _replaced(statement):  # it goes to those who had the paper

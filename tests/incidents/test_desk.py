@@ -59,7 +59,7 @@ def leak(figures="150名分", head="rule43_4", **values):
 def opened(client, incident, query=""):
     with CaptureQueriesContext(connection) as queries:
         response = client.get(incident.get_absolute_url() + query)
-    assert len(queries) <= 40
+    assert len(queries) <= 40, "\n".join(one["sql"].partition(" FROM ")[2][:150] for one in queries)
     return html.fromstring(response.text)
 
 
@@ -140,7 +140,7 @@ def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_
     shown = opened(office, incident, f"?paper={notice.pk}")
     assert "決裁の取り直し" in words(shown)
     assert send(office, shown, "保存して決裁依頼", number="第2号").status_code == 303
-    shown = html.fromstring(head.get(incident.get_absolute_url(), {"paper": notice.pk}).text)
+    shown = opened(head, incident, f"?paper={notice.pk}")
     assert "直ちに行うこと" not in words(shown)
     following = html.fromstring(head.get(send(head, shown, "決裁")["Location"]).text)
     assert prompt.title in words(following.get_element_by_id("paper"))

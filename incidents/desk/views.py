@@ -59,7 +59,7 @@ def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
 def _respond(request: SignedInRequest, pk: int) -> HttpResponse:
     incident = find_incident(request, "view_incident", pk)
     context = case_context(request, incident)
-    unasked = {"answer_duties"} if "duties" in context and not context["duties"].answerable else set()
+    unasked = {"answer_duties"} if context.get("duties") and not context["duties"].answerable else set()
     context["bends"] = bends.offered(incident, context["may"] - unasked)
     progress, status = context.get("progress"), 200
     if progress:

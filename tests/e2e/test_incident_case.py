@@ -124,6 +124,7 @@ def test_a_mail_to_100_persons_owes_nothing_under_head_4_and_is_closed(ward):
     draft(office, "審議会への報告")
     fill_gaps(office, "なし")
     issue(office)
+    office.get_by_role("link", name="対応を終了").click()  # the form in place is that of 公表
     field(office, "再発防止策を定めない理由").fill("手順は改定済みのため")
     office.get_by_role("button", name="対応を終了").click()
     expect(office.locator(".chip", has_text="終了").first).to_be_visible()

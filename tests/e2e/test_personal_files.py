@@ -63,7 +63,8 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     waiting.get_by_role("link", name=NAME, exact=True).click()
     step(office, "登録", "登録", 効力発生日="R8.4.1")
     expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が不明")
-    step(office, "入力", "人数を入力", 本人の数="1,000人", 調査日="R8.4.1")
+    answered = re.compile("^訂正 （.*の人数）")  # the interview's 不明 is today's count
+    step(office, answered, "訂正", 本人の数="1,000人", 調査日="R8.4.1", 訂正の理由="調査済みであったため")
     expect(office.get_by_text("公表が必要です")).to_be_visible()
     step(office, "公表を記録", "公表を記録", 公表日="R8.4.2")
     expect(office.get_by_role("region", name="公表")).to_contain_text("公表中")

@@ -6,11 +6,36 @@ from django.test.utils import CaptureQueriesContext
 from tests.writes import kept_writes
 
 MOST_QUERIES = 40
+_COUNTS = "counts every register for the year"
+_HANGS = "asks every register what hangs on the activity"
+_COMPARES = "composes the draft from the present facts, to show what has changed"
 # By route: the most queries that it takes on the demo, and why.
-MORE_QUERIES = {}
-LOOKS = {"history_link"}  # the tables of logged looks, and the trail that signs them
+MORE_QUERIES = {
+    "annual_report": (56, _COUNTS),
+    "commission_answers": (42, _COUNTS),
+    "audit_precheck": (47, "reads every register of the department"),
+    "view_department": (57, "asks every register what the department holds"),
+    "undo_activity_abolition": (60, _HANGS),
+    "undo_activity_registration": (50, _HANGS),
+    "undo_activity_transfer": (47, _HANGS),
+    "complete_statement": (48, _COMPARES),
+    "view_letter": (86, _COMPARES),
+    "issue_letter": (86, _COMPARES),
+    "view_disclosurerequest": (66, "reads each kind of row of the request, and shows its next step and its letter"),
+    "strike_out_request": (65, "reads each kind of row that goes with the request"),
+}
+# The tables of logged looks, and the trail that signs them.
+LOOKS = {
+    "history_link", "disclosures_look", "disclosures_historicallook", "complaints_complaintlook",
+    "complaints_historicalcomplaintlook",
+}  # fmt: skip
+_INDEX = (["audits_indexedchange"], "the index of the trail catches up before it is searched")
 # By route: the other tables that it writes, and why.
-WRITES = {}
+WRITES = {
+    "change_list": _INDEX,
+    "unusual_changes": _INDEX,
+    "mfa_view_recovery_codes": (["mfa_authenticator"], "django-allauth notes that the codes were shown"),
+}
 
 
 def open_page(client, page):

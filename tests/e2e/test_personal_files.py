@@ -76,7 +76,7 @@ def test_a_file_is_registered_published_and_struck_out_when_it_falls_below_a_tho
     office.goto("/")
     duties = office.get_by_role("region", name="要対応")
     expect(duties).to_contain_text("遅滞なく記載を消除してください")
-    duties.get_by_role("link", name=NAME, exact=True).click()
+    duties.get_by_role("link", name=NAME, exact=True).first.click()  # it also lacks its 業務
     step(office, "消除を記録", "消除を記録", 消除日="R8.10.5", 理由="1,000人に満たなくなったため")
     expect(office.get_by_role("region", name="公表")).to_contain_text("消除済")
     expect(office.get_by_text("消除が必要です")).to_have_count(0)

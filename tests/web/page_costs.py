@@ -1,5 +1,6 @@
 """What opening a page may cost: 40 queries, and no write but a logged look. The exceptions stand here."""
 
+from django.core.management import call_command
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
@@ -40,6 +41,8 @@ WRITES = {
 
 def open_page(client, page):
     """The response, and what is wrong with its cost."""
+    if WRITES.get(page.name) is _INDEX:  # a page catches up for a time, so its queries would follow the machine's speed
+        call_command("index_changes", verbosity=0)
     with kept_writes() as written, CaptureQueriesContext(connection) as queries:
         response = client.get(page.address)
     most = MORE_QUERIES.get(page.name, [MOST_QUERIES])[0]

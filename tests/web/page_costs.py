@@ -4,6 +4,7 @@ from django.core.management import call_command
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from tests.ending import end_transaction
 from tests.writes import kept_writes
 
 MOST_QUERIES = 40
@@ -48,6 +49,9 @@ def open_page(client, page):
     most = MORE_QUERIES.get(page.name, [MOST_QUERIES])[0]
     count = len(queries)
     if count > most:  # the first visit after a write also reads the user's tasks, for the menu
+        end_transaction()  # as after a request: nothing is kept while a logged look is uncommitted
+        client.get(page.address)
+        end_transaction()
         with CaptureQueriesContext(connection) as queries:
             client.get(page.address)
         count = len(queries)

@@ -1,7 +1,7 @@
 """What opening a page may cost: 40 queries, and no write but a logged look. The exceptions stand here."""
 
 from django.core.management import call_command
-from django.db import connection
+from django.db import connection, reset_queries
 from django.test.utils import CaptureQueriesContext
 
 from tests.ending import end_transaction
@@ -23,7 +23,12 @@ MORE_QUERIES = {
     "complete_statement": (48, _COMPARES),
     "view_letter": (86, _COMPARES),
     "issue_letter": (86, _COMPARES),
-    "view_disclosurerequest": (66, "reads each kind of row of the request, and shows its next step and its letter"),
+    "view_disclosurerequest": (
+        171,
+        f"reads each kind of row of the request; with a letter that awaits 決裁, it {_COMPARES}",
+    ),
+    "approve_dispatch": (103, _COMPARES),
+    "return_dispatch": (103, _COMPARES),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
 # The tables of logged looks, and the trail that signs them.
@@ -44,13 +49,12 @@ def open_page(client, page):
     """The response, and what is wrong with its cost."""
     if WRITES.get(page.name) is _INDEX:  # a page catches up for a time, so its queries would follow the machine's speed
         call_command("index_changes", verbosity=0)
+    reset_queries()  # Django's log keeps 9,000, and a full one would count none
     with kept_writes() as written, CaptureQueriesContext(connection) as queries:
         response = client.get(page.address)
     most = MORE_QUERIES.get(page.name, [MOST_QUERIES])[0]
     count = len(queries)
-    if count > most:  # the first visit after a write also reads the user's tasks, for the menu
-        end_transaction()  # as after a request: nothing is kept while a logged look is uncommitted
-        client.get(page.address)
+    if count > most:  # a first visit also logs its look and fills `history.memo`
         end_transaction()
         with CaptureQueriesContext(connection) as queries:
             client.get(page.address)

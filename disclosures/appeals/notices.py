@@ -44,13 +44,23 @@ def wait_of(party: AppealParty) -> Wait | None:
     is_appellant = party.role == PartyRole.APPELLANT
     if appeal.ruling in _NOT_UPHELD if is_appellant else party.opposes and discloses_more(appeal):
         return Wait(appeal.ruled_on)
-    objects = is_appellant or party.opposes or party.role == PartyRole.OBJECTOR
     # What is left of a disclosure that a third party had narrowed was announced before.
-    if objects and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
+    if _objects(party) and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
         decision = decision_after(appeal)
         if decision.decided_on and decision.kind in SHOWING:
             return Wait(decision.decided_on, follows_decision=True)
     return None
+
+
+def awaits_decision(party: AppealParty) -> bool:
+    """Whether their two weeks can only run from the decision after the ruling, since they took no part in it."""
+    is_under_act = party.appeal.case.regime == Regime.ACT
+    wait = wait_of(party)
+    return is_under_act and not party.is_requester and _objects(party) and (wait is None or wait.follows_decision)
+
+
+def _objects(party: AppealParty) -> bool:
+    return party.opposes or party.role in (PartyRole.APPELLANT, PartyRole.OBJECTOR)
 
 
 def owed(party: AppealParty) -> dict[str, date]:

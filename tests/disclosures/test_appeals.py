@@ -27,7 +27,7 @@ from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters import services as letters
 from disclosures.letters.gaps import gaps_of
-from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, Ruling
+from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, PartyRole, Ruling
 from files.services import raw_content
 from history.writing import SYSTEM
 from organization.models import Role, Ward
@@ -270,6 +270,19 @@ def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case, day):
     with refused(NotExecutable, match="第三者に通知していません（法第86条第3項）"):
         executed(outcome, on=day + 20 * DAY)
     notify_party(objector, days={"disclosure_told_on": day}, **BY)
+    assert executed(outcome, on=day + 20 * DAY).pk
+
+
+def test_what_the_requester_wins_waits_for_an_objector_who_did_not_join(case):
+    heard(case, name="反対法人")
+    outcome = notified(again(case), kind=OutcomeKind.REFUSED, reason="法人の利益を害するため。")
+    appeal = ruled(filed(outcome), Ruling.UPHELD, day := date(2024, 9, 10))
+    with refused(NotExecutable, match="先に、裁決に基づく決定をして、第三者に通知"):
+        executed(outcome, on=day + 20 * DAY)
+    redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=day + DAY, notified_on=day + DAY, **BY)
+    notify_party(appeal.parties.get(role=PartyRole.OBJECTOR), days={"disclosure_told_on": day + DAY}, **BY)
+    with refused(NotExecutable, match="第三者が反対"):
+        executed(outcome, on=day + 14 * DAY)
     assert executed(outcome, on=day + 20 * DAY).pk
 
 

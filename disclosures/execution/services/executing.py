@@ -8,8 +8,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import first_told_on, in_force
-from disclosures.appeals.notices import Wait, wait_of
+from disclosures.appeals.decisions import Decision, first_told_on, in_force
+from disclosures.appeals.notices import Wait, awaits_decision, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
@@ -160,6 +160,16 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     if executed_on < told_on:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     _check_objectors(outcome, executed_on)
+    _check_overruled(decision, executed_on)
+
+
+def _check_overruled(decision: Decision, executed_on: date) -> None:
+    """The same after a ruling (法第107条第1項), and for the decision that follows it."""
+    outcome = decision.outcome
+    if decision.appeal and not decision.kind and any(map(awaits_decision, parties_of(decision.appeal))):
+        raise NotExecutable(
+            "開示に反対した第三者がいます。先に、裁決に基づく決定をして、第三者に通知してください（法第86条第3項）。"
+        )
     for party, wait in _overruled(outcome):
         if wait.since <= executed_on:
             _require_wait(outcome, wait.since, executed_on, wait.article)

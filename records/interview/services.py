@@ -76,7 +76,7 @@ def answer_questions(
     later = [one for one in records if one.position > before.position]
     sharing = [(one, [question for question in questions if follows(one, before, question)]) for one in later]
     saved = _save(before, values, answers, lock, actor)
-    for other, shared in sharing:
+    for other, shared in (pair for pair in sharing if pair[1]):
         names = [name for one in shared for name in one.names(other)]
         if type(other) is type(before):  # a text that was equal stays equal when it is reworded
             texts = filter(None, (one.target(other) for one in shared))
@@ -97,13 +97,9 @@ def _save(
             takes_lines = isinstance(record._meta.get_field(name), TextField)
             old, new = question.sentences(question.answer(record)), question.sentences(answer)
             values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
-    saved = drafting.edit_record(copy(record), values=values, lock=lock, actor=actor)
-    given = stored.read(saved.answers) | {question.key: answer for question, answer in answers.items()}
+    given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
-    if given != saved.answers:
-        saved.answers, saved.lock = given, saved.lock + 1
-        saved.save_as(actor, action="edit_record")
-    return saved
+    return drafting.edit_record(copy(record), values=values, answers=given, lock=lock, actor=actor)
 
 
 def _rewritten(text: str, old: Sequence[str], new: Sequence[str]) -> str:

@@ -1,6 +1,6 @@
 """起案: a department writes a proposal and its records."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 from uuid import UUID, uuid5
 
@@ -139,12 +139,13 @@ def edit_record(
     actor: Actor,
     same_for_all: bool = False,
     sibling_locks: Mapping[int, int] | None = None,
+    answers: Mapping[str, Sequence[str]] | None = None,
 ) -> RecordVersion:
     """記録票の編集: save what was typed; `same_for_all` writes the shared fields into the sheets beside it too.
 
     `sibling_locks` are the locks of those sheets (by pk) as the person saw them; None overwrites whatever they hold.
     A sheet that would stay as it is is not written. Raises StaleEdit when somebody saved one of the sheets in between,
-    or added one; ValidationError for what the tables refuse.
+    or added one; ValidationError for what the tables refuse. `answers` replaces the interview's stored choices.
     """
     record = locked_record(record, actor, "edit_record")
     if record.is_end:
@@ -156,7 +157,8 @@ def edit_record(
     for sibling in siblings:
         if sibling_locks is not None and sibling_locks.get(sibling.pk) != sibling.lock:
             raise StaleEdit(sibling)
-    _write(record, {name: values[name] for name in kind.editable if name in values}, actor)
+    own = {name: values[name] for name in kind.editable if name in values}
+    _write(record, own if answers is None else own | {"answers": answers}, actor)
     shared = {name: values[name] for name in kind.shared_fields if name in values}
     for sibling in siblings:
         _write(sibling, shared, actor)

@@ -355,6 +355,8 @@ def hold_a_meeting(city, page):
     page.get_by_label("発言の貼り付け").fill("（会長）本日の審議会はこれで終了いたします。")
     press(page, "button", "確認依頼")
     press(page, "button", "確定")
+    expect(page.get_by_label("市側の出席者")).to_be_visible()
+    press(page, "button", "確定")
     press(page, "button", "公開")
     minutes = city.paper(page, "PDF出力")
     assert all(words in minutes for words in ("午前10時から11時まで", "本日の審議会はこれで終了いたします。"))

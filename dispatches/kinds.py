@@ -88,6 +88,10 @@ class PaperKind:
         """For the register."""
         raise NotImplementedError
 
+    def notice_name(self, dispatch: "Dispatch") -> str:
+        """What a notice calls it; that leaves by mail, and outlives the case."""
+        return dispatch.title[:150]
+
     def page(self, row: Any, options: Options) -> str:
         """The finished page as HTML. An approval holds as long as this stays the same."""
         raise NotImplementedError

@@ -29,6 +29,9 @@ class Dispatches(TaskSource):
     def task_of(self, row: Dispatch, mark: str) -> Task:
         raise NotImplementedError
 
+    def notice_name(self, item: Dispatch, title: str) -> str:
+        return item.paper_kind.notice_name(item)
+
 
 @register
 class PapersToApprove(Dispatches):

@@ -46,7 +46,7 @@ def drop_orphan(kind: PaperKind, key: int) -> None:
     row = kind.lock(key)
     if (dispatch := of_draft(kind, row)).pk:
         if dispatch.approval in SUBMITTED and dispatch.requested_by is not None:
-            words = f"{REASON}、下書きと決裁依頼を取りやめました：{dispatch.title[:150]}"
+            words = f"{REASON}、下書きと決裁依頼を取りやめました：{kind.notice_name(dispatch)}"
             tell(dispatch.requested_by, words, dispatch.get_absolute_url())
         comment = dispatch.comment  # why the head returned it is often why its subject was cancelled
         approvals.reset(dispatch)

@@ -26,6 +26,7 @@ from incidents.duties.facts import persons_of
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.services import issue_statement
+from notices.models import Notice
 from organization.models import Role
 from organization.rules import NotPermitted
 from reports.models import AnnualReport
@@ -47,6 +48,7 @@ from tests.reports.factories import table_issued
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused, rolled_back
+from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
 AS_OFFERED = {"submit_for_approval": "as_offered"}
@@ -217,3 +219,14 @@ def test_a_figure_that_changes_voids_the_approval_of_the_annual_report(desk):
         with refused(FactsChanged, "請求件数"):
             issue()
     assert issue().issued_on == TODAY
+
+
+def test_mail_about_an_incidents_paper_has_its_number_and_leads_to_its_desk(desk):
+    incident, dispatch = desk.prompt.incident, submitted(desk.prompt, desk)
+    reminded = [str(alert) for _, alert in alerts_of(desk.head, TODAY, lambda one: one.code == "papers_to_approve")]
+    return_dispatch(dispatch, reason="件数を確認", actor=desk.head)
+    notices = Notice.objects.filter(text__contains=desk.prompt.get_kind_display())
+    assert {(one.user, one.url) for one in notices} == {
+        (user, f"{incident.get_absolute_url()}?paper={desk.prompt.pk}") for user in (desk.head, desk.clerk)
+    }
+    assert [incident.title in text for text in (*reminded, *(one.text for one in notices))] == [False] * 3

@@ -3,8 +3,8 @@
 @read_once
 def facts_of(incident, day): ...
 
-with reading_once():
-    return render(...)
+@reads_once
+def view_incident(request, pk): ...
 """
 
 from collections.abc import Callable, Hashable, Iterator
@@ -14,6 +14,9 @@ from functools import wraps
 from inspect import unwrap
 from typing import Any, ParamSpec, TypeVar
 
+from django.http import HttpRequest, HttpResponse
+from django.template.response import SimpleTemplateResponse
+
 P = ParamSpec("P")
 T = TypeVar("T")
 _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", default=None)
@@ -21,12 +24,27 @@ _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", 
 
 @contextmanager
 def reading_once() -> Iterator[None]:
-    """Around code that writes nothing."""
-    token = _RESULTS.set({})
+    """Around code that writes nothing. A block inside another shares its results."""
+    outer = _RESULTS.get()
+    token = _RESULTS.set({} if outer is None else outer)
     try:
         yield
     finally:
         _RESULTS.reset(token)
+
+
+def reads_once(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+    """A view whose GET runs inside `reading_once`, its template included."""
+
+    @wraps(view)
+    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if request.method != "GET":
+            return view(request, *args, **kwargs)
+        with reading_once():
+            response = view(request, *args, **kwargs)
+            return response.render() if isinstance(response, SimpleTemplateResponse) else response
+
+    return respond
 
 
 def remember(function: Callable[..., T], result: T, *args: Hashable) -> None:

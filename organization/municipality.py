@@ -5,6 +5,7 @@ from typing import Any
 
 from common import municipality
 from common.municipality import Municipality
+from common.repeated_reads import read_once
 from organization.models import Department, OrganHead, Ward
 from organization.renaming import with_name
 
@@ -26,6 +27,7 @@ def organ_name(department: Department | None = None) -> str:
     return ours.qualified(_title(department.lineage[-1]) if department else ours.head)
 
 
+@read_once
 def signature(department: Department | None, day: date) -> str:
     """「札幌市長　○○ ○○」: as `organ_name`, with the title and name of who heads it on `day`; one query."""
     ours = municipality.current()

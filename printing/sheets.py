@@ -8,6 +8,7 @@ from typing import Any
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
+from common.repeated_reads import read_once
 from printing import as_issued, in_use
 from printing.catalog import Context, Issued, Layout, Sheet, Values, all_sheets, for_layout, get, register
 from printing.errors import NoLayout
@@ -79,7 +80,7 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
     """
     day = sheet.form_date(row) or today
     code = sheet.layout_code(row) if sheet.layout_code else sheet.code
-    layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()
+    layout = _layout_on(code, day)
     if layout is None:
         raise NoLayout(sheet.title, day)
     in_use.note_read(layout)
@@ -87,4 +88,10 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
         moment = as_issued.moments(sheet.issued, [key]).get(key)
         if moment and moment < layout.revised_at:
             return as_issued.Past(code).layout(day, moment) or layout
+    return layout
+
+
+@read_once
+def _layout_on(code: str, day: date) -> SheetLayout | None:
+    layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()
     return layout

@@ -10,6 +10,7 @@ from typing import Any, TypeVar, cast
 
 from django.db.models import Prefetch, prefetch_related_objects
 
+from common.repeated_reads import read_once, remember
 from disclosures.models import DisclosureRequest
 from disclosures.models.requests import AboutRequest
 
@@ -42,22 +43,34 @@ def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
         lookups.append(Prefetch(name, _joined(model.objects.all(), name), to_attr=f"prefetched_{name}"))
     prefetch_related_objects(cases, *lookups)
     for case in () if names else cases:
-        case.read_once = {}
+        case.read_once = _kept(case)
+        for name in RELATIONS:
+            remember(_stored, every(case, name), case, name)
 
 
 def once(case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
-    """Something else that is read for a request; only once where all its rows were prefetched, as for its page."""
-    if case.read_once is None:
-        return read()
-    if key not in case.read_once:
-        case.read_once[key] = read()
-    return cast(T, case.read_once[key])
+    """Something else that is read for a request; only once where all its rows were prefetched, or by a page."""
+    kept = _kept(case) if case.read_once is None else case.read_once
+    if key not in kept:
+        kept[key] = read()
+    return cast(T, kept[key])
+
+
+@read_once
+def _kept(case: DisclosureRequest) -> dict[object, object]:
+    """Shared by all instances of the request that one page loads; elsewhere new each time."""
+    return {}
+
+
+@read_once
+def _stored(case: DisclosureRequest, name: str) -> list[Any]:
+    return list(_joined(getattr(case, name).all(), name))
 
 
 def every(case: DisclosureRequest, name: str) -> list[Any]:
     """Revoked rows too."""
     found: list[Any] | None = getattr(case, f"prefetched_{name}", None)
-    return list(_joined(getattr(case, name).all(), name)) if found is None else found
+    return _stored(case, name) if found is None else found
 
 
 def standing(case: DisclosureRequest, name: str) -> list[Any]:

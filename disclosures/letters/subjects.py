@@ -7,6 +7,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from common.regime import Regime
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from disclosures.appeals import notices
 from disclosures.appeals import rules as appeal_rules
@@ -197,6 +198,7 @@ def _corrected(case: DisclosureRequest) -> Iterator[Subject]:
         yield Subject(LetterKind.OWN, "提供先への訂正の通知", layout_code=RECIPIENT)
 
 
-def _own() -> Iterator[Subject]:
-    for layout in SheetLayout.objects.as_of(timezone.localdate()).filter(code__startswith=OWN):
-        yield Subject(LetterKind.OWN, layout.title, layout_code=layout.code)
+@read_once
+def _own() -> list[Subject]:
+    layouts = SheetLayout.objects.as_of(timezone.localdate()).filter(code__startswith=OWN)
+    return [Subject(LetterKind.OWN, layout.title, layout_code=layout.code) for layout in layouts]

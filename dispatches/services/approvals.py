@@ -14,6 +14,7 @@ from django.utils import timezone
 from django.utils.html import strip_tags
 
 from common import failures
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from dispatches import kinds
 from dispatches.errors import NotApprover, OtherStage
@@ -177,7 +178,13 @@ def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
 def notify_approvers(dispatch: Dispatch, row: Any, on: date) -> None:
     """Each gets a notice that leads to the finished page."""
     for user in approvers(dispatch, row, on):
-        tell(user, f"決裁の依頼があります：{dispatch.title[:150]}", reverse("approve_dispatch", args=[dispatch.pk]))
+        notify(user, "決裁の依頼があります", dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
+
+
+def notify(user: User, words: str, dispatch: Dispatch, url: str = "") -> None:
+    """The notice leads where the paper's task does: to its case's desk, else to `url` or the paper's own page."""
+    kind = dispatch.paper_kind
+    tell(user, f"{words}：{kind.notice_name(dispatch)}", kind.desk_url(dispatch) or url or dispatch.get_absolute_url())
 
 
 def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
@@ -248,7 +255,7 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
 
 def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
     if dispatch.requested_by is not None:
-        tell(dispatch.requested_by, f"{words}：{dispatch.title[:150]}", url or dispatch.get_absolute_url())
+        notify(dispatch.requested_by, words, dispatch, url)
 
 
 @transaction.atomic
@@ -274,7 +281,7 @@ def _notify_of_lapse(dispatch: Dispatch) -> None:
     if dispatch.approval == Approval.APPROVED:
         given = Dispatch.history.filter(id=dispatch.pk, action="approve_dispatch").order_by("-pk")
         for user in User.objects.filter(pk=given.values_list("history_user_id", flat=True).first()):
-            tell(user, f"{_LAPSED}：{dispatch.title[:150]}", reverse("approve_dispatch", args=[dispatch.pk]))
+            notify(user, _LAPSED, dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
 
 
 @transaction.atomic
@@ -289,6 +296,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
         save(dispatch, SYSTEM, LAPSE)
 
 
+@read_once
 def present_stage(stage: str, dispatch: int | None) -> str:
     """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
     one = dispatch and stage in SUBMITTED and Dispatch.objects.submitted().filter(pk=dispatch).first()

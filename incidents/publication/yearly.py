@@ -7,6 +7,7 @@ from typing import Any
 
 from common import fiscal_year
 from common.municipality import current
+from common.repeated_reads import read_once
 from incidents.models import ActorKind, Counted, Incident, IncidentDepartment, Quantity, YearlyTable
 from incidents.models.quantities import totals_told
 
@@ -28,6 +29,7 @@ _READ = (
 )  # fmt: skip
 
 
+@read_once
 def lines(year: int) -> list[Line]:
     """The slips that occurred in the year: by kind in the ward's order, in each by when they occurred.
 

@@ -321,3 +321,17 @@ def test_the_desk_takes_as_few_queries_with_a_hundred_documents_and_can_edit_the
     assert max(counts) <= 60, counts
     assert press(desk.clerk, page).status_code == 303
     assert sum(case.documents.standing().values_list("pages", flat=True)) == 101
+
+
+def test_the_desk_compares_a_submitted_letter_with_its_request_once(desk):
+    def queries(client):
+        end_transaction()
+        with CaptureQueriesContext(connection) as viewing:
+            assert client.get(desk.case.get_absolute_url()).status_code == 200
+        return len(viewing)
+
+    press(desk.clerk, desk.case, **SUBMIT | BLANKS)
+    desk.head.get(desk.case.get_absolute_url())
+    assert max(queries(desk.clerk), queries(desk.head)) <= 60
+    press(desk.head, desk.case)
+    assert queries(desk.clerk) <= 75

@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.regime import Regime
+from common.repeated_reads import read_once
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require
 from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
@@ -134,6 +135,7 @@ def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reas
     return person_of(case)
 
 
+@read_once
 def person_of(case: DisclosureRequest) -> dict[str, str]:
     """PERSON in clear, for a comparison. No look is logged: whoever shows any of it logs one. Raises CaseKeyErased."""
     identity = RequesterIdentity.objects.get(case=case)

@@ -3,11 +3,11 @@
 from typing import Any
 
 from django import template
-from django.urls import reverse
 from django.utils import timezone
 
 from organization import modules, rules
 from public.models import PublicPolicy
+from public.policy_urls import publishing_url
 from reports.models import AnnualReport
 
 register = template.Library()
@@ -17,14 +17,9 @@ register = template.Library()
 def report_publication(context: template.Context, report: AnnualReport) -> dict[str, Any]:
     """`{% report_publication report %}`: issuing does not publish; the municipality's policy does."""
     policy = PublicPolicy.objects.as_of(timezone.localdate()).first()
-    query = {"tick": "publishes_reports", "next": report.get_absolute_url()}
-    if policy is None:
-        url = reverse("create_master", args=["public-policies"], query=query)
-    else:
-        url = reverse("edit_master", args=["public-policies", policy.pk], query=query)
     return {
         "report": report,
         "is_public": policy is not None and policy.publishes_reports,
         "settles_activities": policy is None and "activities" not in modules.codes_off(),
-        "policy_url": url if rules.may(context["user"], "edit_reference") else "",
+        "policy_url": publishing_url(report, policy) if rules.may(context["user"], "edit_reference") else "",
     }

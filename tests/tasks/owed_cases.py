@@ -20,7 +20,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.registry.factories import registered_activity
 from tests.reverses.pairs import start
-from tests.reverses.tables import complaints, councils, safeguards
+from tests.reverses.tables import complaints, councils, reports, safeguards
 from tests.reverses.tables.complaints import nothing
 from tests.reverses.ward import DAY
 from tests.tasks.driving import Case
@@ -99,6 +99,7 @@ CASES = [
     Case("disposal.ListToDrawUp", ran_out, "office"),
     Case("disposal.PartsToConfirm", listed, "clerk"),
     Case("disposal.ListsToDecide", listed, "office_head"),
+    Case("public.ReportsToPublish", reports.issued, "office"),
     Case("records.ActivitiesToNumber", unnumbered, "office"),
     Case("records.SheetsToLink", registered_later, "office"),
     Case("safeguards.Anomalies", safeguards.anomaly, "office", press=["報告不要とする"]),

@@ -16,11 +16,14 @@ from disclosures.demo.demo_requests import open_day, spread
 from disclosures.demo.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
 from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
+from disclosures.letters import services as letters
+from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
     FeeSchedule,
     Ground,
     Intake,
+    LetterKind,
     Method,
     OutcomeKind,
     ProofKind,
@@ -32,6 +35,7 @@ from history.writing import SYSTEM
 from home.demo.originals import attach_record
 from home.demo.scenario import Scenario, letter, token
 from organization.demo import SAMPLE
+from organization.models import Role
 from registry.demo import MARK
 
 ADDRESS = {True: "練馬区見本町九丁目99番99号", False: "見本県見本市見本町99番99号"}
@@ -93,8 +97,23 @@ def load_open_requests(scenario: Scenario) -> None:
             text = f"{MARK}対象となる年度を記入してください。"
             due_on = scenario.ahead(10)
             corrections.ask_request_correction(case, text=text, asked_on=day, due_on=due_on, on=day, actor=SYSTEM)
+            _send_correction(scenario, case, day)
         elif item["stage"] != "received":
             _refer(scenario, case, item, day)
+
+
+def _send_correction(scenario: Scenario, case: DisclosureRequest, day: date) -> None:
+    """The ward asks for no 決裁 yet, so the letter is a 要確認操作."""
+    about = next(one.key for one in subjects_of(case) if one.kind == LetterKind.CORRECTION)
+    with scenario.acting(Role.OFFICE, day, hour=15) as officer:
+        draft = letters.draft_letter(case, about=about, paper_day=day, actor=officer)
+        words = letters.words_of(draft)
+        head = {name: words[name] for name in letters.HEAD}
+        texts = {one["key"]: one["text"] for one in words["sections"]}
+        draft = letters.edit_letter(
+            draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
+        )
+        letters.issue_letter(draft, lock=draft.lock, on=day, actor=officer)
 
 
 def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest:

@@ -122,7 +122,7 @@ def check_the_past(today):
     client.force_login(User.objects.get(username="kansa"))
     page = client.get(reverse("unusual_changes")).context
     lists = page["unchecked"] | page["unfiled"] | {name: page[name] for name in ("hours", "masses", "corrections")}
-    assert [kind for kind, rows in lists.items() if not rows] == ["決裁を経ない発出"]
+    assert [kind for kind, rows in lists.items() if not rows] == []
     by_people = list(IndexedChange.objects.filter(actor__isnull=False))
     assert max(row.written_at for row in by_people) <= timezone.now()
     if today.month != 4:  # the samples begin with the fiscal year

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from functools import partial
 from itertools import groupby
 from typing import NamedTuple
 
@@ -76,19 +77,21 @@ class Inbox(NamedTuple):
         return {page: count for page, count in counts.items() if page} | {"home": self.own.total}
 
 
-_MEMO: Memo[Inbox] = Memo(room=USERS_A_DAY)
+_MEMOS: dict[str, Memo[Inbox]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
 
 
 def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
-    """With at most `room` rows in each pile. It is read again only after a write to one of its tables."""
-    sources = queries.offered(user, day)
-    if not sources:
-        return _read([], room)
-    stored = [source for source in sources if not source.is_live]
-    key = user.pk, rules.reach(user), day, room, municipality.last_read(), *(source.code for source in stored)
-    kept = _MEMO.get(key, lambda: _read(stored, room), trail=sources[0].shared("trail", dict))
-    live = _read([source for source in sources if source.is_live], room)
-    return Inbox(_first([kept.own, live.own], room), _first([kept.awaited, live.awaited], room))
+    """With at most `room` rows in each pile. A module's sources are read again only after a write to their tables."""
+    sources, by_module = queries.offered(user, day), defaultdict(list)
+    for source in sources:
+        if not source.is_live:
+            by_module[type(source).__module__].append(source)
+    parts, whose = [], (user.pk, frozenset(user.writer_ids_today), rules.reach(user))
+    for module, its in by_module.items():
+        key = whose, day, room, municipality.last_read(), *(source.code for source in its)
+        parts.append(_MEMOS[module].get(key, partial(_read, its, room), trail=its[0].shared("trail", dict)))
+    parts.append(_read([source for source in sources if source.is_live], room))
+    return Inbox(_first([part.own for part in parts], room), _first([part.awaited for part in parts], room))
 
 
 def _read(sources: Sequence[TaskSource], room: int) -> Inbox:

@@ -272,7 +272,9 @@ class ChangedFacts(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
-        ahead = Exists(created.filter(history_date__date__lt=OuterRef("valid_from")))
+        # The plain comparison is in UTC, so it is wider; it spares SQLite a call of Python for each row's local date.
+        early = created.filter(history_date__lt=OuterRef("valid_from"))
+        ahead = Exists(early.filter(history_date__date__lt=OuterRef("valid_from")))
         recent = Q()
         for name in sorted({*START_FIELDS, "linked_on"}.intersection(self.kind.editable)):
             recent |= Q((f"{name}__start__gt", (day - facts.RECENT).isoformat()))

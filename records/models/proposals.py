@@ -197,11 +197,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
             return ShownState("returned", "差戻し")
         return ShownState(self.status, Status(self.status).label)  # a list asks for each of its rows
 
-    def records(self) -> list[RecordVersion]:
+    def records(self, annotate: Callable[[QuerySet], QuerySet] = QuerySet.all) -> list[RecordVersion]:
         """Its 記録票 in the order of the file, without those taken out of the draft."""
         if self.status != Status.WITHDRAWN:
-            return self._records(lambda rows: rows.exclude(status=Status.WITHDRAWN))
-        return self._records(lambda rows: rows.exclude(taken_out(rows.model)))
+            return self._records(lambda rows: annotate(rows.exclude(status=Status.WITHDRAWN)))
+        return self._records(lambda rows: annotate(rows.exclude(taken_out(rows.model))))
 
     def removed_records(self) -> list[RecordVersion]:
         """The 記録票 taken out of the draft."""

@@ -9,12 +9,15 @@ from typing import Any
 from django.db.models import Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import JSONObject
 
+from history.memo import Memo
 from history.writing import Actor
 from organization import modules
 from organization import rules as permissions
 from organization.models import Role, User
 from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
 from registry.models import Dismissal
+
+_SUSPECTS: Memo[set[str]] = Memo()
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
@@ -35,16 +38,20 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    asked = [(rule, _rows(rule, day)) for rule in all_rules().values() if _is_on(rule)]
-    if not asked:
-        return []
+    rules = tuple(rule for rule in all_rules().values() if _is_on(rule))
+    # Most rules find nothing on most days: one narrow query says for all users which of them are worth reading.
+    codes = _SUSPECTS.get((rules, day), lambda: set(_suspects(rules, day).all())) if rules else set()
+    asked = [(rule, _rows(rule, day)) for rule in rules if rule.code in codes]
     if departments is not None:
         asked = [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
-    # Most rules find nothing on most days: one narrow query says which of them are worth reading.
-    first, *rest = (rows.order_by().values_list(Value(rule.code), flat=True) for rule, rows in asked)
-    codes = set(first.union(*rest))
-    found = find([(rule, rows) for rule, rows in asked if rule.code in codes], day, reader)
-    return [one for one in found if one.since is not None]
+    return [one for one in find(asked, day, reader) if one.since is not None]
+
+
+@lru_cache(maxsize=2)  # as `_rows`
+def _suspects(rules: tuple[Rule, ...], day: date) -> QuerySet:
+    """The codes of those rules that have rows."""
+    first, *rest = (_rows(rule, day).order_by().values_list(Value(rule.code), flat=True) for rule in rules)
+    return first.union(*rest)
 
 
 @lru_cache(maxsize=64)  # putting them together takes longer than the database's answer
@@ -84,16 +91,28 @@ class Mark:
     may_dismiss: bool
 
 
-def with_marks(rows: QuerySet, day: date) -> QuerySet:
-    """For `marks`: a rule that has nothing for the page needs no query of its own to know that."""
+def with_marks(rows: QuerySet, day: date, *, but: Collection[Any] = ()) -> QuerySet:
+    """For `marks`: a rule that has nothing for the page needs no query of its own to know that.
+
+    `but`: the models of the row's parts, which the page reads through `with_part_marks` where it has any.
+    """
     model: Any = rows.model
-    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(model, day))
+    shown = tuple(rule for rule in all_rules().values() if model in rule.pages() and rule.model not in but)
+    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, model, day))
     return annotated
 
 
-def marks(user: User, row: Any, day: date) -> list[Mark]:
+def with_part_marks(rows: QuerySet, whole: Any, day: date) -> QuerySet:
+    """The same for rows whose marks also stand on the page of the model `whole`."""
+    shown = tuple(rule for rule in all_rules().values() if whole in rule.pages() and rule.model is rows.model)
+    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, rows.model, day))
+    return annotated
+
+
+def marks(user: User, row: Any, day: date, parts: Iterable[Any] = ()) -> list[Mark]:
     """For the page of `row`, which was read through `with_marks`."""
-    suspect = [rule for rule in all_rules().values() if row.may_have_marks.get(rule.code)]
+    codes = {code for one in (row, *parts) for code, may_have in one.may_have_marks.items() if may_have}
+    suspect = [rule for rule in all_rules().values() if rule.code in codes]
     found = find([(rule, _shown_on(rule, type(row), row.pk, day)) for rule in suspect], day, user)
     return [_mark(user, one, type(row)) for one in found if one.is_visible]
 
@@ -111,6 +130,5 @@ def _shown_on(rule: Rule, model: Any, key: Any, day: date) -> QuerySet:
 
 
 @lru_cache(maxsize=32)  # putting it together takes longer than the database's answer
-def _may_have_marks(model: Any, day: date) -> JSONObject:
-    shown = [rule for rule in all_rules().values() if model in rule.pages()]
+def _may_have_marks(shown: tuple[Rule, ...], model: Any, day: date) -> JSONObject:
     return JSONObject(**{rule.code: Exists(_shown_on(rule, model, OuterRef("pk"), day)) for rule in shown})

@@ -194,7 +194,8 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
         assert "該当する事項は、現在ありません" in client.get(wrong).text
 
 
-MOST = {Role.CLERK: 18, Role.HEAD: 17, Role.OFFICE: 20, Role.AUDITOR: 6}
+# With nothing kept. Each app counts its sources by a query of its own, so that it can be kept apart.
+MOST = {Role.CLERK: 23, Role.HEAD: 19, Role.OFFICE: 28, Role.AUDITOR: 6}
 
 
 def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):
@@ -241,3 +242,18 @@ def test_a_second_visit_reads_no_register_and_the_first_after_a_write_shows_it(c
         after_the_user = [one["sql"] for one in statements if not one["sql"].startswith('SELECT "organization_user"')]
         assert [sql for sql in after_the_user if "registry_activityversion" in sql] == []
         activity_draft(department)
+
+
+def test_a_write_to_a_proposal_renews_only_the_tasks_that_read_proposals(client, department):
+    client.force_login(person(Role.OFFICE))
+    proposal = files.draft(department=department)
+    end_transaction()
+    client.get(reverse("home"))
+    files.carry_on(proposal, Status.SUBMITTED)
+    end_transaction()
+    with CaptureQueriesContext(connection) as statements:
+        assert [task.title for task in listed(client.get(reverse("home")))["to_accept"]] == [proposal.title]
+    read = "".join(one["sql"] for one in statements)
+    assert [
+        table for table in ("disclosures_disclosurerequest", "incidents_incident", "audits_audit") if table in read
+    ] == []

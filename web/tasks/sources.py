@@ -241,7 +241,7 @@ class TaskSource:
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
     def shared(self, key: str, read: Callable[[], T]) -> T:
-        """What several sources need, read once for a page. Not inside `memo`, which would not see it change."""
+        """What one module's sources need, read once for a page. Not inside `memo`, which would not see it change."""
         if key not in self._shared:
             self._shared[key] = read()
         found: T = self._shared[key]

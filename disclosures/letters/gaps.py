@@ -29,6 +29,9 @@ AFTER_LAPSE |= {LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, Let
 BLANK, IN_CASE = "blank", "in_case"
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
+# 「年度を記入してください。」 is what a 補正 asks of its reader, and no blank.
+_ASKS_READER = ("correction", "order")
+_REQUEST = re.compile(r"(?<=[をにでへも、])ご?記入(?:して)?(?:ください|下さい)(?![）)])")
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
@@ -36,7 +39,9 @@ def unfilled(words: Words) -> list[Obstacle]:
     """The parts that must say something and do not, or in which a blank is left to fill."""
     parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
     parts.append(("to_address", "住所", words["to_address"], False))
-    parts += [(f"text_{one['key']}", one["heading"], one["text"], one["is_required"]) for one in words["sections"]]
+    for one in words["sections"]:
+        text = _REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
+        parts.append((f"text_{one['key']}", one["heading"], text, one["is_required"]))
     return [
         Obstacle.in_field(field, label, "未記入の箇所があります", BLANK)
         for field, label, text, is_required in parts

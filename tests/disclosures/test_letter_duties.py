@@ -66,6 +66,15 @@ def test_a_correction_is_asked_for_with_a_period(rows, day, set_to):
     assert issued(letter, correct_by=set_to).issued_on == day
 
 
+def test_a_correction_may_ask_its_reader_to_fill_something_in(rows):
+    ask_request_correction(rows["case"], text="年度を記入してください。", asked_on=ON, due_on=ON + 9 * DAY, **BY)
+    letter = drafted(rows["case"], LetterKind.CORRECTION, ON)
+    for blank in (TO_FILL, "記入してください", "（補正の内容を記入してください）"):
+        with pytest.raises(letters.Incomplete, match="補正を求める内容"):
+            issued(letter, correction=blank)
+    assert issued(letter, correction="年度を記入してください。").issued_on == ON
+
+
 @pytest.mark.parametrize("day", [ON, ON + 40 * DAY])
 def test_the_requester_hears_of_a_transfer_after_the_conference_and_the_transfer(rows, day):
     outcome = decided(rows["case"], OutcomeKind.TRANSFERRED, reason="都が作成したため。")

@@ -14,7 +14,7 @@ from functools import wraps
 from inspect import unwrap
 from typing import Any, ParamSpec, TypeVar
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
 from django.template.response import SimpleTemplateResponse
 
 P = ParamSpec("P")
@@ -33,11 +33,11 @@ def reading_once() -> Iterator[None]:
         _RESULTS.reset(token)
 
 
-def reads_once(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+def reads_once(view: Callable[..., Any]) -> Callable[..., Any]:
     """A view whose GET runs inside `reading_once`, its template included."""
 
     @wraps(view)
-    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         if request.method != "GET":
             return view(request, *args, **kwargs)
         with reading_once():

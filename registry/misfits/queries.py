@@ -104,8 +104,9 @@ def with_marks(rows: QuerySet, day: date, *, but: Collection[Any] = ()) -> Query
 
 def with_part_marks(rows: QuerySet, whole: Any, day: date) -> QuerySet:
     """The same for rows whose marks also stand on the page of the model `whole`."""
-    shown = tuple(rule for rule in all_rules().values() if whole in rule.pages() and rule.model is rows.model)
-    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, rows.model, day))
+    model: Any = rows.model
+    shown = tuple(rule for rule in all_rules().values() if whole in rule.pages() and rule.model is model)
+    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, model, day))
     return annotated
 
 

@@ -130,7 +130,7 @@ def test_what_two_kinds_share_is_asked_once_and_follows_until_one_sheet_says_oth
     assert "個人情報を閲覧しない" in linkage.linkage_form
     edited(linkage, provided_items="氏名")
     written = outsourcing.history.count()
-    send(client, outsourcing, "items", items="住所", volume="約9人", handover="紙")
+    send(client, outsourcing, "items", items="住所", volume="約9人", handover="media")
     linkage.refresh_from_db()
     assert outsourcing.history.count() == written + 1, "texts and choices are one write"
     assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")

@@ -11,6 +11,7 @@ from disposal.services.drawing_up import draw_up_disposal
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
+from public.models import PublicPolicy
 from records.proposals.services.documents import add_retention, number_proposal
 from records.states import Status
 from tests.complaints.factories import complaint
@@ -86,6 +87,11 @@ def listed(w):
     draw_up_disposal(on=date(2026, 2, 2), due_on=date(2026, 2, 16), actor=w.office)
 
 
+@start(reports.issued)
+def issued_without_policy(w):
+    PublicPolicy.objects.get().store_as(SYSTEM, action="load_demo", valid_to=DAY)
+
+
 CASES = [
     Case("complaints.ComplaintsToRefer", of_a_department, "office"),
     Case("complaints.PossibleLeaks", complaints.leak, "office", press=["報告不要とする"]),
@@ -99,7 +105,7 @@ CASES = [
     Case("disposal.ListToDrawUp", ran_out, "office"),
     Case("disposal.PartsToConfirm", listed, "clerk"),
     Case("disposal.ListsToDecide", listed, "office_head"),
-    Case("public.ReportsToPublish", reports.issued, "office"),
+    Case("public.ReportsToPublish", issued_without_policy, "office", typed={"basis": "見本の要綱", "valid_from": DAY}),
     Case("records.ActivitiesToNumber", unnumbered, "office"),
     Case("records.SheetsToLink", registered_later, "office"),
     Case("safeguards.Anomalies", safeguards.anomaly, "office", press=["報告不要とする"]),

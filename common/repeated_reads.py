@@ -14,7 +14,7 @@ from functools import wraps
 from inspect import unwrap
 from typing import Any, ParamSpec, TypeVar
 
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase
 from django.template.response import SimpleTemplateResponse
 
 P = ParamSpec("P")
@@ -37,7 +37,7 @@ def reads_once(view: Callable[..., Any]) -> Callable[..., Any]:
     """A view whose GET runs inside `reading_once`, its template included."""
 
     @wraps(view)
-    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+    def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if request.method != "GET":
             return view(request, *args, **kwargs)
         with reading_once():

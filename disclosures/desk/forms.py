@@ -21,6 +21,7 @@ from disclosures.decisions.services.documents import undecided_rows
 from disclosures.desk import senders
 from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults
+from disclosures.letters.carrying import SET_ASIDE
 from disclosures.letters.forms import LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.services import words_of
@@ -144,7 +145,8 @@ class RowsForm(LetterForm):
         self, sent: Mapping[str, object], letter: Letter, *, stored: Letter | None, is_overtaken: bool
     ) -> None:
         """`is_overtaken`: somebody has saved the letter since it was shown, so what was typed replaces other texts."""
-        words, self.is_new = words_of(letter), stored is None or _EXECUTION not in LetterForm.of(stored)
+        words = words_of(letter)
+        self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | words_of(stored).get(SET_ASIDE, {})
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
         if self.drafted.get(_PURPOSE) == "":
             self.drafted[_PURPOSE] = defaults.earlier_purpose(letter)

@@ -2,7 +2,7 @@
 
 A draft notes a digest of each part as it was drafted. So a part that the person rewrote can be told from one that the
 facts or the layout have changed since: the first is kept, with the new facts in place of the old ones; the second is
-new but for its blanks.
+new but for its blanks and, in 開示の実施, the items that are drafted as before.
 """
 
 from hashlib import sha256
@@ -16,13 +16,17 @@ from printing.prose.cleaning import clean
 from printing.prose.filling import TO_FILL, letters
 
 FACTS = "facts"  # disclosures.letters.sources
-_DRAFTED = "drafted"
+SET_ASIDE = "set_aside"  # the texts of sections that the letter has lost, should its decision be changed back
+_DRAFTED, _ITEMS = "drafted", "execution_items"
+_EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _HEAD = ("title", "seal", "to_postcode", "to_address", "to_name", "issuer", "lead")
 
 
 def with_digests(words: Words) -> Words:
     """The words of a new draft, ready to be stored."""
-    return words | {_DRAFTED: {name: _digest(part[key]) for name, (part, key) in _parts(words).items()}}
+    texts = {name: part[key] for name, (part, key) in _parts(words).items()}
+    items = {_ITEMS: [_digest(line) for line in texts[_EXECUTION].split("\n")]} if _EXECUTION in texts else {}
+    return words | {_DRAFTED: {name: _digest(text) for name, text in texts.items()} | items}
 
 
 def has_own_title(words: Words) -> bool:
@@ -33,6 +37,10 @@ def has_own_title(words: Words) -> bool:
 def carry_over(old: Words, new: Words) -> None:
     """Put into `new` what was typed into `old`."""
     before, drafted = {name: part[key] for name, (part, key) in _parts(old).items()}, old.get(_DRAFTED, {})
+    before |= old.get(SET_ASIDE, {})
+    if lost := {name: before[name] for name in (_EXECUTION, _PURPOSE) if name in before and name not in _parts(new)}:
+        new[SET_ASIDE] = lost
+        new[_DRAFTED] = {name: drafted[name] for name in (*lost, _ITEMS) if name in drafted} | new[_DRAFTED]
     is_same_address = new[_DRAFTED]["to_address"] == drafted.get("to_address", _digest(old["to_address"]))
     for name, (part, key) in _parts(new).items():
         typed = before.get(name)
@@ -46,7 +54,8 @@ def carry_over(old: Words, new: Words) -> None:
             is_emptied = part.get("is_required") and not letters(typed)
             updated, as_before = _with_new_facts(typed, part[key], old, new)
             is_kept = drafted[name] == _digest(as_before) and not is_emptied
-            part[key] = updated if is_kept else _with_blanks(part[key], typed)
+            fresh = _with_items(part[key], typed, drafted.get(_ITEMS, [])) if name == _EXECUTION else part[key]
+            part[key] = updated if is_kept else _with_blanks(fresh, typed)
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:
@@ -87,6 +96,13 @@ def _was_edited(words: Words, name: str, text: str) -> bool:
 def _digest(text: str) -> str:
     """Saving the editor cleans a text, which is no edit."""
     return sha256(clean(text).encode()).hexdigest()[:16]
+
+
+def _with_items(text: str, typed: str, drafted: list[str]) -> str:
+    """`text`, each line that is among the `drafted` digests as `typed` has it under the same label (・場所)."""
+    items = {line.partition("　")[0]: line for line in typed.split("\n")}
+    lines = text.split("\n")
+    return "\n".join(items.get(one.partition("　")[0], one) if _digest(one) in drafted else one for one in lines)
 
 
 def _with_blanks(text: str, typed: str) -> str:

@@ -15,6 +15,7 @@ from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services.course import file_appeal
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
+from disclosures.desk.services import remember_settings
 from disclosures.execution.services.executing import NotExecutable
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters import services as letters
@@ -165,10 +166,10 @@ def test_a_paper_approval_and_its_correction_date_the_decision_but_never_before_
     assert "決裁の対象が生じた日" in backdated.text
     monkeypatch.setattr(timezone, "now", clock(day := TODAY + timedelta(1)))
     assert press(browser(desk.people.clerk), case, approved_on=day, approver="情報公開課長").status_code == 303
-    correction = {"approver": "課長", "on": day, "actor": SYSTEM}
+    corrected = {"approver": "課長", "on": day, "actor": SYSTEM}
     with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
-        record_approval(dispatch_of(case.letters.get()), approved_on=early, **correction)
-    record_approval(dispatch_of(case.letters.get()), approved_on=TODAY, **correction)
+        record_approval(dispatch_of(case.letters.get()), approved_on=early, **corrected)
+    record_approval(dispatch_of(case.letters.get()), approved_on=TODAY, **corrected)
     assert case.outcomes.get().decided_on == TODAY
 
 
@@ -290,6 +291,23 @@ def test_the_second_of_two_editors_sees_both_texts_and_so_does_who_comes_too_lat
     late = press(desk.clerk, first, reason="長く考えた理由")
     assert (late.status_code, "長く考えた理由" in late.text, case.outcomes.drafts().count()) == (409, True, 0)
     assert [label for _, label, _ in late.context["typed"]].count("文書番号") == 1
+
+
+def test_what_was_typed_outlasts_another_line_that_changes_and_a_kind_without_its_section(desk):
+    case, page = desk.case, desk.clerk.get(desk.case.get_absolute_url())
+    typed = {named(page, "text_purpose"): "別の目的", named(page, "line_3"): "北庁舎"}
+    press(desk.clerk, page, number="1", **BLANKS | typed)
+    given = {"answered_on": TODAY, "opposes": True, "opinion": "", "on": TODAY, "actor": SYSTEM}
+    answer_third_party(heard(again(case), answers=False, on=TODAY), **given)
+    assert press(desk.clerk, case).status_code == 303
+    assert all(words in text(case.letters.get(), "execution") for words in ("場所　北庁舎", "以後となります"))
+    remember_settings({"place": "本庁舎"}, actor=SYSTEM)
+    refusal = {"kind": "refused", "reason": "相談者の生命を害する具体的なおそれがあるため。", "doubts_seen": []}
+    assert press(desk.clerk, case, **refusal).status_code == 303
+    assert "北庁舎" not in LETTERS.page(case.letters.get(), {})
+    assert press(desk.clerk, case, reason="", **withheld()).status_code == 303
+    letter = case.letters.get()
+    assert ("場所　北庁舎" in text(letter, "execution"), text(letter, "purpose")) == (True, "別の目的")
 
 
 def test_a_blank_of_a_phrase_is_filled_in_the_case_and_a_weak_reason_is_shown_before_saving(desk):

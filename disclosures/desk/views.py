@@ -29,9 +29,10 @@ from disclosures.desk.embedded_steps import CHANGE, Embedded, embed
 from disclosures.desk.letter_step import KIND
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services import SHEET, open_letter
+from disclosures.letters.services import SHEET, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
 from dispatches.models import Dispatch
 from organization import rules
@@ -158,6 +159,7 @@ def _beside(request: SignedInRequest, progress: Progress, embedded: Embedded, st
         return {}
     if embedded.letter is None:  # the pages of approval and issue log their own
         title = step.name if step else "処理の経過"
-        vars(letter)["opened_words"] = open_letter(letter, purpose=f"表示（{title}）", actor=request.user)
+        note_visit(progress.case, purpose=f"{letter.get_kind_display()}の表示（{title}）", actor=request.user)
+        vars(letter)["opened_words"] = words_of(letter)
     paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
     return {"has_paper": True, "letter": letter, "paper": paper}

@@ -28,7 +28,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.models.choices import RequestStatus
-from disclosures.requesters.services.people import note_look
+from disclosures.requesters.services.people import note_visit
 from dispatches.kinds import Description, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from history.facts import ChangedFact
@@ -93,7 +93,7 @@ class Letters(PaperKind):
         return set(written.values_list("history_user_id", flat=True))
 
     def note_look(self, row: Any, actor: Actor) -> None:
-        note_look(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
+        note_visit(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
 
     def cautions(self, row: Any) -> Iterable[str]:
         return cautions.warnings_of(row, services.words_of(row))

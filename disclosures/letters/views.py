@@ -249,7 +249,7 @@ class IssueLetterView(IssueMixin, LetterFormView):
     @cached_property
     def checked(self) -> tuple[Words, list[Telling]]:
         """The words, and those that may tell a third party who asks; reading them is one look."""
-        return services.check_letter(self.object, purpose="発出", actor=self.user)
+        return services.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
 
     def sending_day(self) -> date:
         return self.today

@@ -310,6 +310,16 @@ def test_what_was_typed_outlasts_another_line_that_changes_and_a_kind_without_it
     assert ("場所　北庁舎" in text(letter, "execution"), text(letter, "purpose")) == (True, "別の目的")
 
 
+def test_each_step_of_the_desk_logs_one_look_for_a_visit(desk):
+    press(desk.clerk, desk.case, **SUBMIT | BLANKS)
+    for reader, acts in ((desk.clerk, False), (desk.head, True), (desk.clerk, True), (desk.clerk, False)):
+        before = desk.case.looks.at_names().count()
+        for _ in range(2):
+            page = reader.get(desk.case.get_absolute_url())
+        assert desk.case.looks.at_names().count() == before + 1
+        assert not acts or press(reader, page).status_code == 303
+
+
 def test_a_blank_of_a_phrase_is_filled_in_the_case_and_a_weak_reason_is_shown_before_saving(desk):
     case = answered_request(Found(TITLE, 3, [Held(PART, f"{TO_FILL}を識別できるため。", ground())]))
     page = desk.clerk.get(case.get_absolute_url())

@@ -2,13 +2,15 @@
 
 import json
 
+from django.db import transaction
+
 from common import municipality
 from disclosures.letters import carrying
 from disclosures.letters.drafting import Words
 from disclosures.letters.gaps import unfilled
 from disclosures.letters.naming import Telling, telling
 from disclosures.models import Letter
-from disclosures.requesters.services.people import look_at_requester, note_look
+from disclosures.requesters.services.people import note_look, note_visit, person_of
 from history.writing import Actor
 
 
@@ -19,10 +21,14 @@ def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
     return words
 
 
-def check_letter(letter: Letter, *, purpose: str, actor: Actor) -> tuple[Words, list[Telling]]:
-    """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased."""
-    person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
-    words = words_of(letter)
+@transaction.atomic
+def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = False) -> tuple[Words, list[Telling]]:
+    """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased.
+
+    `is_step`: the desk shows it again with each load, so it is one look for a visit.
+    """
+    (note_visit if is_step else note_look)(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
+    words, person = words_of(letter), person_of(letter.case)
     return words, telling(texts_of(words), person) if letter.is_to_third_party else []
 
 

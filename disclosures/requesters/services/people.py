@@ -115,10 +115,10 @@ def note_look(case: DisclosureRequest, *, purpose: str, actor: Actor) -> None:
     _note_look(case, purpose, actor, "look_at_requester")
 
 
-def note_visit(case: DisclosureRequest, *, purpose: str, actor: User) -> None:
+def note_visit(case: DisclosureRequest, *, purpose: str, actor: Actor) -> None:
     """As `note_look`, but once for a page that is previewed and loaded again within a visit. Raises NotPermitted."""
     require(actor, "look_at_requester", case, case)
-    recent = case.looks.at_names().filter(user=actor, looked_at__gte=timezone.now() - _VISIT)
+    recent = case.looks.at_names().filter(user=actor.pk, looked_at__gte=timezone.now() - _VISIT)
     if all(one.purpose != purpose for one in recent):
         _note_look(case, purpose, actor, "look_at_requester")
 

@@ -13,6 +13,7 @@ from lxml import html
 from common import fiscal_year
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services.course import file_appeal
+from disclosures.cases.services.receiving import edit_request
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.desk.services import remember_settings
@@ -39,6 +40,7 @@ from tests.disclosures.steps import (
     TITLE,
     answered,
     asked,
+    correction,
     decided,
     documented,
     executed,
@@ -318,6 +320,19 @@ def test_each_step_of_the_desk_logs_one_look_for_a_visit(desk):
             page = reader.get(desk.case.get_absolute_url())
         assert desk.case.looks.at_names().count() == before + 1
         assert not acts or press(reader, page).status_code == 303
+
+
+def test_a_draft_ends_when_its_request_turns_out_to_be_of_another_kind(desk):
+    correction()
+    case = received(TODAY)
+    (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
+    answered(referral, on=TODAY)
+    documented(again(case))
+    refusal = {"kind": "absent", "reason": "該当する相談の記録を作成していないため。", "doubts_seen": []}
+    assert press(desk.clerk, case, **SUBMIT | refusal).status_code == 303
+    given = {"subject": case.opened("subject"), "person": None, "proofs": None, "on": TODAY, "actor": SYSTEM}
+    edit_request(case, kind="correction", values={"disclosed_on": TODAY}, lock=again(case).lock, **given)
+    assert (case.outcomes.drafts().count(), case.letters.get().stage) == (0, "dropped")
 
 
 def test_a_blank_of_a_phrase_is_filled_in_the_case_and_a_weak_reason_is_shown_before_saving(desk):

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from common import fiscal_year, regime
 from common.wareki import format_date
+from disclosures.cases.services.entries import drop_draft
 from disclosures.cases.services.erasing import discard_contents
 from disclosures.cases.services.rows import first_step, locked
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE
@@ -123,6 +124,7 @@ def edit_request(
             setattr(case, name, values[name])
     if kind not in ("", case.kind):
         _require_untouched(case, "kind", "請求の種類を変更できません")
+        drop_draft(case, actor, "edit_request")
         case.kind = kind
         if kind == RequestKind.DISCLOSURE:
             case.disclosed_on, case.disclosure, information = None, None, ""

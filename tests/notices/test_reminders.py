@@ -13,7 +13,7 @@ from notices import hourly
 from notices.models import Notice, Reminder
 from organization.models import Role, User
 from registry.services import return_activity, submit_activity
-from tests.audits.factories import found
+from tests.audits.factories import found, reported
 from tests.complaints.factories import complaint
 from tests.disclosures.factories import received
 from tests.ending import end_transaction
@@ -33,8 +33,8 @@ MONDAY = date(2026, 6, 1)
 def night(monkeypatch):
     """Sets the clock to the night of a day, and runs the round."""
 
-    def run(day, send=reminders.send_all):
-        monkeypatch.setattr(timezone, "now", lambda: timezone.make_aware(datetime.combine(day, time(2))))
+    def run(day, send=reminders.send_all, hour=2):
+        monkeypatch.setattr(timezone, "now", lambda: timezone.make_aware(datetime.combine(day, time(hour))))
         end_transaction()
         send(day)
 
@@ -105,6 +105,40 @@ def test_a_new_task_tells_its_owners_once_but_not_who_made_it_and_a_second_waits
     submit_activity(first, actor=author)
     night(after(4))
     assert [days for days, _ in notices(colleague, "一つ目")] == [0, 4]
+
+
+def test_what_is_returned_and_comes_back_on_the_same_day_arrives_again(night):
+    night(MONDAY)
+    section = DepartmentFactory()
+    clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
+    version = submit_activity(activity_draft(section), actor=clerk)
+    night(MONDAY)
+    return_activity(version, reason="不備", actor=officer)
+    night(MONDAY, lambda day: submit_activity(version, actor=clerk), hour=14)
+    for days in (1, 2):
+        night(after(days))
+    assert [days for days, _ in notices(officer, "業務登録を審査する")] == [0, 1]
+
+
+def test_a_late_report_arrives_for_the_office_that_was_just_reminded_of_it(night):
+    night(MONDAY)
+    finding, officer = found(due_on=after(-1)), person(Role.OFFICE)
+    night(MONDAY)
+    assert len(notices(officer, "指摘事項の改善を督促する")) == 1
+    night(MONDAY, lambda day: reported(finding), hour=14)
+    night(after(1))
+    assert len(notices(officer, "改善の報告を確認する")) == 1
+
+
+def test_a_second_course_of_a_department_reminds_too(night):
+    night(MONDAY)
+    section = DepartmentFactory()
+    clerk, plan = person(Role.CLERK, section), safeguards.plan(self_check=False)
+    safeguards.designate(section, "1001")
+    for days, title in enumerate(("基礎研修", "応用研修")):
+        safeguards.course(plan, title=title, due_on=after(5))
+        night(after(days))
+        assert len(notices(clerk, title)) == 1
 
 
 def test_what_may_be_a_leak_does_not_wait_for_the_next_day(night):

@@ -45,7 +45,7 @@ class Alert:
     @property
     def subject(self) -> str:
         """Tells it from other tasks, and stays when its row is edited."""
-        return f"{self.source.code} {getattr(row_of(self.item), 'pk', '')} {self.task.url}"
+        return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {self.task.url}"
 
     @property
     def keys(self) -> set[str]:
@@ -115,7 +115,7 @@ def _alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Ale
             stages = [str(nth) for nth in range(len(due))]  # not by their days, which may be changed
             yield Alert(source, item, line, stages, deadline, deadline - timedelta(days=due[-1]))
     if task and not task.is_awaited and source.announces_arrival:
-        yield Alert(source, item, task, ["new"])
+        yield Alert(source, item, task, [f"new {getattr(item, 'turn', '')}"])
 
 
 def _head_alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Alert]:

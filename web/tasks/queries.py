@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, TypeVar
 
-from django.db.models import Count, Exists, OuterRef, QuerySet, Subquery, Value
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
 from django.utils import timezone
 
 from common import municipality
@@ -36,7 +36,11 @@ class Found:
 
     def read_all(self) -> list[tuple[Any, Task | None]]:
         """Every item with its task; None where it is as yet only in the calendar."""
-        items = list(self._in_order())
+        rows = self._in_order()
+        if isinstance(rows, QuerySet) and self.source.can_return and hasattr(rows.model.history.model, "status"):
+            before = rows.model.history.filter(~Q(status=OuterRef("status")), id=OuterRef("pk")).order_by("-history_id")
+            rows = rows.annotate(turn=Subquery(before.values("history_id")[:1]))  # a new one with each change of state
+        items = list(rows)
         pressing = [item for item in items if self.source.is_pressing(item)]
         ahead = [(item, None) for item in items if not self.source.is_pressing(item)]
         return [*zip(pressing, self._tasks(pressing), strict=True), *ahead]

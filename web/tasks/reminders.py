@@ -2,11 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from django.db import transaction
 from django.urls import reverse
+from django.utils import timezone
 
 from common import failures, municipality
 from history.models import TrackedModel
@@ -19,6 +20,7 @@ from web.tasks.sources import TaskSource, row_of
 
 NAMED = 3  # tasks of one source that a notice names; it names every legal deadline
 _KEPT = timedelta(days=366)  # so that a task that is settled and opened again does not remind twice
+_ONE_STEP = timedelta(minutes=1)  # a service may notify before it writes
 _swept: set[date] = set()  # the days on which this process has read every source
 
 
@@ -114,13 +116,17 @@ class _Delivery:
         return alert.deadline < upgraded_on if alert.is_late else self._was_notified(alert, alert.since)
 
     def _was_notified(self, alert: Alert, since: date) -> bool:
-        return any(self._notified.get(url, date.min) >= since for url in (alert.task.url, alert.task.step_url))
+        """A notice from before a row came back was about its last turn."""
+        times = [self._notified[url] for url in (alert.task.url, alert.task.step_url) if url in self._notified]
+        if alert.deadline is None and (arrived_at := getattr(alert.item, "arrived_at", None)):
+            times = [time for time in times if time > arrived_at - _ONE_STEP]
+        return any(timezone.localdate(time) >= since for time in times)
 
     @cached_property
-    def _notified(self) -> dict[str, date]:
-        """By URL, the day of the last notice."""
+    def _notified(self) -> dict[str, datetime]:
+        """By URL, the time of the last notice."""
         notices = Notice.objects.filter(user=self.user, created_at__date__gte=self.day - _KEPT).exclude(url="")
-        return dict(notices.order_by("pk").values_list("url", "created_at__date"))
+        return dict(notices.order_by("pk").values_list("url", "created_at"))
 
     def _wrote(self, row: object) -> bool:
         """Whether the last write to `row` is recent and the user's."""

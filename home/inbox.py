@@ -172,7 +172,8 @@ def _first(piles: Sequence[Pile], room: int) -> Pile:
     leads: dict[tuple[str, bool], TaskSource] = {}
     every = sorted((row for pile in piles for row in pile.rows), key=lambda row: (bool(row.target), _urgency(row)))
     forms = [(row.task.step_url or row.task.url, row.task.state[0] == "returned") for row in every]
-    rows = [row for row, form in zip(every, forms, strict=True) if leads.setdefault(form, row.source) is row.source]
+    pairs = zip(every, forms, strict=True)
+    rows = [row for row, form in pairs if row.size > 1 or leads.setdefault(form, row.source) is row.source]
     rows.sort(key=lambda row: (row.rank >= LEAST_SHOWN, not (row.source.is_legal and row.days <= WEEK), _urgency(row)))
     rest = sum((pile.rest for pile in piles), _sizes(rows[room:]))
     return Pile(sorted(rows[:room], key=lambda row: (not row.is_legal, _urgency(row))), rest)

@@ -43,7 +43,7 @@ class SelfChecks(TaskSource):
 class Remedies(TaskSource):
     """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
 
-    code, title, order = "remedies", "自己点検の改善事項", 107
+    code, title, order = "self_check_remedies", "自己点検の改善事項", 107
     verb, button, assumed_days = "改善の報告を確認する", "確認", 14
     actions, counted_in = ("report_remedy", "confirm_remedy"), _BOARD
     detail, due = "{row.department.name}{late}", "due_on"

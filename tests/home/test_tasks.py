@@ -84,6 +84,16 @@ def test_legal_deadlines_come_first_however_late_the_rest_is_and_many_alike_are_
     assert (own.more, own.total) == (0, 93)
 
 
+def test_two_kinds_of_records_that_end_in_numbers_are_both_counted(inbox):
+    own = inbox(source("ending", range(11)), source("ending", range(12))).own
+    assert [row.size for row in own.rows] == [11, 12]
+
+
+def test_sources_that_share_a_code_and_so_a_list_are_of_one_class():
+    kinds = {(one.code, type(one)) for one in sources_for(User(), TODAY)}
+    assert len(kinds) == len(dict(kinds))
+
+
 def test_a_legal_deadline_in_its_last_week_keeps_its_own_row(inbox):
     own = inbox(source("requests", range(-4, 30))).own
     assert [(row.days, row.size) for row in own.rows] == [*((days, 1) for days in range(-4, 8)), (8, 22)]

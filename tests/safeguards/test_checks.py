@@ -61,7 +61,7 @@ def test_a_no_is_followed_up_and_each_step_goes_back(ward):
     row = ward.sheet.answers.unmet().get()
 
     def waits_for():
-        return [user for user in (ward.tax_clerk, ward.clerk, ward.office) if groups(user, only="remedies")]
+        return [user for user in (ward.tax_clerk, ward.clerk, ward.office) if groups(user, only="self_check_remedies")]
 
     assert waits_for() == [ward.tax_clerk, ward.office]
     report = {"improvement": "作成した。", "improved_on": TODAY, "actor": ward.tax_clerk, "on": TODAY}

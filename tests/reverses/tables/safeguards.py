@@ -148,7 +148,7 @@ PAIRS = [
         stays=returned(
             "SelfCheckAnswer.return_reason: '' -> *",
             "list remedy_list.状態: * -> '差戻し'",
-            "task remedies of *.state: * -> '差戻し'",
+            "task self_check_remedies of *.state: * -> '差戻し'",
         )
         | {"SelfCheckAnswer.improvement: '' -> *": "the report stays in the form, to be corrected"},
     ),

@@ -13,7 +13,7 @@ from django.utils import timezone
 from common.municipality import localize
 from common.wareki import format_date
 from history.models import TrackedModel
-from history.writing import current_write
+from history.writing import current_request_id, current_write
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
@@ -32,12 +32,15 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
         return
     staff, today = cache(holders), timezone.localdate()
     news: dict[User, list[TrackedModel]] = defaultdict(list)
-    for row in rows:
-        if _has_happened(outcome, row):
-            departments = _departments(outcome.subject, row)
-            people = [user for one in departments for user in staff((Role.CLERK, Role.HEAD), today, one)]
-            for user in dict.fromkeys([*people, *_asker(outcome.subject, row)]):
-                news[user].append(row)
+
+    def concerned(subject: Subject, row: TrackedModel) -> list[User]:
+        people = [user for one in _departments(subject, row) for user in staff((Role.CLERK, Role.HEAD), today, one)]
+        return list(dict.fromkeys([*people, *_asker(subject, row)]))
+
+    for row in (one for one in rows if _has_happened(outcome, one)):
+        notified = concerned(*lead) if (lead := _joint_lead(outcome.subject, row)) else []
+        for user in (one for one in concerned(outcome.subject, row) if one not in notified):
+            news[user].append(row)
     for user, its in news.items():
         if user.pk != write.actor.pk:
             more = f"（ほか{len(its) - 1:,}件）" if len(its) > 1 else ""
@@ -51,6 +54,14 @@ def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
         return False
     last_two = list(row.history.order_by("-history_id").values_list(outcome.changes, flat=True)[:2])
     return bool(last_two[0] != last_two[-1])
+
+
+def _joint_lead(subject: Subject, row: TrackedModel) -> tuple[Subject, TrackedModel] | None:
+    """The lead of `row`, if this request has brought it into the same state."""
+    if not (subject.lead and (request := current_request_id()) and (lead := getattr(row, subject.lead[0]))):
+        return None
+    is_joint = lead.history.filter(request_id=request, status=row.serializable_value("status")).exists()
+    return (subject.lead[1], lead) if is_joint else None
 
 
 def _departments(subject: Subject, row: TrackedModel) -> Iterator[Department]:

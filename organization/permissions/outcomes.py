@@ -11,6 +11,7 @@ class Subject:
     departments  each leads to a department, or to the rows that name several
     page         a route and its argument, where the row has no URL of its own
     request      the action by which somebody asks; whoever last did it is notified, in whatever department
+    lead         the path and subject of a row that it may take a step with, whose notice then stands for both
     """
 
     model: str
@@ -18,6 +19,7 @@ class Subject:
     departments: tuple[str, ...] = ("department",)
     page: tuple[str, str] | None = None
     request: str = ""
+    lead: "tuple[str, Subject] | None" = None
 
 
 @dataclass(frozen=True)
@@ -39,7 +41,10 @@ _ACTIVITY = Subject(
     "registry.ActivityVersion", "業務「{row.name}」", page=("view_activity", "activity_id"), request="submit_activity"
 )
 _FILE_NAME, _FILE_PAGE = "個人情報ファイル「{row.name}」", ("view_personalfile", "file_id")
-_FILE = Subject("file_register.PersonalFileVersion", _FILE_NAME, page=_FILE_PAGE, request="submit_personal_file")
+_LEAD = ("filed_with", _ACTIVITY)
+_FILE = Subject(
+    "file_register.PersonalFileVersion", _FILE_NAME, page=_FILE_PAGE, request="submit_personal_file", lead=_LEAD
+)
 _ENTRY = Subject(
     "file_register.PublicEntry", "個人情報ファイル「{row.version.name}」", ("version.department",), _FILE_PAGE
 )

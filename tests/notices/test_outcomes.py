@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from functools import partial
 from uuid import uuid4
 
 import pytest
@@ -9,15 +10,21 @@ from django.apps import apps
 from django.urls import reverse
 
 from audits.services.planning import drop_audit, plan_audit
+from file_register.services import create_personal_file
+from history.writing import request_id
 from incidents.cases.services.reporting import accept_incident
 from notices.models import Notice
 from organization.models import Role
 from organization.permissions import RULES
 from organization.permissions.outcomes import OUTCOMES
+from registry.procedure import filings
 from registry.services import register_activity, return_activity, submit_activity
+from safeguards.services.plans import send_self_checks
+from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
 from tests.registry.factories import activity_draft
+from tests.safeguards import factories as safeguards
 
 ANSWERS = re.compile(r"(accept|approve|close|confirm|decide|plan|publish|register|reject|return|settle)_")
 NOT_IN_THE_TABLE = {
@@ -68,6 +75,28 @@ def test_a_return_and_a_registration_reach_the_department_and_whoever_submitted_
     ]
     assert heard(officer) == heard(stranger) == []
     assert Notice.objects.first().url == reverse("view_activity", args=[version.activity_id])
+
+
+def test_a_file_that_takes_a_step_with_its_activity_is_no_second_notice(section):
+    clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
+    lead = activity_draft(section, name="収納")
+    given = {"department": section, "values": VALUES, "activities": [lead.activity], "token": uuid4()}
+    file = create_personal_file(**given, together=True, actor=clerk)
+    for step in (partial(filings.send_back, reason="不備"), partial(filings.register, on=date(2025, 4, 1))):
+        filings.submit(lead, actor=clerk)
+        with request_id(uuid4().hex):
+            step(lead, actor=officer)
+    file.refresh_from_db()
+    assert (file.status, [text[:6] for text in heard(clerk)]) == ("registered", ["業務「収納」"] * 2)
+
+
+def test_a_department_hears_of_its_self_check_but_not_its_member_who_asked_for_it(section):
+    clerk, planner = person(Role.CLERK, section), person(Role.OFFICE, section)
+    AssignmentFactory(user=planner, department=section, role=Role.CLERK)
+    plan = safeguards.plan(self_check=False)
+    plan.self_check = True
+    send_self_checks(plan, actor=planner, on=plan.self_check_due_on)
+    assert (len(heard(clerk)), heard(planner)) == (1, [])
 
 
 def test_a_department_hears_of_its_audit_but_not_its_member_who_planned_it(section):

@@ -57,7 +57,7 @@ def add_visit_finding(
         return there
     row = VisitFinding(**given)
     row.store_as(actor, action="add_visit_finding")
-    _notify(row, on)
+    _notify(row, on, actor)
     return row
 
 
@@ -80,7 +80,7 @@ def edit_visit_finding(
     row.department, row.text, row.due_on, row.is_removed = department, text, due_on, is_removed
     row.store_as(actor, action="edit_visit_finding", reason=reason)
     if not is_removed and told != (department, due_on, is_removed):
-        _notify(row, on)
+        _notify(row, on, actor)
     return row
 
 
@@ -98,9 +98,9 @@ def improve_visit_finding(
     return row.store_as(actor, action="improve_visit_finding", improvement=improvement, improved_on=improved_on)
 
 
-def _notify(row: VisitFinding, on: date) -> None:
+def _notify(row: VisitFinding, on: date, actor: Actor) -> None:
     if row.department and not row.improved_on:
-        tell_department(row, "個人情報保護委員会の指摘事項について、改善状況を入力してください。", on)
+        tell_department(row, "個人情報保護委員会の指摘事項について、改善状況を入力してください。", on, actor)
 
 
 def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMatter:

@@ -63,7 +63,7 @@ def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, o
         if not people:
             without.append(row.department.full_name)
             continue
-        for user in people:
+        for user in (one for one in people if one != actor):
             tell(user, text, row.url)
         write(
             SafeguardReminder(plan=plan, department=row.department), {"reminded_on": on, "text": text}, actor, _ACTION

@@ -156,7 +156,7 @@ def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: A
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     write(row, {"due_on": due_on}, actor, "move_remedy_due", reason)
-    tell_department(row, f"自己点検の改善の期限は、{format_date(due_on)}になりました。", on)
+    tell_department(row, f"自己点検の改善の期限は、{format_date(due_on)}になりました。", on, actor)
     return row
 
 

@@ -90,7 +90,8 @@ def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     _save_request(proposal, None, "", actor, "submit_papers")
     url = reverse("view_proposal", args=[proposal.pk])
     for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
-        tell(user, f"案件「{proposal.title}」の資料が提出されました。", url)
+        if user != actor:
+            tell(user, f"案件「{proposal.title}」の資料が提出されました。", url)
     return proposal
 
 

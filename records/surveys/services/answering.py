@@ -185,7 +185,7 @@ def return_survey(sheet: SurveySheet, *, reason: str, actor: Actor, on: date) ->
         raise SurveyIsClosed
     sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, reason
     sheet.store_as(actor, action="return_survey", reason=reason)
-    tell_returned(sheet, reason, on)
+    tell_returned(sheet, reason, on, actor)
     return sheet
 
 

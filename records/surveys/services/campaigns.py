@@ -72,7 +72,7 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
     rows = waiting.exclude(reminded_on=on).select_related("department__parent")
     told, without = 0, []
     for row in rows:
-        if not tell_department(row, words, on):
+        if not tell_department(row, words, on, actor):
             without.append(row.department.full_name)
             continue
         row.store_as(actor, action=action, reminded_on=on)
@@ -82,12 +82,12 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
     return Reminded(told, without)
 
 
-def tell_department(row: Any, words: str, on: date) -> int:
+def tell_department(row: Any, words: str, on: date, actor: Actor | None = None) -> int:
     """A notice that leads to `row`, to the clerks and heads of its department, or of those that took over from it.
 
-    Answers how many people were told.
+    Not to `actor`. Answers how many people the department has.
     """
     people = holders([Role.CLERK, Role.HEAD], on, row.department)
-    for user in people:
+    for user in (one for one in people if one != actor):
         tell(user, words, row.get_absolute_url())
     return len(people)

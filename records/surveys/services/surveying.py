@@ -63,7 +63,7 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
         sheet = SurveySheet(survey=survey, department=department)
         sheet.store_as(actor, action="open_survey")
         _add_rows(sheet, due, actor, "open_survey")
-        tell_department(sheet, f"{survey}が始まりました。回答期限は{format_date(due_on)}です。", on)
+        tell_department(sheet, f"{survey}が始まりました。回答期限は{format_date(due_on)}です。", on, actor)
     return survey
 
 
@@ -121,7 +121,7 @@ def _ask_further(survey: Survey, department: Department, due: list[Due], actor: 
         sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, COUNTED
     sheet.store_as(actor, action="refresh_survey")
     _add_rows(sheet, due, actor, "refresh_survey")
-    tell_department(sheet, f"{survey}：{COUNTED}", on)
+    tell_department(sheet, f"{survey}：{COUNTED}", on, actor)
 
 
 def _add_rows(sheet: SurveySheet, found: Iterable[Due], actor: Actor, action: str) -> None:
@@ -177,7 +177,7 @@ def reopen_survey(survey: Survey, *, due_on: date, reason: str, actor: Actor, on
 def _set_due(survey: Survey, due_on: date, action: str, reason: str, actor: Actor, on: date) -> Survey:
     move_due(survey, due_on, action=action, reason=reason, actor=actor, on=on)
     for sheet in survey.sheets.filter(status=SheetStatus.DRAFT).select_related("department__parent"):
-        tell_department(sheet, f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}", on)
+        tell_department(sheet, f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}", on, actor)
     return survey
 
 
@@ -186,6 +186,6 @@ def lock_survey(survey: Survey) -> Survey:
     return Survey.objects.select_for_update().get(pk=survey.pk)
 
 
-def tell_returned(sheet: SurveySheet, reason: str, on: date) -> None:
+def tell_returned(sheet: SurveySheet, reason: str, on: date, actor: Actor | None = None) -> None:
     """返却の知らせ."""
-    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on)
+    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor)

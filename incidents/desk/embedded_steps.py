@@ -12,7 +12,7 @@ from django.urls import reverse
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from incidents.cases.steps import Progress
-from incidents.desk.writing import WritePaperView
+from incidents.desk.paper_form import WritePaperView
 from incidents.models import Statement, StatementStatus
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements.checks import missing_parts

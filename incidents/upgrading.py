@@ -7,7 +7,8 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
-from incidents.models import CauseCode, Incident, IncidentKind, Publication, YearlyTable
+from incidents.models import CauseCode, Incident, IncidentKind, YearlyTable
+from incidents.publication import sheets, wording
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -37,10 +38,12 @@ def add_attacks(action: str) -> None:
 
 @transaction.atomic
 def _make_notes_private() -> None:
-    """An earlier release published a department's note. One that is not out yet now stays internal."""
-    stored = Incident.objects.filter(has_private_note=False, filed_on__isnull=False, published_on__start="")
-    for year in YearlyTable.objects.exclude(issued_on=None).values_list("fiscal_year", flat=True):
-        stored = stored.exclude(pk__in=Incident.objects.in_fiscal_year(year).exclude(publication=Publication.WITHHELD))
-    for incident in stored:
-        incident.has_private_note = True
-        incident.save_as(SYSTEM, action="word_incident", reason="未公表の報告の内容を内部用に変更")
+    """An earlier release published a department's note. One that is not out now stays internal, as every title does."""
+    tables = YearlyTable.objects.exclude(issued_on=None)
+    printed = {row["summary"] for table in tables for row in sheets.values(table)["rows"]}
+    for incident in Incident.objects.filter(has_private_note=False, filed_on__isnull=False, public_title=""):
+        if not incident.public_summary and (incident.published_on.start or incident.summary in printed):
+            incident.public_title = wording.proposed_title(incident)[:150]
+        else:
+            incident.has_private_note = True
+        incident.save_as(SYSTEM, action="word_incident", reason="未公表の件名と報告の内容を内部用に変更")

@@ -27,7 +27,7 @@ from incidents.models import (
     Strand,
     Telling,
 )
-from incidents.publication.wording import LETTER_TITLE, is_worded, public_title, public_words
+from incidents.publication.wording import LETTER_TITLE, public_title, public_words
 from incidents.statements import citing
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET, WITHDRAWN
@@ -154,7 +154,7 @@ def joint_title(count: int, wording: Wording) -> str:
 
 def title_of(facts: Facts, law: str, wording: Wording, kind: str = "") -> str:
     """The title that the layout makes of the case's, at most as long as the column."""
-    is_letter = kind == StatementKind.NOTICE and (facts.incident.has_private_note or is_worded(facts.incident))
+    is_letter = kind == StatementKind.NOTICE and (facts.incident.has_private_note or facts.incident.public_title)
     title = LETTER_TITLE if is_letter else public_title(facts.incident)
     phrase = _named(wording["phrases"]["title"], law)
     ending = phrase.rpartition("}")[2]

@@ -119,16 +119,29 @@ def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(peop
 
 
 def test_an_upgrade_makes_a_stored_note_private_unless_it_is_out_or_was_imported(people):
-    waiting, published, imported = (leak(has_private_note=False) for _ in range(3))
-    published.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    waiting, published, imported, reworded = (leak(has_private_note=False) for _ in range(4))
+    out = {"action": "publish_incident", "publication": "at_once", "published_on": str(TODAY)}
+    published.store_as(SYSTEM, **out)
+    reworded.store_as(SYSTEM, **out, public_summary="誤送信しました。")
     imported.store_as(SYSTEM, action="edit_incident", filed_on=None)
-    in_a_table = known("R6.5.10", summary=MARK)
-    YearlyTable(fiscal_year=2024, issued_on=TODAY, printed={}).save_as(SYSTEM, action="load_demo")
+    in_a_table, table = known("R6.5.10", summary=MARK), YearlyTable(fiscal_year=2024, issued_on=TODAY)
+    table.printed = as_it_stands(table)
+    table.save_as(SYSTEM, action="load_demo")
+    after_the_table = known("R6.5.11", summary=f"{MARK}の件")
     after_migrate("default")
-    rows = [Incident.objects.get(pk=one.pk) for one in (waiting, published, imported, in_a_table)]
-    assert [MARK in public_words(row) for row in rows] == [False, True, True, True]
+    Incident.objects.get(pk=reworded.pk).store_as(SYSTEM, action="decide_publication", public_summary="")
+    stored = (waiting, reworded, after_the_table, published, imported, in_a_table)
+    assert [MARK in public_words(Incident.objects.get(pk=one.pk)) for one in stored] == [False] * 3 + [True] * 3
     with nothing_written():
         after_migrate("default")
+
+
+def test_the_title_of_a_stored_incident_heads_no_new_paper_though_its_note_was_published(people):
+    incident = leak(has_private_note=False)
+    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    after_migrate("default")
+    for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
+        assert MARK not in drafted(Incident.objects.get(), kind, day=TODAY).title
 
 
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):

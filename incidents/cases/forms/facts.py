@@ -147,7 +147,7 @@ class IncidentForm(CaseForm):
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = text_box("原因", 3, required=False, help_text="氏名は入力しないでください。")
+    cause = text_box("原因", 3, required=False, help_text="通知と公表にも使います。氏名は入力しないでください。")
     cause_certainty = choice("原因の確度", CauseCertainty)
     actor = forms.ChoiceField(label="発生元", choices=ActorKind, initial=ActorKind.WARD)
     actor_note = forms.CharField(

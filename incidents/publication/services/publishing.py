@@ -170,7 +170,7 @@ def word_incident(
             raise ReasonRequired("公表した内容の訂正")
         incident.corrected_on = on
     words = {"public_title": public_title, "public_summary": public_summary, "contact": contact}
-    return incident.store_as(actor, action="word_incident", reason=reason, **words)
+    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True, **words)
 
 
 @transaction.atomic

@@ -244,9 +244,10 @@ def take_facts(statement: Statement, actor: Actor) -> None:
     require_same_sections(row, day)
     row.paper_day = day
     for fact in head_facts(row):
-        typed = replace(fact, value=getattr(row, fact.name, ""))
+        stored = getattr(row, fact.name, "")
+        typed = replace(fact, value=stored.removesuffix("（訂正）"))
         if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
-            setattr(row, fact.name, fact.value)
+            setattr(row, fact.name, fact.value + stored.removeprefix(typed.value))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
     row.store_as(actor, action="redraft_section")
     _take_sections(row, actor, "redraft_section")
@@ -369,7 +370,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     rules.require(actor, "draft_statement", old.incident)
     require_same_sections(old, on)
     kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
-    row = Statement(**kept, title=f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", paper_day=on, token=uuid4())
+    row = Statement(**kept, title=old.title.removesuffix("（訂正）")[:196] + "（訂正）", paper_day=on, token=uuid4())
     row.is_voluntary = old.is_voluntary
     if old.issuer == form_items.signer(old):
         row.issuer = form_items.signer(row)

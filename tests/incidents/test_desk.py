@@ -16,13 +16,14 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
 from incidents.publication.wording import public_words
+from incidents.statements.services import draft_correction, refresh_statement
 from incidents.upgrading import after_migrate
 from organization.models import Role
 from tests.dispatches import desk as approval
 from tests.ending import end_transaction
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.pages import boxes, signed_in
-from tests.incidents.test_statements import drafted, page, texts
+from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.incidents.test_steps import CLEAR
 from tests.public.factories import ward
 from tests.seeds import seed_layouts
@@ -142,6 +143,16 @@ def test_the_title_of_a_stored_incident_heads_no_new_paper_though_its_note_was_p
     after_migrate("default")
     for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
         assert MARK not in drafted(Incident.objects.get(), kind, day=TODAY).title
+
+
+def test_the_correction_of_a_stored_letter_takes_the_neutral_heading(people):
+    incident = leak(has_private_note=False)
+    sent = issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
+    after_migrate("default")
+    correction = draft_correction(Statement.objects.get(), "訂正します。", TODAY, SYSTEM)
+    correction = refresh_statement(correction, on=TODAY, actor=SYSTEM)
+    assert (MARK in sent.title, MARK in str(texts(correction))) == (True, False)
+    assert correction.title == "個人情報に係る事故について（お詫びとお知らせ）（訂正）"
 
 
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):

@@ -19,7 +19,7 @@ from disclosures.redaction import letters as redaction
 from history.facts import summary
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
-from printing.prose.filling import is_unfilled, letters
+from printing.prose.filling import REQUEST, is_unfilled, letters
 from web.obstacles import Obstacle
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
@@ -29,9 +29,7 @@ AFTER_LAPSE |= {LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, Let
 BLANK, IN_CASE = "blank", "in_case"
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
-# 「年度を記入してください。」 is what a 補正 asks of its reader, and no blank.
 _ASKS_READER = ("correction", "order")
-_REQUEST = re.compile(r"(?<=[をにでへも、])ご?記入(?:して)?(?:ください|下さい)(?![）)])")
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
@@ -40,7 +38,7 @@ def unfilled(words: Words) -> list[Obstacle]:
     parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
     parts.append(("to_address", "住所", words["to_address"], False))
     for one in words["sections"]:
-        text = _REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
+        text = REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
         parts.append((f"text_{one['key']}", one["heading"], text, one["is_required"]))
     return [
         Obstacle.in_field(field, label, "未記入の箇所があります", BLANK)

@@ -12,7 +12,7 @@ from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSe
 from incidents.statements.composition import DETAILS
 from incidents.statements.form_items import UNKNOWN_YET
 from printing import letterhead
-from printing.prose.filling import TO_FILL, is_unfilled, letters
+from printing.prose.filling import TO_FILL, has_blank, letters
 from web.obstacles import Obstacle
 
 LEAK_ITEMS = (
@@ -62,7 +62,7 @@ def missing_parts(
                 found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
             found.append(Obstacle.in_field(field, label, "内容の入力が必要です"))
-        elif is_unfilled(row.text):
+        elif has_blank(row.text):
             found.append(Obstacle.in_field(field, label, f"「{TO_FILL}」が残っています"))
     return found
 
@@ -80,7 +80,7 @@ def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) 
     return {
         field: letterhead.REQUIRED[key]
         for key, (field, text) in parts.items()
-        if not letters(text) or (is_unfilled(text) and not field.startswith("text_"))
+        if not letters(text) or (has_blank(text) and not field.startswith("text_"))
     }
 
 
@@ -94,7 +94,7 @@ def gaps(kind: str, sections: Iterable[StatementSection]) -> list[str]:
 
 def unfilled(sections: Iterable[StatementSection]) -> list[str]:
     """The headings of the sections in which words were left to be filled in."""
-    return [str(row) for row in sections if not row.is_removed and is_unfilled(row.text)]
+    return [str(row) for row in sections if not row.is_removed and has_blank(row.text)]
 
 
 def is_named_gap(text: str) -> bool:
@@ -104,7 +104,7 @@ def is_named_gap(text: str) -> bool:
 
 def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
-    return _says_something(text) and not (is_named_gap(text) or is_unfilled(text) or letters(text) in _NOTHING)
+    return _says_something(text) and not (is_named_gap(text) or has_blank(text) or letters(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:

@@ -45,7 +45,7 @@ from organization.models import User
 from organization.modules import is_on
 from printing.letterhead import NO_SEAL, SEALS
 from printing.prose.cleaning import clean
-from printing.prose.filling import TO_FILL, is_unfilled
+from printing.prose.filling import TO_FILL, has_blank
 from web.forms import ECHO, CaseForm, area, day_box, text_box, token_field
 
 _HINTS = {
@@ -166,7 +166,7 @@ class StatementForm(CaseForm):
 
 def _has_labelled_blanks(section: StatementSection) -> bool:
     """Whether it has blanks, and each is a line like 「電話　（記入してください）」."""
-    blanks = [line for line in section.text.split("\n") if is_unfilled(line)]
+    blanks = [line for line in section.text.split("\n") if has_blank(line)]
     return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
 
 
@@ -275,7 +275,7 @@ class CompleteStatementForm(CaseForm):
         if section.key not in self.templates:
             self._ask(section, is_fact=False)
             return "text_contact"
-        lines = [line for line in self.templates[section.key] if not is_unfilled(line)]
+        lines = [line for line in self.templates[section.key] if not has_blank(line)]
         self.fields["contact_lines"] = text_box(
             section.heading,
             max(2, len(lines)),
@@ -351,7 +351,7 @@ class CompleteStatementForm(CaseForm):
             texts[key] = "\n".join(line.replace(TO_FILL, words) for line, words in zip(lines, filled, strict=True))
         if (contact := given.pop("contact_lines", None)) is not None and "contact_lines" in self.changed_data:
             pairs = zip(self.templates["contact"], texts["contact"].split("\n"), strict=False)
-            blanks = [line for template, line in pairs if is_unfilled(template)]
+            blanks = [line for template, line in pairs if has_blank(template)]
             texts["contact"] = "\n".join(filter(None, [clean(contact), *blanks]))
         if given.get("secondary_damage") and texts.get("secondary_damage") == UNKNOWN_YET:
             texts["secondary_damage"] = ""

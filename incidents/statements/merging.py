@@ -4,14 +4,14 @@ from difflib import SequenceMatcher
 
 from incidents.models import StatementSection
 from incidents.statements.completeness import states_a_fact
-from printing.prose.filling import TO_FILL, is_unfilled
+from printing.prose.filling import TO_FILL, has_blank
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
 
 
 def refreshed(section: StatementSection, now: str) -> str:
     """Its text with the present facts. 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it."""
-    is_stopgap = not (states_a_fact(section.text) or is_unfilled(section.text))
+    is_stopgap = not (states_a_fact(section.text) or has_blank(section.text))
     return now if is_stopgap else merged(section.drafted, section.text, now)
 
 

@@ -155,6 +155,14 @@ def test_the_correction_of_a_stored_letter_takes_the_neutral_heading(people):
     assert correction.title == "個人情報に係る事故について（お詫びとお知らせ）（訂正）"
 
 
+def test_a_letter_may_ask_its_reader_to_fill_something_in(people):
+    request = "同封の用紙に、連絡先をご記入ください。"
+    incident = leak(public_title="誤送信", public_summary="誤送信しました。", contact="電話　1234")
+    url = page("complete_statement", drafted(incident, StatementKind.NOTICE, day=TODAY))
+    people[0].post(url, boxes(people[0], url) | KNOWN | {"number": "第1号", "text_other": request})
+    assert texts(issued(Statement.objects.get(), TODAY))["other"] == Incident.objects.get().remarks == request
+
+
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):
     approval.choose()
     (office, head), known_facts = people, {"cause": "確認不足", "secondary_damage": "none", "contact": "電話　1234"}

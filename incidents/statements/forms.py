@@ -32,8 +32,8 @@ from incidents.models import (
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_letterhead, sections_to_edit
-from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts
-from incidents.statements.completion import COLUMNS, EVENTS, MEASURES, event_lines, unknown_facts
+from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts, states_a_fact
+from incidents.statements.completion import COLUMNS, EVENTS, MEASURES, event_lines, measure_lines, unknown_facts
 from incidents.statements.composition import PENDING
 from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import candidates, incidents_of
@@ -181,6 +181,7 @@ class CompleteStatementForm(CaseForm):
 
     def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.optional_notes = {"measures_due_on": "再発防止策と併せて入力"}
         self.templates: dict[str, list[str]] = {}  # by key, the lines of a section whose blanks are asked one by one
         self.statement, sections, is_headed = statement, sections_to_edit(statement), has_letterhead(statement)
         self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
@@ -252,7 +253,12 @@ class CompleteStatementForm(CaseForm):
         return event_lines(self.cleaned_data["more_events"], self.statement.incident)
 
     def clean(self) -> dict[str, Any]:
-        """A line of the course of events that cannot be read is named beside its field."""
+        """An unreadable line of the course of events, and measures without a day. A released POST sends no day."""
+        if "measures_due_on" in self.data and "measures_due_on" in self.cleaned_data:
+            typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
+            day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
+            if states_a_fact("\n".join(measure_lines(typed))) and not (day and day >= (occurred_on or day)):
+                self.add_error("measures_due_on", "再発防止策の期限（事故の発生日以降の日）を入力してください。")
         for name in self.cleaned_data.keys() & {f"text_{key}" for key in EVENTS}:
             try:
                 event_lines(self.cleaned_data[name], self.statement.incident)
@@ -267,7 +273,7 @@ class CompleteStatementForm(CaseForm):
         field.help_text = f"報告期限の起算日です。年月日まで入力します。{field.help_text}"
         if section.text == UNKNOWN_YET:
             self.initial["text_discovered"] = ""
-            self.optional_notes = {"text_discovered": f"空欄の場合は「{UNKNOWN_YET}」"}
+            self.optional_notes["text_discovered"] = f"空欄の場合は「{UNKNOWN_YET}」"
         return "text_discovered"
 
     def _offer_contact(self, section: StatementSection) -> str:

@@ -176,6 +176,8 @@ def fill_statement(page):
             box.fill(texts[key])
     for box in page.locator("main input[name^=blank_]").all():
         box.fill(box.input_value() or "見本")
+    for box in page.locator("[name=measures_due_on]:visible").all():
+        box.fill(DAY)
     for choice in page.locator("[name=secondary_damage][value=none]:visible").all():
         choice.check()
 

@@ -163,6 +163,16 @@ def test_a_letter_may_ask_its_reader_to_fill_something_in(people):
     assert texts(issued(Statement.objects.get(), TODAY))["other"] == Incident.objects.get().remarks == request
 
 
+def test_measures_that_are_typed_into_a_paper_need_a_day(people):
+    incident = leak()
+    shown, typed = opened(people[0], incident), {"number": "第1号", "text_measures": "2人で宛先を確認します。"}
+    for day in ("", "R2.4.1"):
+        response = send(people[0], shown, "保存して確認", measures_due_on=day, **typed)
+        assert (response.status_code, "発生日以降" in response.text, incident.measures.count()) == (422, True, 0)
+    press(people[0], incident, "保存して確認", measures_due_on=str(TODAY), **typed)
+    assert incident.measures.get().due_on == TODAY
+
+
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):
     approval.choose()
     (office, head), known_facts = people, {"cause": "確認不足", "secondary_damage": "none", "contact": "電話　1234"}

@@ -143,11 +143,21 @@ def rewrite_statement(
     statement: Statement, *, words: Mapping[str, Words], on: date, actor: Actor, **head: object
 ) -> Statement:
     """`edit_statement`; the case takes the changed texts that tell what it lacks. Other wording stays the paper's."""
-    before = {section.key: section.text for section in sections_to_edit(statement)}
+    before = {section.key: section for section in sections_to_edit(statement)}
     row = edit_statement(statement, words=words, actor=actor, **head)  # type: ignore[arg-type]
     # A date or a count is asked where it can be checked.
-    typed = {key: one.text for key, one in words.items() if one.text != before.get(key)}
-    return store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
+    typed = {key: one.text for key, one in words.items() if key in before and one.text != before[key].text}
+    row = store_facts(row, {key: typed[key] for key in typed.keys() - {"discovered", "persons"}}, on=on, actor=actor)
+    for key in typed.keys() & MEASURES if row.incident.status == IncidentStatus.OPEN else ():
+        drafted, lines = set(measure_lines(before[key].drafted)), measure_lines(typed[key])
+        known = drafted | {one.text for one in row.incident.measures.in_use()}
+        added = [line for line in lines if line not in known and completeness.states_a_fact(line)]
+        # Beside a reworded line, a new measure cannot be told from an old one.
+        if drafted and added and set(lines) == {*drafted, *added} and not incidents_of(row)[1:]:
+            for line in added:
+                edit_measures(row.incident, values={"text": line}, on=on, actor=actor)
+            row = redraft_section(row, key=key, actor=actor)
+    return row
 
 
 def store_facts(

@@ -12,6 +12,7 @@ from lxml import html
 
 from files.services import content_of
 from history.writing import SYSTEM
+from incidents.cases.services.measures import edit_measures
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
@@ -171,6 +172,20 @@ def test_measures_that_are_typed_into_a_paper_need_a_day(people):
         assert (response.status_code, "発生日以降" in response.text, incident.measures.count()) == (422, True, 0)
     press(people[0], incident, "保存して確認", measures_due_on=str(TODAY), **typed)
     assert incident.measures.get().due_on == TODAY
+
+
+def test_a_measure_that_the_editor_adds_is_the_cases_and_a_rewording_stays_with_the_paper(people):
+    office, incident = people[0], leak()
+    edit_measures(incident, values={"text": "宛先を確認する。"}, on=TODAY, actor=SYSTEM)
+    final = drafted(incident, StatementKind.FINAL, "act", TODAY)
+    url = page("edit_statement", final)
+    for typed, printed in (
+        ("（１）宛先を確認する。\n研修を行う。", "（１）宛先を確認する。\n（２）研修を行う。"),
+        ("（１）宛先を確認します。\n（２）研修を行う。",) * 2,
+    ):
+        assert office.post(url, boxes(office, url) | {"text_measures": typed}).status_code == 303
+        assert [one.text for one in incident.measures.promised()] == ["宛先を確認する。", "研修を行う。"]
+        assert texts(final)["measures"] == printed
 
 
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):

@@ -188,6 +188,15 @@ def test_a_measure_that_the_editor_adds_is_the_cases_and_a_rewording_stays_with_
         assert texts(final)["measures"] == printed
 
 
+def test_closing_names_a_paper_that_has_not_left(people):
+    approval.choose()
+    office, incident = people[0], answered(known(str(TODAY), cause="確認不足", **CLEAR), TODAY)
+    incident.store_as(SYSTEM, action="decide_publication", publication="withheld", publication_ground="理由")
+    report = complete(drafted(incident, day=TODAY))
+    send(office, opened(office, incident, f"?paper={report.pk}"), "決裁依頼")
+    assert f"{report.get_kind_display()}の発出（" in words(opened(office, incident))
+
+
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):
     approval.choose()
     (office, head), known_facts = people, {"cause": "確認不足", "secondary_damage": "none", "contact": "電話　1234"}

@@ -6,10 +6,12 @@ from django.forms import BaseForm
 from django.http import HttpResponse
 
 from common.views import go_to
+from dispatches.steps import UNDER_WAY
 from incidents.cases.forms.measures import CloseIncidentForm
-from incidents.cases.promises import promises_of
+from incidents.cases.promises import Promise, promises_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
+from incidents.statements.joint_releases import readable
 from web.refusals import refusals_as_message
 
 
@@ -21,7 +23,11 @@ class CloseIncidentView(IncidentFormView):
     template_name = "incidents/close_incident.html"
 
     def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
-        return {"promises": list(promises_of(self.object, self.user))}
+        promises = list(promises_of(self.object, self.user))
+        for row in readable(self.object, self.user).with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
+            step = "送付" if row.issued_on else "発出（終了する前に、発出または取りやめをしてください）"
+            promises.append(Promise(f"{row.get_kind_display()}の{step}", "", None, "確認", row.get_absolute_url()))
+        return {"promises": promises}
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
         """With nothing typed it responds as the button that it was."""

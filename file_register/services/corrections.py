@@ -15,7 +15,7 @@ from file_register import duties, reading
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services import steps
-from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.drafting import EDITABLE, follow_split, link_activities
 from file_register.services.errors import FileIncomplete
 from file_register.services.locks import locked_file
 from file_register.services.published_copies import keep_published_words
@@ -110,7 +110,7 @@ def correct_personal_file(
 ) -> PersonalFileVersion:
     """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
     write, parts = Write(actor, FILES.correct, reason), None if activities is None else set(activities)
-    return corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts)
+    return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
 
 
 @transaction.atomic
@@ -157,6 +157,7 @@ def undo_file_abolition(
 
 def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
     move_revived(FILES.versions(last), last.activities, ended, write)
+    follow_split(last, write)
     if (moved := FILES.last(last)) != last:
         FILES.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
     return moved

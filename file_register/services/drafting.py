@@ -19,6 +19,7 @@ from organization.locks import locked
 from organization.models import Department
 from registry.models import UNDECIDED, Activity, ActivityVersion
 from registry.procedure.steps import AsksForEnd
+from registry.transfers.splits import follow_moved_work
 
 # What a person fills in, in the order of the 単票 (domain §3.2); state and dates are set by the steps of the procedure.
 EDITABLE = [
@@ -117,6 +118,15 @@ def link_file_activity(version: PersonalFileVersion, *, activity: Activity, acto
     for one in later:
         if not one.activities:
             link_activities(one, [activity], actor=actor, action="link_file_activity")
+    return follow_split(version, Write(actor, "link_file_activity", ""))
+
+
+def follow_split(version: PersonalFileVersion, write: Write) -> PersonalFileVersion:
+    """A file that a split left to both halves goes to the one that now has all its businesses."""
+    if version.department.valid_to is not None:
+        for activity in version.activities:
+            follow_moved_work(write, activity.pk)
+        version.refresh_from_db()
     return version
 
 

@@ -14,12 +14,12 @@ from file_register.defaults import organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
-from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.drafting import EDITABLE, follow_split, link_activities
 from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from file_register.services.locks import locked_file, locked_version
 from history.errors import DomainError
 from history.versions import too_early
-from history.writing import Actor, Write
+from history.writing import SYSTEM, Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models.departments import heir_for
@@ -82,7 +82,7 @@ def register_personal_file(
     refuse_before_activity(version, on)
     if coming := version.coming_count:
         count_today(version.file, coming, actor)
-    return steps.register(version, write, on=on, registered_on=registered_on)
+    return follow_split(steps.register(version, write, on=on, registered_on=registered_on), write)
 
 
 def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:
@@ -151,7 +151,9 @@ def _draft_after(
     ends_on: date | None = None,
 ) -> PersonalFileVersion:
     refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
-    department = heir_for(write.actor, version.department, timezone.localdate())
+    # After a split, the half that only takes its business off a common file does not take the file.
+    taker = write.actor if activities == version.activities else SYSTEM
+    department = heir_for(taker, version.department, timezone.localdate())
     draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
     steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
     for name in EDITABLE:

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from common import fiscal_year
 from file_register import duties
+from file_register import services as file_services
 from history.writing import SYSTEM
 from organization import reassignment, rules
 from organization.models import Assignment, OrganizationChange, Role
@@ -18,7 +19,8 @@ from records import upgrading
 from records.register.services.record_ends import end_record
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry.models import ActivityVersion
-from registry.services import register_activity
+from registry.procedure import filings
+from registry.services import register_activity, request_activity_abolition
 from registry.transfers.services import transfer_activity, undo_activity_transfer
 from registry.transfers.splits import follow_splits
 from reports.holdings import holdings
@@ -178,3 +180,28 @@ def test_an_activity_that_is_registered_after_the_split_takes_its_file_along(war
     _, second = split(ward)
     register_activity(version, on=TODAY, actor=SYSTEM, heir=second)
     assert now(file).department == second
+
+
+@pytest.mark.parametrize("way", ["link", "correction", "revival"])
+def test_a_file_that_gets_its_activity_after_the_split_follows_at_once(ward, way):
+    activity = ward.business.activity
+    if way == "revival":
+        file_services.link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
+        file_services.abolish_personal_file(ward.loose, on=APRIL - timedelta(days=5), **WHY)
+    first, _ = split(ward)
+    if way == "link":
+        file_services.link_file_activity(ward.loose, activity=activity, actor=SYSTEM)
+    elif way == "correction":
+        file_services.correct_personal_file(ward.loose, values={}, activities=[activity], lock=ward.loose.lock, **WHY)
+    else:
+        file_services.undo_file_abolition(ward.loose, **WHY)
+    assert (now(ward.loose).department, now(ward.loose).activities) == (first, [activity])
+
+
+def test_the_half_that_ends_its_activity_leaves_a_common_file_to_the_other(ward):
+    _, second = split(ward)
+    version = ward.business.activity.versions.as_of(TODAY).get()
+    request = request_activity_abolition(version, on=TODAY, reason="終了", actor=fresh(ward.taker))
+    filings.register(request, on=TODAY, actor=SYSTEM, publish=True)
+    left = now(ward.common)
+    assert (left.department, left.section_name, left.activities) == (second, second.full_name, [ward.other.activity])

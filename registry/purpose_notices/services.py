@@ -2,6 +2,7 @@
 
 from django.db import transaction
 from django.db.models import Q
+from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
@@ -26,6 +27,8 @@ def edit_purpose_notice(
     same = {name: getattr(form, name) for name in ("name", "purpose_notice", "notice_exception")}
     copies = list(rows.in_use().filter(coming, version__activity=form.version.activity_id, **same))
     for row in (form, *copies):
+        if row is not form and row.version.in_force(timezone.localdate()):
+            rules.require(actor, ACTION, row)  # the activity may have gone to another department
         row.purpose_notice, row.notice_exception = purpose_notice.strip(), notice_exception
         row.lock += row is not form
         row.store_as(actor, action=ACTION)

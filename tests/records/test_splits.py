@@ -18,8 +18,9 @@ from organization.reorganizing import NewDepartment, reorganize
 from records import upgrading
 from records.register.services.record_ends import end_record
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from registry.models import ActivityVersion
+from registry.models import ActivityVersion, CollectingForm
 from registry.procedure import filings
+from registry.purpose_notices.services import edit_purpose_notice
 from registry.services import register_activity, request_activity_abolition
 from registry.transfers.services import transfer_activity, undo_activity_transfer
 from registry.transfers.splits import follow_splits
@@ -205,3 +206,13 @@ def test_the_half_that_ends_its_activity_leaves_a_common_file_to_the_other(ward)
     filings.register(request, on=TODAY, actor=SYSTEM, publish=True)
     left = now(ward.common)
     assert (left.department, left.section_name, left.activities) == (second, second.full_name, [ward.other.activity])
+
+
+def test_the_other_half_does_not_reach_a_notice_through_the_version_before_the_split(ward):
+    form = CollectingForm(version=ward.business, name="申告書").save_as(SYSTEM, action="edit_collecting_forms")
+    split(ward)
+    notice = {"purpose_notice": "課税のため", "notice_exception": "", "lock": form.lock}
+    with pytest.raises(rules.NotPermitted):
+        edit_purpose_notice(form, actor=fresh(ward.neighbour), **notice)
+    edit_purpose_notice(form, actor=fresh(ward.taker), **notice)
+    assert CollectingForm.objects.filter(purpose_notice="課税のため").count() == 2

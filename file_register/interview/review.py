@@ -11,8 +11,8 @@ from django.utils.safestring import SafeString
 from common.municipality import localize
 from file_register import sheets as file_sheets
 from file_register.interview import forms
-from file_register.interview.facts import Version
-from file_register.interview.steps import ACTIVITY, FILE, Step, kind_of, lacks_keeping, needed_of, url_for
+from file_register.interview.facts import Version, files_of
+from file_register.interview.steps import ACTIVITY, FILE, Step, is_new, kind_of, lacks_keeping, needed_of, url_for
 from file_register.interview.views import MODELS
 from file_register.models import PersonalFileVersion
 from organization import modules, rules
@@ -21,6 +21,7 @@ from organization.paper_approvals import works_alone
 from printing.errors import NoLayout
 from registry import sheets
 from registry.forms import FilingRegistrationForm
+from registry.models import ActivityVersion
 from registry.procedure import filings
 from registry.procedure.views import FilingView, handed_on_message
 from web.forms import StepForm
@@ -53,6 +54,8 @@ def _doubts(parts: list[Version]) -> Iterator[str]:
     lead, *files = parts
     if lacks_keeping(lead) and not files:
         yield "保有の方法が未確認です。このままでは、業務登録票に「個人情報ファイル 無」と記載されます。"
+    if isinstance(lead, ActivityVersion) and lead.is_searchable and is_new(lead) and not files_of([lead.activity_id]):
+        yield "探せる形で保有する業務ですが、ファイルがありません。業務登録票に「個人情報ファイル 無」と記載されます。"
     if isinstance(lead, PersonalFileVersion) and modules.is_on("activities") and not lead.activities:
         yield "ファイルを利用する業務が選択されていません。業務登録票には、このファイルが反映されません。"
     if not lead.has_sensitive and any(one.has_sensitive for one in files):

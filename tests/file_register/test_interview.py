@@ -98,6 +98,12 @@ def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_wit
     assert "たくさん" in refused.text
 
 
+def test_an_activity_whose_drafted_file_was_withdrawn_is_warned_of(clerk):
+    answer(clerk, PURPOSE, ITEMS, KEEPING)
+    filings.withdraw(PersonalFileVersion.objects.get(), reason="作り直すため", actor=SYSTEM)
+    assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", ActivityVersion.objects.get()).text
+
+
 def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
     page = answer(clerk, PURPOSE)
     send(clerk, page, **ITEMS)

@@ -1,6 +1,7 @@
 """回答の確認: the department hands its filing on, and the head approves it, beside the sheets as they will print."""
 
 from collections.abc import Iterator
+from copy import copy
 from datetime import date
 from typing import Any
 
@@ -17,7 +18,7 @@ from file_register.interview.views import MODELS
 from file_register.models import PersonalFileVersion
 from organization import modules, rules
 from organization.http import SignedInRequest
-from organization.paper_approvals import works_alone
+from organization.paper_approvals import PaperApprovalMissing, works_alone
 from printing.errors import NoLayout
 from registry import sheets
 from registry.forms import FilingRegistrationForm
@@ -86,11 +87,17 @@ class HandOnView(FilingView):
         return {"version": self.object} if self.completes else {}
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
-        return self.form_invalid(form) if self.paper and self.paper.errors else super().form_valid(form)
+        try:
+            return self.form_invalid(form) if self.paper and self.paper.errors else super().form_valid(form)
+        except PaperApprovalMissing as missing:
+            if not (self.paper and missing.problem):
+                raise
+            self.paper.add_error("paper_approved_on", missing.problem)
+            return self.form_invalid(form)
 
     def perform(self, form: BaseForm) -> Version:
-        if self.completes:
-            return filings.complete(self.object, actor=self.user, **form.cleaned_data)
+        if self.completes:  # on a copy: after a refusal the page shows the draft
+            return filings.complete(copy(self.object), actor=self.user, **form.cleaned_data)
         return self.call_service()
 
     def get_success_message(self, result: Version) -> str:

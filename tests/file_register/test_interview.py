@@ -1,5 +1,6 @@
 """A 業務 and its files are filed and changed by questions, and nothing is typed twice."""
 
+from datetime import timedelta
 from uuid import uuid4
 
 import pytest
@@ -17,7 +18,8 @@ from registry.procedure import filings
 from registry.services import request_activity_abolition
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
-from tests.registry.factories import VALUES, registered_activity
+from tests.organization.one_officer import choose_one_officer
+from tests.registry.factories import VALUES, activity_draft, registered_activity
 from tests.writes import nothing_written
 
 pytestmark = pytest.mark.usefixtures("layouts")
@@ -102,6 +104,18 @@ def test_an_activity_whose_drafted_file_was_withdrawn_is_warned_of(clerk):
     answer(clerk, PURPOSE, ITEMS, KEEPING)
     filings.withdraw(PersonalFileVersion.objects.get(), reason="作り直すため", actor=SYSTEM)
     assert "「個人情報ファイル 無」" in open_page(clerk, "submit_activity", ActivityVersion.objects.get()).text
+
+
+def test_the_only_officer_corrects_the_day_of_the_approval_on_the_same_page(department, sign_in):
+    choose_one_officer()
+    draft, today = activity_draft(department), timezone.localdate()
+    officer = sign_in(person(Role.OFFICE))
+    paper = {"paper_approved_on": today - timedelta(days=1), "paper_approver": "総務課長", "number": "0007-01"}
+    refused = send(officer, open_page(officer, "submit_activity", draft), **paper)
+    assert (refused.status_code, "回答の確認" in refused.text, "以後の日に" in refused.text) == (422, True, True)
+    assert refused.context["lead"].status == "draft"
+    send(officer, refused, paper_approved_on=today)
+    assert ActivityVersion.objects.as_of(today).get().activity.number == "0007-01"
 
 
 def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):

@@ -235,7 +235,11 @@ class ChangeView(QuestionsView):
         followers = [one for one in self.related if url_for("edit", one) in given.get("followers", [])]
         draft, followed = self.call_service(values=values, followers=followers, reason=given["reason"])
         self.tell_followers(followed)
-        return next((one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT), draft)
+        drafts = [one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT] or [draft]
+        together = filings.parts_of(drafts[0])
+        if apart := "、".join(forms.label_of(one) for one in drafts if one not in together):
+            messages.warning(self.request, f"{apart}の変更は、別の手続です。ホームの要対応から提出してください。")
+        return drafts[0]
 
     def get_next_url(self, result: Version) -> str:
         if result.status != ActivityStatus.DRAFT:

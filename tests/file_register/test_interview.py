@@ -156,6 +156,14 @@ def test_a_change_is_carried_to_all_that_held_the_same_value(clerk, registered, 
     assert [one.items for one in in_force] == ["氏名、電話番号", "氏名、電話番号", "氏名"]
 
 
+def test_a_follower_that_does_not_travel_with_the_change_is_named_as_still_to_be_submitted(clerk, department):
+    used = {"activities": [registered_activity(department).activity], "items": "氏名"}
+    first, _ = (registered_file(department, name=name, **used) for name in "甲乙")
+    page = send(clerk, open_page(clerk, "revise_personal_file", first), items="氏名、電話番号", reason="項目の追加")
+    assert len(page.context["filing"]) == 1
+    assert "個人情報ファイル「乙」の変更は、別の手続です。" in page.text
+
+
 def test_a_file_that_is_unticked_stays_as_it_is(clerk, registered):
     page = open_page(clerk, "revise_activity", registered[0])
     second = page.context["form"].fields["followers"].choices[1][0]

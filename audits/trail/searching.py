@@ -1,12 +1,14 @@
 """変更の検索: the index by who, when, which record, which box, what was written, and why."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.db.models import Count, Max, Min, Q, QuerySet
+from django.db.models import Count, Max, Min, Q, QuerySet, TextField, Value
+from django.db.models.functions import Replace
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -18,7 +20,7 @@ from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
 from common.text import name_key, row_number, search_key
 from common.views import url_with
-from common.wareki import format_date
+from common.wareki import format_date, parse
 from history import keyed_texts
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
@@ -52,12 +54,21 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
         conditions["written_at__lt"] = begin_of(asked["until"] + timedelta(days=1))
     if asked.get("field"):
         rows = rows.filter(changed_field(asked["field"]))
-    for word in search_key(asked.get("q") or "").split():
-        rows = rows.filter(key__contains=word)
+    for word in (asked.get("q") or "").split():
+        rows = rows.alias(unspaced=Replace("key", Value(" "), output_field=TextField())).filter(_keyword(word))
     rows = rows.filter(**conditions)
     for name, column in (("department", "actor_department"), ("reason", "reason")):
         rows = _with_words(rows, column, asked[name]) if asked.get(name) else rows
     return rows
+
+
+def _keyword(word: str) -> Q:
+    """A name with or without its blanks, and a day in any spelling: the index has days in 和暦."""
+    condition = Q(unspaced__contains=name_key(word))
+    with suppress(ValueError):
+        if (day := parse(word)).start and day.start == day.end:
+            condition |= Q(key__contains=search_key(format_date(day.start)))
+    return condition
 
 
 def _with_words(rows: QuerySet[IndexedChange], column: str, words: str) -> QuerySet[IndexedChange]:
@@ -71,11 +82,16 @@ def _with_words(rows: QuerySet[IndexedChange], column: str, words: str) -> Query
 def not_searched(asked: Mapping[str, Any], left: int) -> str:
     """What an empty result does not rule out; `left` changes are not indexed yet."""
     said = [not_indexed(left)] if left else []
-    first = IndexedChange.objects.aggregate(first=Min("written_at"))["first"]
-    if first and (asked["since"] or date.min) < (day := timezone.localdate(first)):
-        said.append(f"{format_date(day)}より前の変更は、このシステムに記録がありません。")
+    said.append(not_recorded(asked["since"] or date.min))
     said += [words for name, words in _SCOPES.items() if asked[name]]
     return "".join([*said, "閲覧とログインは、変更履歴に含まれません。"])
+
+
+def not_recorded(since: date) -> str:
+    """A sentence where a period begins before the trail does; else empty."""
+    first = IndexedChange.objects.aggregate(first=Min("written_at"))["first"]
+    day = timezone.localdate(first) if first else since
+    return f"{format_date(day)}より前の変更は、このシステムに記録がありません。" if since < day else ""
 
 
 def not_indexed(left: int) -> str:

@@ -82,6 +82,8 @@ class ChangeListView(ListView):
         if not self.form.is_valid():
             return {"title": "検索していません", "why": "検索条件を修正してください。"}
         why = searching.not_searched(self.form.cleaned_data, self.left)
+        if self.query.conditions:
+            why += "暗号化された理由は、列の条件ではなく「検索条件」で検索してください。"
         return {"title": "該当する変更はありません", "why": why, "url": "?", "action": "条件をすべて解除"}
 
     def get_status(self) -> int:
@@ -192,6 +194,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "since": since,
         "until": until,
         "left": left,
+        "not_recorded": "" if left else searching.not_recorded(since),
         "policy": policy,
         "first": f":{unusual.SHOWN}",
         "most": unusual.SHOWN,

@@ -139,3 +139,22 @@ def test_an_empty_result_and_its_file_say_what_was_not_searched(people, monkeypa
     why = auditor.get(LIST, asked).context["list"]["empty"]["why"]
     assert [words for words in ("暗号化", "より前の変更", "新しい変更", "閲覧") if words not in why] == []
     assert "検索していません" in auditor.get(LIST, asked | {"format": "json"}).json()["conditions"][-1]["text"]
+
+
+def test_a_keyword_finds_a_name_without_its_blank_and_a_day_in_any_spelling(people):
+    row = TrainingKind(name="収納 花子の研修（令和5年1月1日）", position=1)
+    row.save_as(people[0], action="edit_reference", reason="試験")
+    end_transaction()
+    indexing.complete()
+    expected = {"収納花子": 1, "2023-01-01": 1, "Ｒ５.１.１ 花子": 1, "2023-01-02": 0, "0001-01-01": 0}
+    assert {q: searching.found({"q": q, "register": "trainings"}).count() for q in expected} == expected
+
+
+def test_an_empty_result_names_the_days_before_the_trail_and_the_encrypted_reasons(people):
+    auditor, url, words = signed_in(Role.AUDITOR), reverse("unusual_changes"), "より前の変更は"
+    end_transaction()
+    indexing.complete()
+    assert words in auditor.get(url, {"since": "2020-01-01", "until": "2020-12-31"}).text
+    assert words not in auditor.get(url, {"since": timezone.localdate()}).text
+    why = auditor.get(LIST, {"f.理由.has": "どこにもない語"}).context["list"]["empty"]["why"]
+    assert "暗号化された理由" in why

@@ -1,4 +1,4 @@
-"""The home's ways to start: the buttons beside its heading, and a department's links (手続を始める)."""
+"""The home's ways to start: the buttons beside its heading, and the links of a department and of an auditor."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -10,9 +10,14 @@ from organization.paper_approvals import works_alone
 from records.planning.forms import intentions
 from records.sheets.kinds import KINDS
 from reports.models import AnnualReport
+from web.menu import PAGES
 from web.routes import url_of
 
 _ICONS = {"outsourcing": "out", "linkage": "link", "out-of-purpose": "flow", "provision": "people"}
+_REGISTERS = {
+    "activity_list": "docs", "personal_file_list": "docs", "outsourcing_list": "out", "linkage_list": "link",
+    "out_of_purpose_list": "flow", "provision_list": "people",
+}  # fmt: skip
 _FILINGS = [
     ("create_activity", "個人情報を扱う業務を始める", "docs", "業務登録"),
     ("create_personal_file", "名簿やデータベースを作る", "plus", "個人情報ファイル"),
@@ -61,4 +66,15 @@ def starts(user: User) -> list[Shortcut]:
         *filings,
         *(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label) for code, words in intentions()),
         Shortcut("必要な手続を調べる", guide, "info", "複数に該当する場合、分からない場合"),
+    ]
+
+
+def lookups(user: User) -> list[Shortcut]:
+    """For an auditor: each register is one page from the home, and so a record of a past day is three."""
+    if not rules.may(user, "unusual_changes"):
+        return []
+    lists = [(route, icon) for route, icon in _REGISTERS.items() if rules.may(user, route)]
+    return [
+        *(Shortcut(PAGES[route].label, url_of(route), icon, "基準日時点の内容、変更の経緯") for route, icon in lists),
+        Shortcut("要確認操作", url_of("unusual_changes"), "clock", "別の職員の確認を経ていない操作など"),
     ]

@@ -34,6 +34,7 @@ def home(request: SignedInRequest) -> HttpResponse:
         "more_url": "" if is_long else "?more=1",
         "buttons": shortcuts.buttons(user, today),
         "starts": shortcuts.starts(user),
+        "lookups": shortcuts.lookups(user),
         "first_steps": not is_at_work and rules.may(user, ACTION) and not is_started(),
     }
     return render(request, "home/home.html", context)

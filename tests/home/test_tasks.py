@@ -168,6 +168,15 @@ def test_the_counts_are_kept_for_a_minute_but_not_after_ones_own_write_or_for_an
 
 
 @pytest.mark.django_db
+def test_the_auditor_s_home_leads_straight_to_each_register(client):
+    routes = ["activity_list", "personal_file_list", "linkage_list", "unusual_changes"]
+    for role, expected in ((Role.AUDITOR, routes), (Role.OFFICE, [])):
+        client.force_login(person(role))
+        main = client.get(reverse("home")).text.partition("<main")[2]
+        assert [route for route in routes if f'href="{reverse(route)}"' in main] == expected
+
+
+@pytest.mark.django_db
 def test_each_role_finds_its_ways_to_start(client):
     def buttons(user):
         client.force_login(user)

@@ -70,7 +70,7 @@ class ResultDoesNotFit(DomainError):
 
     def __init__(self, item: AgendaItem, result: str) -> None:
         super().__init__(
-            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。結果か採決を修正してください。"
+            f"「{item}」は{item.block.get_kind_display()}の議題のため、結果を「{Result(result).label}」にはできません。"
             "別の結果を選択するか、この議題の選択を外してください。"
         )
 

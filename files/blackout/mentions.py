@@ -9,14 +9,19 @@ import jaconv
 from files.blackout import addresses, name_parts, names, patterns
 from files.blackout.characters import comparable, folded
 from files.blackout.layout import Layout, Passage
-from files.blackout.lexicon import NAMES, PLACE, UNVOICED, Lexicon, sounds
-from files.blackout.patterns import DATE, HIRAGANA, KATAKANA, NUMERAL, Span, in_figures
+from files.blackout.lexicon import NAMES, PLACE, SURNAME, UNVOICED, Lexicon, sounds
+from files.blackout.patterns import DATE, HIRAGANA, KANJI, KATAKANA, NUMERAL, Span, in_figures
 from files.blackout.words import Hit, hit_at
 
 _ROMAJI = r"\b(?!(?:to|re|no|date|name)\b)(?:[b-dfghjkmnprstwyz]{0,3}[aiueoōūôû]){1,8}[nh]?\b"
 _IN_ROMAJI = re.compile(f"{_ROMAJI}(?:[ .]{_ROMAJI})?", re.IGNORECASE)
 _IN_KATAKANA = re.compile(f"[{KATAKANA}]{{2,}}(?:[ ・][{KATAKANA}]{{2,}})?")
 _IN_HIRAGANA = re.compile(f"[{HIRAGANA}]{{2}} ?(?:さん|さま|ちゃん|くん|様|君)|[{HIRAGANA}] [{HIRAGANA}]")
+_KANA_AS_NAME = re.compile(  # before a title, or as who acts
+    f"(?<![{KATAKANA}])[{KATAKANA}]{{2,}}(?=より|から)|(?:(?<![{HIRAGANA}{KANJI}])|(?<=の))"
+    f"(?:[{HIRAGANA}]{{2,6}}(?=先生|氏|殿)|[{HIRAGANA}]{{3,6}}?(?=[はが]|より|から))"
+)
+_SHORT_ENTRY = 10  # characters; in a longer text 南 or 金 by itself is rather a word
 _NUMBER = re.compile(rf"[{NUMERAL}](?:[-ー()]?[{NUMERAL}]){{6,}}")
 
 
@@ -39,6 +44,7 @@ class Mentions:
         possible = {half for _, others in cuts for one in others for half in one} - shared - self._halves
         self._wanted = self._halves | possible
         self._doubtful = {half for half in possible if len(half) == 1 or not lexicon or lexicon.kinds(half)}
+        self._doubtful -= set(filter(str.isascii, possible))  # the dictionary has SMITH as a word
         ways = {sounds(half).pattern for half in self._halves}
         readings = {*map(_sound, kana)} - {*map(_sound, own)}
         for surname, given in (map(sounds, one) for one in people if len(one) == 2):
@@ -59,6 +65,8 @@ class Mentions:
             found.update(places for one in spaced for places in self._parts(one, parts))
             longer = [part for part in parts if len(part) > 1]
             found.update(places for one in (*layout.spread, *layout.upright) for places in self._parts(one, longer))
+            broken = (places for one in (layout.whole, *layout.overleaf) for places in self._parts(one, longer))
+            found.update(places for places in broken if places and _first_piece(layout, places) not in longer)
         return [hit_at(layout.page, places) for places in sorted(found)]
 
     def _names_in(self, word: str) -> Iterator[str]:
@@ -71,6 +79,10 @@ class Mentions:
                 yield word[start:end]
         if names.is_name_shaped(word) and not any(names.is_addressed(word, end) for _, end in spans):
             yield word
+        for letter in set(word) if len(word) < _SHORT_ENTRY and not taken else ():  # 林は, ○林, 森、林
+            is_surname = lexicon.sense_as_name(letter) == SURNAME
+            if is_surname and any(not is_half for _, is_half in name_parts.places(word, letter, lexicon)):
+                yield letter
 
     def _parts(self, passage: Passage, parts: Collection[str]) -> Iterator[tuple[int, ...]]:
         """Half of somebody else's full name is a mention only if it was withheld by itself."""
@@ -105,13 +117,15 @@ class Mentions:
             if not re.fullmatch("[a-z]+|..", word[0]) and any(map(self._latin.fullmatch, _latin_sounds(word[0]))):
                 yield word.span()
         spans = [one.span() for one in _IN_KATAKANA.finditer(text) if self._is_one(one[0])]
-        if not (spans or _IN_HIRAGANA.search(text)):  # spares most passages the dictionary
+        sure = [(0, len(text)), *(one.span() for one in _KANA_AS_NAME.finditer(text))]  # or alone in its cell
+        sure = [(a, b) for a, b in sure if b - a > 1 and self._is_one(text[a:b])]
+        if not (spans or sure or _IN_HIRAGANA.search(text)):  # spares most passages the dictionary
             return
         # What is also an ordinary word, as モリ is, needs its sentence to make it a name.
         spans = [(a, b) for a, b in spans if self._lexicon.kinds(text[a:b]) <= {*NAMES, PLACE}]
-        spans += names.names(text, self._lexicon)
+        spans += [*sure, *names.names(text, self._lexicon)]
         for start, end in spans:
-            is_part = _is_inside((start, end), spans)  # of another's name
+            is_part = _is_inside((start, end), spans) and not text.startswith("より", end)  # of another's name
             if self._is_one(text[start:end]) and not is_part and not names.is_in_title(text, start, end, self._lexicon):
                 yield start, end
 
@@ -123,7 +137,12 @@ def _own_parts(name: str, lexicon: Lexicon) -> list[str]:
     """As they were typed; without a space, as the dictionary parts them."""
     typed = [folded(part) for part in name.split()]
     likely = name_parts.cuts(typed[0], lexicon)[0] if len(typed) == 1 else []
-    return [*typed, *(part for cut in likely for part in cut)]
+    return [folded(name), *typed, *(part for cut in likely for part in cut)]
+
+
+def _first_piece(layout: Layout, places: tuple[int, ...]) -> str:
+    """What of a word stands in one cell: 佐 of a 佐藤 that is spaced widely, or runs over a line or a page."""
+    return folded("".join(layout.page.characters[at].text for at in places if at in layout.cell_at[places[0]].places))
 
 
 def _is_inside(span: Span, others: Iterable[Span]) -> bool:

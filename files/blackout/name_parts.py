@@ -4,13 +4,15 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 
 from files.blackout import names
-from files.blackout.lexicon import ACTION, GIVEN, NAMES, SURNAME, UNKNOWN, Lexicon, Word
+from files.blackout.lexicon import ACTION, GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, Span
 
 _BETWEEN_PARTS = re.compile(r"[・=,]|(?<=[a-z])(?=[A-Z])")
-_SURNAME = re.compile(f"[{KANJI}ツノケ]{{1,5}}|[{KATAKANA}]{{2,}}")
-_GIVEN = re.compile(f"[{KANJI}]{{1,4}}|[{HIRAGANA}]{{2,4}}[{KANJI}]?|[{KATAKANA}]{{2,}}[{KANJI}]?")
-_AFTER_THING = re.compile("の(?:中|奥|そば|近く)|に(?:い[たるま]|あ[るっり]|入[るっり]|恐|申し訳|遺憾|勝手)|[がの]丘")
+_SURNAME = re.compile(f"[{KANJI}ツノケ]{{1,5}}|[{KATAKANA}]{{2,}}|[{HIRAGANA}]{{2,5}}|[A-Z]{{3,}}")
+_GIVEN = re.compile(f"[{KANJI}]{{1,4}}|[{HIRAGANA}]{{2,4}}[{KANJI}]?|[{KATAKANA}]{{2,}}[{KANJI}]?|[A-Z]{{3,}}")
+_AFTER_THING = re.compile("の(?:中(?!では)|奥|そば|近く)|に(?:い[たるま](?!っ)|[あ入](?:[るり]|った))|[がの]丘")
+_BEFORE_PERSON = re.compile(r"(?:[課係故]|文責|受付|主[事任査]|児童|生徒|旧姓|通称|当時|再度|結果|\d[/:]\d+)$")
+_AFTER_PERSON = re.compile("[区市町村議]長|[区市町村都県]議|地区担当|主[査幹]|本人|夫人|先輩|一家|世帯|被告|容疑者")
 _LONE_BEFORE = re.compile(rf"(?<![^ ])([{KANJI}]) $")
 _LONE_AFTER = re.compile(rf" ([{KANJI}{HIRAGANA}])(?![^ ])")
 
@@ -22,14 +24,15 @@ def cuts(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], list[tuple
     pairs: list[tuple[str, ...]] = [(name[:at], name[at:]) for at in range(1, len(name))]
     pairs = [pair for pair in pairs if _SURNAME.fullmatch(pair[0]) and _GIVEN.fullmatch(pair[1])]
     if lexicon.kinds(name):  # the dictionary has 森恵 as one word, like 森田
-        return [pair for pair in pairs if tuple(map(lexicon.sense_as_name, pair)) == (SURNAME, GIVEN)], []
+        others = pairs if lexicon.kinds(name) == {PERSON} else []  # 王偉
+        return [pair for pair in pairs if tuple(map(lexicon.sense_as_name, pair)) == (SURNAME, GIVEN)], others
     if known := [(a, b) for a, b in pairs if SURNAME in lexicon.kinds(a) and GIVEN in lexicon.kinds(b)]:
         return [*known], []
     rests = [rest for _, rest in pairs if len(rest) > 1]
     is_institution = any(names.is_institution(rest, 0) and lexicon.kinds(rest) for rest in rests)  # 山田病院
     if is_institution and not any(GIVEN in lexicon.kinds(rest) for rest in rests):
         return [], []
-    return _likely(name, pairs, lexicon), pairs if len(name) > 2 else []
+    return _likely(name, pairs, lexicon), pairs
 
 
 def _likely(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
@@ -49,14 +52,14 @@ def places(
     text: str, part: str, lexicon: Lexicon, *, needs_title: bool = False, breaks: Collection[int] = ()
 ) -> Iterator[tuple[Span, bool]]:
     """Where it stands as a name, and whether as half of a full one. `breaks`: where the lines of `text` begin."""
-    for match in re.finditer(" ?".join(map(re.escape, part)), text):
+    for match in re.finditer(" ?".join(map(re.escape, part)), text, re.IGNORECASE):
         start, end = match.span()
-        if needs_title and not names.is_addressed(text, end):
+        if (needs_title and not names.is_addressed(text, end)) or (match[0].islower() and not part.islower()):
             continue
         if re.search(f"[{KANJI}]", part):
             is_name = _is_name(text, start, end, lexicon, breaks)
         else:
-            is_free = not re.search(f"[{KATAKANA}A-Za-z0-9]", text[start - 1 : start])
+            is_free = not re.match(f"[{KATAKANA}A-Za-z0-9][^{HIRAGANA}]", text[start - 1 : start] + part[0])
             is_name = is_free and (names.has_title(text, end) or names.is_own_word(text, start, end))
         if is_name:
             yield (start, end), _has_other_half(text, start, end, lexicon, breaks)
@@ -66,16 +69,22 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     part, before = text[start:end].replace(" ", ""), text[max(0, start - 8) : start]
     own = [word for word in lexicon.words(text) if word.start < end and word.end > start]
     first, last = (own[0], own[-1]) if own else (Word(start, end, ""),) * 2
-    is_addressed = names.is_addressed(text, end)
+    is_addressed = _is_addressed(text, end)
     is_introduced = names.is_introduced(before)
+    if end in breaks and re.search(f"(?:[{KANJI}][、・]|[ :])$", before):
+        return True  # the last of a list, which the next line would make 関係
     if (first.start < start and not is_introduced) or _is_spaced_word(text, start, end, lexicon):
         return False  # 森林, 小林
     if last.end > end:  # 関する, 一方; but the dictionary also joins 関係長 and 林太郎 wrongly
-        is_titled = names.has_title(text, end) and (last.kind in NAMES or text[end] not in "方家宅様君")
-        return is_titled or len(_given_name(text, end, lexicon)) > 1
-    is_joined = start not in breaks and not is_introduced and re.search(rf"[{KANJI}\d]$", before)
+        can_be_title = last.kind in NAMES or len(part) > 1 or text[end] not in "方家宅様君"
+        return (can_be_title and names.has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
+    is_sure = last.kind in NAMES or (len(part) > 1 and lexicon.kinds(part) <= {*NAMES, PLACE})
+    is_introduced = is_introduced or bool(_BEFORE_PERSON.search(before))
+    is_joined = start not in breaks and not (is_sure or is_introduced) and re.search(rf"[{KANJI}\d]$", before)
     if is_joined and not _has_other_half(text, start, end, lexicon, breaks):  # 人工林, but 本件関氏
         return is_addressed and any(word.end == start and word.start < start - 1 for word in lexicon.words(text))
+    if part == "誠" and re.match("に(?:恐|申し訳|遺憾|勝手)", text[end:]):
+        return False
     if is_addressed:
         return True
     if not lexicon and re.match(f"[{KANJI}]|す[るべ]|し[てた]", text[end:]):
@@ -83,6 +92,10 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     if end not in breaks and (names.is_institution(text, end) or names.is_in_title(text, start, end, lexicon)):
         return False
     return is_introduced or last.kind in NAMES or not _is_thing(lexicon.kinds(part), before, text[end : end + 5])
+
+
+def _is_addressed(text: str, end: int) -> bool:
+    return names.is_addressed(text, end) or bool(_AFTER_PERSON.match(text, end))
 
 
 def _is_thing(senses: frozenset[str], before: str, after: str) -> bool:
@@ -105,7 +118,7 @@ def _is_spaced_word(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     return any(
         lexicon.kinds(word) and lexicon.sense_as_name(letter) != SURNAME
         for letter, word in joined
-        if letter not in "男女氏様殿宅方" and not names.is_private_person(letter)
+        if letter not in "男女子氏様殿宅方有無出欠済可正良" and not names.is_private_person(letter)
     )
 
 
@@ -123,9 +136,12 @@ def _has_other_half(text: str, start: int, end: int, lexicon: Lexicon, breaks: C
 def _given_name(text: str, at: int, lexicon: Lexicon) -> str:
     """The one that follows a surname there."""
     start = at + text.startswith(" ", at)
-    for end in () if names.is_addressed(text, at) else range(min(len(text), start + 4), start, -1):
+    for end in () if _is_addressed(text, at) else range(min(len(text), start + 4), start, -1):
         given, senses = text[start:end], lexicon.kinds(text[start:end])
-        is_whole = names.is_addressed(text, end) or not re.match(f"[{KANJI}{KATAKANA}]", text[end:])
+        # 有, 済 and 健康 in the next column can be given names too.
+        is_word = start > at and (len(given) == 1 or lexicon.is_ordinary(given, 0, len(given)))
+        is_likely = lexicon.sense_as_name(given) == GIVEN and not is_word
+        is_whole = names.is_addressed(text, end) or (is_likely and not re.match(f"[{KANJI}{KATAKANA}]", text[end:]))
         is_next_entry = names.is_no_name(given) or (start > at and lexicon.sense_as_name(given) == SURNAME)
         if GIVEN in senses and is_whole and not is_next_entry and not re.match(f"[{HIRAGANA}]", given):
             return given

@@ -96,10 +96,57 @@ def test_no_name_is_too_short_or_too_rare(word, lines, found):
     assert left(lines, word) == found
 
 
+@pytest.mark.parametrize("surname", ["関", "林", "佐藤", "烏帽子"])
+def test_a_surname_is_found_whatever_touches_it_in_a_log_or_a_table(surname):
+    lines = [
+        *("文責{}", "総務課{}", "主任{}より", "4/1{}より入電", "10:00{}来所", "旧姓{}", "再度{}に連絡"),
+        *("{}区長", "{}市議", "{}一家", "{}本人", "{}に申し訳ない", "{}にあっては"),
+        *("{}　有", "{}　済", "{}　子", "{}　健康", "{}　光が丘", "出席者　鈴木、{}\n係員の報告について"),
+    ]
+    assert [line for line in lines if left(line.format(surname), f"{surname}太郎") != [surname]] == []
+
+
+@pytest.mark.parametrize(
+    ("word", "lines", "found"),
+    [
+        ("佐藤太郎", "佐　　藤", ["佐藤"]),
+        ("佐藤太郎", "家主の佐\n藤さんが来た。", ["佐藤"]),
+        ("田中太郎", "山田\n中村", []),
+        ("林", "ﾊﾔｼ", ["ﾊﾔｼ"]),
+        ("関太郎", "セキより入電。せき先生へ。せきが出る。", ["セキ", "せき"]),
+        ("佐藤花子", "長女のはなこが来た。", ["はなこ"]),
+        ("さとうはなこ", "はなこちゃん", ["はなこ"]),
+        ("JOHNSMITH", "Mr. Smith, SMITH, a smith", ["Smith", "SMITH"]),
+        ("佐藤花子", "さとうより", ["さとう"]),
+        ("山田さくら", "10:00さくら来所", ["さくら"]),
+        ("山田花子", "花子方", ["花子"]),
+        ("佐藤花子", "佐藤　太郎\n\n\n佐藤次郎", []),
+        ("王磊", "王さん", ["王"]),
+        ("王偉", "王さんと国王", ["王"]),
+        ("關太郎", "関さん", ["関"]),
+        ("辻\U000e0100太郎", "辻さん", ["辻"]),
+        *((word, "出席者　林、鈴木", ["林"]) for word in ("林は", "林（はやし）", "○林", "森、林", "林区長")),
+        ("森林", "出席者　林、森", []),
+    ],
+)
+def test_a_name_is_found_in_pieces_and_in_other_letters_and_however_it_was_boxed(word, lines, found):
+    assert left(lines, word) == found
+
+
+def test_a_surname_over_the_end_of_a_page_is_found():
+    page = Layout(read("藤さんが来た。"), tails=["その日の午後に家主の佐"])
+    assert [hit.text for hit in Mentions(["佐藤太郎"]).on(page)] == ["藤"]
+
+
 def test_only_a_whole_half_of_the_requesters_name_is_left_alone():
     page = Layout(read("関さんと東さんと一郎さん"))
     mentions = Mentions(["関一郎", "東花子"], own=["関根　一郎", "東京都練馬区桜台9-8-7"])
     assert [hit.text for hit in mentions.on(page)] == ["関", "東"]
+
+
+def test_the_requester_who_is_named_in_a_withheld_passage_is_left_alone():
+    mentions = Mentions(["隣人の関さんが、佐藤一郎さんに苦情を述べた"], own=["佐藤　一郎"])
+    assert [hit.text for hit in mentions.on(Layout(read("佐藤一郎さんと関さん")))] == ["関"]
 
 
 SURNAMES = [*"関林森東原辻鰻", "佐藤", "田中", "薬袋", "見本", "佐々木", "烏帽子", "小鳥遊", "勅使河原", "武者小路"]

@@ -18,7 +18,7 @@ from files.blackout.copies import Compared
 from files.blackout.geometry import Box, around, turned
 from files.blackout.layout import Layout
 from files.blackout.mentions import Mentions
-from files.blackout.words import occurrences, readings, spoken
+from files.blackout.words import LONGEST_WORD, occurrences, readings, spoken
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
 LEAKS = {
@@ -162,6 +162,7 @@ def left_legible(
     text, told = layout.page, set[int]()
     mentioned = (mentions or Mentions(words, kana)).on(layout)
     letters = {letter for letter in map(folded, words) if len(letter) == 1}  # they count only where they are a name
+    words = [word for word in words if len(folded(word)) <= LONGEST_WORD]
     hits = [("word", hit) for word in words if folded(word) not in letters for hit in occurrences(layout, word)]
     hits += [("word", hit) for hit in mentioned if folded(hit.text) in letters]
     hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]

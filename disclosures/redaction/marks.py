@@ -12,11 +12,11 @@ from files.blackout import name_parts
 from files.blackout.characters import comparable, folded
 from files.blackout.geometry import Box, Size
 from files.blackout.lexicon import Lexicon
+from files.blackout.words import LONGEST_WORD
 from history.casekeys import CaseKey
 
 MM = 72 / 25.4
 _LONGEST_TEXT = 200
-_LONGEST_WORD = 60  # a passage stands nowhere else
 _SHORT_READING = 5  # kana, which may be part of any sentence
 _SLACK = 0.25  # points: a box is burnt in with one more dot on each side
 
@@ -38,7 +38,7 @@ class Content(NamedTuple):
         return {
             "content": key.encrypt(json.dumps([boxes, self.text[:_LONGEST_TEXT], *self[2:]])),
             # One character is decided place by place: 林 may be a name here and a wood there.
-            "words_key": keyed(key, "words", words) if 1 < len(words) <= _LONGEST_WORD else None,
+            "words_key": keyed(key, "words", words) if 1 < len(words) <= LONGEST_WORD else None,
         }
 
 
@@ -94,7 +94,7 @@ def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
     """The words that are blacked out anywhere in the request, with each reading that a mark knows, or with ""."""
     marks = _standing().filter(case=case, state=MarkState.ACCEPTED).only("content")
     contents = (content_of(mark, case.key) for mark in marks)
-    return {(one.text, one.reading) for one in contents if 0 < len(folded(one.text)) <= _LONGEST_WORD}
+    return {(one.text, one.reading) for one in contents if folded(one.text)}
 
 
 def own_words(case: DisclosureRequest) -> tuple[str, ...]:

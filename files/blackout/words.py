@@ -11,6 +11,7 @@ from files.blackout.layout import KANA, Cell, Layout
 from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA
 
 READING_NOTE = "ふりがな「{}」を含む"
+LONGEST_WORD = 60  # a passage stands nowhere else, though the names in it do
 _CONTEXT = 15  # characters
 _SHORTEST_LINE = 8  # characters; a shorter one is an entry of a list, and 山田 over 中村 is no 田中
 _LABEL = r"\(?(?:氏名)?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"

@@ -330,6 +330,17 @@ def test_the_surname_of_a_name_in_a_table_stops_the_copy_though_its_suggestion_w
         approve(second, checker)
 
 
+def test_a_name_in_a_withheld_paragraph_is_withheld_elsewhere(built):
+    _, second, maker, _ = built
+    paragraph = "隣人の関太郎さんから、" + "夜になると大きな物音がして眠れないという話があり、" * 3
+    with_original(second, maker, pdf(f"<p>{paragraph}</p><p>翌日、関氏に電話した。</p>"))
+    reject_all(second, 1)
+    hide(second, paragraph)
+    check_pages(second)
+    submitted(second, maker)
+    assert found(second) == [("mention", "関")]
+
+
 def test_a_name_of_one_character_is_compared_and_kept_out_of_the_letter(built):
     _, second, maker, _ = built
     with_original(second, maker, original("one-letter-name-a"))

@@ -44,7 +44,7 @@ class Mentions:
         possible = {half for _, others in cuts for one in others for half in one} - shared - self._halves
         self._wanted = self._halves | possible
         self._doubtful = {half for half in possible if len(half) == 1 or not lexicon or lexicon.kinds(half)}
-        self._doubtful -= set(filter(str.isascii, possible))  # the dictionary has SMITH as a word
+        self._doubtful -= {one for one in possible if one.isascii()}  # the dictionary has SMITH as a word
         ways = {sounds(half).pattern for half in self._halves}
         readings = {*map(_sound, kana)} - {*map(_sound, own)}
         for surname, given in (map(sounds, one) for one in people if len(one) == 2):

@@ -53,7 +53,7 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
     return JointIncident.objects.exclude(incident__in=visible, statement__incident__in=visible)
 
 
-def readable(incident: Incident, actor: Actor) -> QuerySet[Statement]:
+def readable(incident: Incident, actor: Actor) -> StatementQuerySet:
     """`statements_about`, but a joint release that has not gone out only for those who see all its incidents."""
     return statements_about(incident).exclude(pk__in=_unreadable(actor)).with_disposal()
 

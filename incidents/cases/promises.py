@@ -7,12 +7,13 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from incidents.models import Incident, IncidentStatus, Measure, Statement, StatementKind, StatementSection
 from incidents.models.statements import disposed_incidents
 from incidents.publication.publishing import PUBLISHING
+from incidents.statements.completeness import LEFT_OPEN
 from organization import rules
 from organization.models import User
 
@@ -28,12 +29,13 @@ class Promise(NamedTuple):
 
 
 def unknown_items() -> QuerySet[StatementSection]:
-    """The items that the last 確報 under a law gives as 「不明（理由：…）」."""
+    """The items that the last 確報 under a law leaves open. The course of events may tell what was open then."""
     finals = Statement.objects.sent().filter(kind=StatementKind.FINAL)
     later = finals.filter(incident=OuterRef("incident"), law=OuterRef("law"), pk__gt=OuterRef("pk"))
     last = finals.filter(~Exists(later)).exclude(incident__in=disposed_incidents().values("document"))
     last = last.exclude(incident__status=IncidentStatus.CANCELLED)
-    return StatementSection.objects.filter(statement__in=last, is_removed=False, text__regex="不明[（(]理由[：:]")
+    is_open = Q(text__regex="不明[（(]理由[：:]") | (Q(text__regex=LEFT_OPEN) & ~Q(key="events"))
+    return StatementSection.objects.filter(is_open, statement__in=last, is_removed=False)
 
 
 def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Promise]:

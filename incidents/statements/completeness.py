@@ -27,6 +27,12 @@ ITEMS: Mapping[str, Sequence[str]] = {
 UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠"}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
+# Words that end a clause and leave its matter open. That a place or an address is unknown is a finding.
+LEFT_OPEN = (  # Python and PostgreSQL both read it
+    "((?<!所在|行方|住所|宛先|絡先|居先)(?<!所在[がはも]|行方[がはも]|住所[がはも])(不明|不詳|[分わ]か(らない|りません))|未定|^未確認"
+    "|未判明|(調査|確認|検討|精査|解析|捜査)中|(判明し|特定でき|[分わ]かっ)てい(ない|ません))"
+    r"(です|であ[りる]|でした|となっています)?([(（【［〔〈<＜「:\[：。． 　\r\n]|$)"
+)
 # What stands in for an answer in a final report, but for 「です」 and the like behind it.
 _FILLERS = frozenset(  # released
     {
@@ -104,7 +110,8 @@ def is_named_gap(text: str) -> bool:
 
 def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
-    return _says_something(text) and not (is_named_gap(text) or has_blank(text) or letters(text) in _NOTHING)
+    is_open = is_named_gap(text) or re.fullmatch(f"(現在|現時点)?(では?|は)?、?{LEFT_OPEN}.*", text.strip())
+    return _says_something(text) and not (is_open or has_blank(text) or letters(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:

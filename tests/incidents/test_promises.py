@@ -3,13 +3,16 @@
 from datetime import timedelta
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 
 from history.writing import SYSTEM
+from incidents.cases.promises import unknown_items
 from incidents.cases.services import measures, reporting
 from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, Measure, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
+from incidents.statements.completeness import states_a_fact
 from organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known, sent
@@ -114,6 +117,25 @@ def test_what_a_final_report_left_unknown_is_a_task_until_a_further_one_tells_it
     reporting.reopen_incident(incident, reason="原因が判明したため", actor=SYSTEM)
     final_report(incident)
     assert tasks(officer, "open_reports") == []
+
+
+@pytest.mark.both_engines
+def test_an_unknown_in_other_words_is_a_task_too_and_no_fact_of_the_incident(office):
+    final = final_report(judged(case()))
+    whole = ["不明【理由：解析しているため】", "不明（記録がないため）", "現在確認中です。", "未定（協議しているため）"]
+    in_part = ["原因は不明。", "件数不明", "（１）研修を行う。\n（２）他の対策は検討中", "流出の有無は判明していない。"]
+    answers = [
+        "未定の様式を用いたため",
+        "宛先の確認中に送信した。",
+        "書類の所在が不明。",
+        "住所不明（3名）",
+        "特定できない。",
+    ]
+    for text in (*whole, *in_part, *answers):
+        with connection.cursor() as cursor:  # an issued paper is frozen, and each issue would print a PDF
+            cursor.execute("UPDATE incidents_statementsection SET text = %s WHERE key IN ('cause', 'events')", [text])
+        assert [one.key for one in unknown_items().filter(statement=final)] == ["cause"] * (text not in answers), text
+        assert states_a_fact(text) == (text not in whole), text
 
 
 def test_a_decided_publication_is_a_task_until_it_is_carried_out(office):

@@ -1,7 +1,7 @@
 """Filling the gaps of a draft. What is typed there and is a fact of the case is stored in the case too."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from itertools import takewhile
 from uuid import UUID
@@ -15,7 +15,7 @@ from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
-from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Statement
+from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements import completeness
@@ -28,6 +28,7 @@ from incidents.timeline.chronicle_reading import Line, read, starts_with_date
 from incidents.timeline.services import edit_timeline
 from organization import rules
 from printing.prose.cleaning import BAR
+from printing.prose.filling import letters
 
 # By the key of a section, the column of the incident that it prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
@@ -208,6 +209,16 @@ def measure_lines(text: str) -> list[str]:
     """Without typed bullets and numbers: the layout adds its own."""
     lines = filter(None, map(str.strip, text.replace(PENDING["after"], "").splitlines()))
     return [re.sub(r"^(・|[（(]\d+[）)])\s*", "", line) for line in lines]
+
+
+def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
+    """Lines typed among a paper's measures that its incidents do not hold. Only a person can tell a rewording."""
+    found = []
+    for row in (one for one in sections if one.key in MEASURES and not one.is_removed):
+        if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
+            known = {letters(one.text) for one in Measure.objects.filter(incident__in=incidents_of(row.statement))}
+            found += [line for line in typed if completeness.states_a_fact(line) and letters(line) not in known]
+    return list(dict.fromkeys(found))
 
 
 def _noticed_on(incident: Incident, text: str, on: date) -> PartialDate:

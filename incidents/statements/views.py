@@ -30,7 +30,7 @@ from incidents.statements.checks import (
     undecided_heads,
 )
 from incidents.statements.comparison import compare, told_figures
-from incidents.statements.completion import complete_statement, rewrite_statement
+from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
@@ -117,6 +117,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
         "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
+        "unlisted": unlisted_measures(statement.sections.all()) if visible == incidents else [],
         "behind": STATEMENTS.changes_since_issue(statement) if visible == incidents and not is_draft else [],
     }
     return render(request, "incidents/statement.html", context)

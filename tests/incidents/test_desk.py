@@ -14,7 +14,7 @@ from files.services import content_of
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.duties.standing import duties_of
-from incidents.models import Incident, PublicationPolicy, Statement, StatementKind, YearlyTable
+from incidents.models import Incident, JointIncident, PublicationPolicy, Statement, StatementKind, YearlyTable
 from incidents.publication.sheets import as_it_stands
 from incidents.publication.wording import public_words
 from incidents.statements.services import draft_correction, refresh_statement
@@ -186,6 +186,30 @@ def test_a_measure_that_the_editor_adds_is_the_cases_and_a_rewording_stays_with_
         assert office.post(url, boxes(office, url) | {"text_measures": typed}).status_code == 303
         assert [one.text for one in incident.measures.promised()] == ["宛先を確認する。", "研修を行う。"]
         assert texts(final)["measures"] == printed
+
+
+@pytest.mark.parametrize("is_joint", [False, True])
+def test_a_measure_that_stays_with_a_paper_is_named_there_and_at_closing_until_it_is_entered(people, is_joint):
+    office, incident, other, added = people[0], leak(), leak(), "研修を行う。"
+    edit_measures(incident, values={"text": "宛先を確認する。"}, on=TODAY, actor=SYSTEM)
+    release = drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)
+    if is_joint:
+        JointIncident(statement=release, incident=other).save_as(SYSTEM, action="draft_statement")
+        release = refresh_statement(release, on=TODAY, actor=SYSTEM)
+    owner, url = other if is_joint else incident, page("edit_statement", release)
+
+    def named():
+        pages = (page("view_statement", release), reverse("close_incident", args=[owner.pk]))
+        return [
+            [words(one) for one in html.fromstring(office.get(at).text).xpath("//*[@id='unlisted']//li")]
+            for at in pages
+        ]
+
+    assert named() == [[], []]
+    assert office.post(url, boxes(office, url) | {"text_after": f"宛先を確認します。\n・{added}"}).status_code == 303
+    assert named() == [["宛先を確認します。", added]] * 2
+    edit_measures(owner, values={"text": added}, on=TODAY, actor=SYSTEM)
+    assert named() == [["宛先を確認します。"]] * 2
 
 
 def test_closing_names_a_paper_that_has_not_left(people):

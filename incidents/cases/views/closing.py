@@ -11,6 +11,8 @@ from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.cases.promises import Promise, promises_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
+from incidents.models import StatementSection, StatementStatus
+from incidents.statements.completion import MEASURES, unlisted_measures
 from incidents.statements.joint_releases import readable
 from web.refusals import refusals_as_message
 
@@ -24,10 +26,13 @@ class CloseIncidentView(IncidentFormView):
 
     def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
         promises = list(promises_of(self.object, self.user))
-        for row in readable(self.object, self.user).with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
+        papers = readable(self.object, self.user)
+        for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了する前に、発出または取りやめをしてください）"
             promises.append(Promise(f"{row.get_kind_display()}の{step}", "", None, "確認", row.get_absolute_url()))
-        return {"promises": promises}
+        standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
+        sections = StatementSection.objects.filter(statement__in=standing, key__in=MEASURES)
+        return {"promises": promises, "unlisted": unlisted_measures(sections), "incident": self.object}
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
         """With nothing typed it responds as the button that it was."""

@@ -7,7 +7,7 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
-from incidents.models import CauseCode, Incident, IncidentKind, YearlyTable
+from incidents.models import CauseCode, Incident, IncidentKind, Measure, YearlyTable
 from incidents.publication import sheets, wording
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
@@ -21,6 +21,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
     try:
         add_attacks("edit_reference")
         _make_notes_private()
+        _add_substitute_tasks()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 
@@ -47,3 +48,11 @@ def _make_notes_private() -> None:
         else:
             incident.has_private_note = True
         incident.save_as(SYSTEM, action="word_incident", reason="未公表の件名と報告の内容を内部用に変更")
+
+
+@transaction.atomic
+def _add_substitute_tasks() -> None:
+    """An earlier release did not record whether what replaces the notice was done."""
+    for incident in Incident.objects.exclude(substitute_measure="").exclude(measures__is_substitute=True):
+        row = Measure(incident=incident, text=incident.substitute_measure, is_substitute=True)
+        row.save_as(SYSTEM, action="exempt_notice", reason="本人への通知に代わる措置を要対応に追加")

@@ -45,7 +45,7 @@ _office, office = shared(partial(signed_in, Role.OFFICE))
 
 
 def test_the_office_excuses_the_notice_with_a_measure_and_takes_it_back(incident, office):
-    given = {"exemption": "difficult", "measure": "ホームページで公表"}
+    given = {"exemption": "difficult", "measure": "ホームページで公表", "due_on": str(DAY)}
     assert office.post(url(incident), boxes(office, url(incident)) | given).status_code == 303
     page = office.get(tab_url(incident, "duties")).content.decode()
     assert ("本人に通知しない：" in page, "代替措置：ホームページで公表" in page) == (True, True)

@@ -85,6 +85,7 @@ def test_d2_persons_told_at_a_visit_are_told(office):
 def test_d4_an_exemption_covers_its_number(office):
     incident = reported_to_the_commission(leak("120名分"))
     url, given = reverse("exempt_notice", args=[incident.pk]), {"exemption": "difficult", "measure": "公表"}
+    given["due_on"] = str(TODAY)
     assert "対象となる本人は120人" in post(office, url, **given, persons="121").text
     assert post(office, url, **given, persons="10").status_code == 303
     assert numbers(incident) == (0, 0, 10, 110)

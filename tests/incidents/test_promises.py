@@ -13,6 +13,7 @@ from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, Measure, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.completeness import states_a_fact
+from incidents.upgrading import after_migrate
 from organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known, sent
@@ -156,6 +157,41 @@ def test_what_is_done_in_place_of_the_notice_is_a_task_but_no_measure_against_re
         incident = exempt_notice(incident, exemption=exemption, measure=measure, lock=incident.lock, **BY)
         assert [one.title for one in tasks(clerk, "measures")] == [measure] * bool(measure)
         assert not incident.measures.in_use().exists()
+
+
+def test_what_is_done_in_place_of_the_notice_needs_a_day_that_can_be_changed(office):
+    incident = case()
+    url, typed = reverse("exempt_notice", args=[incident.pk]), {"exemption": "difficult", "measure": "掲示する"}
+    for day in ("", "R2.4.1"):
+        with nothing_written():
+            assert "due_on" in office.post(url, boxes(office, url) | typed | {"due_on": day}).context["form"].errors
+    for given, day in (
+        (typed | {"due_on": str(TODAY)}, TODAY),
+        ({"due_on": str(SOON)}, SOON),
+        ({"measure": "掲載する"}, SOON),
+    ):
+        assert office.post(url, boxes(office, url) | given).status_code == 303
+        assert [one.day for one in tasks(person(Role.CLERK, incident.department), "measures")] == [day]
+
+
+def test_an_upgrade_makes_a_stored_substitute_a_task_and_closing_asks_for_its_day(office):
+    incident = small_case()
+    incident.store_as(
+        SYSTEM,
+        action="exempt_notice",
+        notice_exemption="difficult",
+        substitute_measure="掲示する",
+        exemption_decided_on=KNOWN,
+    )
+    after_migrate("default")
+    url, clerk = reverse("close_incident", args=[incident.pk]), person(Role.CLERK, incident.department)
+    typed = boxes(office, url) | {"reason": "郵便局の誤配のため"}
+    assert "due_on" in office.post(url, typed).context["form"].errors
+    assert office.post(url, typed | {"due_on": str(SOON)}).status_code == 303
+    assert [(one.title, one.day) for one in tasks(clerk, "measures")] == [("掲示する", SOON)]
+    measures.report_measure(incident.measures.get(), done_on=TODAY, **BY)
+    with nothing_written():
+        after_migrate("default")
 
 
 def test_closing_asks_for_measures_where_there_are_none(office):

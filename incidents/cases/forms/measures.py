@@ -95,17 +95,18 @@ class CloseIncidentForm(CaseForm):
     optional_notes = {"measures": "", "due_on": "再発防止策がある場合は必須", "reason": "再発防止策がない場合は必須"}
 
     measures = text_box("再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。")
-    due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策の期限になります。")
+    due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策と代替措置の期限になります。")
     reason = text_box("再発防止策を定めない理由", 2, required=False)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.occurred_on = incident.occurred_on.start
+        rows = list(incident.measures.filter(is_removed=False))
+        is_undated = any(not (row.due_on or row.done_on) for row in rows)
         # What was typed is kept, also when somebody has entered a measure meanwhile.
-        if not self.data.get("measures") and (rows := list(incident.measures.in_use())):
-            is_undated = any(not (row.due_on or row.done_on) for row in rows)
+        if not self.data.get("measures") and not all(row.is_substitute for row in rows):
             self.fields = {"due_on": self.fields["due_on"]} if is_undated else {}
-        if "measures" not in self.fields and self.fields:
+        if is_undated:
             self.fields["due_on"].required = "due_on" in self.data or not self.is_bound
 
     def clean(self) -> None:

@@ -181,7 +181,7 @@ def close_incident(
         raise StillOpen(missing)
     for line in filter(str.strip, measures.splitlines()):
         edit_measures(incident, values={"text": line.strip(), "due_on": due_on}, on=on, actor=actor)
-    for row in incident.measures.in_use().filter(due_on=None, done_on=None) if due_on else ():
+    for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
     return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)

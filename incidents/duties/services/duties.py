@@ -96,12 +96,20 @@ def _suggestions(incident: Incident, answers: Mapping[str, tuple[DutyReply, str]
 
 @transaction.atomic
 def exempt_notice(
-    incident: Incident, *, exemption: str, measure: str, lock: int, on: date, actor: Actor, persons: int | None = None
+    incident: Incident,
+    *,
+    exemption: str,
+    measure: str,
+    lock: int,
+    on: date,
+    actor: Actor,
+    persons: int | None = None,
+    due_on: date | None = None,
 ) -> Incident:
     """本人に通知しない場合: the ground and what is done in its place; without a ground it is taken back.
 
-    `persons`: how many it covers; None for all who are not yet told. Raises StaleEdit, NoticeNotOwed, ValidationError
-    (a difficult notice without a measure in its place, more persons than are left).
+    `persons`: how many it covers; None for all who are not yet told. `due_on`: of the measure. Raises StaleEdit,
+    NoticeNotOwed, ValidationError (a difficult notice without a measure in its place, more persons than are left).
     """
     incident = locked(incident, actor, "exempt_notice")
     incident.check_lock(lock)
@@ -114,8 +122,11 @@ def exempt_notice(
     for row in incident.measures.promised().filter(is_substitute=True).exclude(text=incident.substitute_measure):
         row.store_as(actor, action="exempt_notice", is_removed=True)
     task = {"incident": incident, "text": incident.substitute_measure, "is_substitute": True, "is_removed": False}
-    if incident.substitute_measure and not Measure.objects.filter(**task).exists():
-        Measure(department=incident.department, **task).store_as(actor, action="exempt_notice")
+    row = Measure.objects.filter(**task).first() or Measure(department=incident.department, **task)
+    if row.text and due_on and due_on < (incident.occurred_on.start or due_on):
+        raise ValidationError({"due_on": "措置の期限は、事故の発生日以降の日にしてください。"})
+    if row.text and (row.pk is None or due_on not in (None, row.due_on)):
+        row.store_as(actor, action="exempt_notice", due_on=due_on)
     return incident.store_as(actor, action="exempt_notice", exemption_decided_on=on, exempt_persons=persons)
 
 

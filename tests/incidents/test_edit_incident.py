@@ -128,7 +128,11 @@ def test_the_case_is_tied_to_what_the_registers_hold_by_words(office, incident):
         "personal_file": "就学援助",
         "partner": "㈱印刷",
     }
-    assert edited(office, incident, **given).status_code == 303
+    assert "発生元を変更してください" in edited(office, incident, **given).text
+    assert edited(office, incident, **given, actor="contractor").status_code == 303
+    assert [edited(office, incident, actor=one).status_code for one in ("ward", "recipient")] == [422, 422]
+    incident.actor = "ward"  # as an earlier release took it; it can still be edited
+    incident.save_as(SYSTEM, action="edit_incident")
     assert incident.activity == business.activity
     assert incident.outsourcing == outsourcing.outsourcing
     assert incident.provision == provision.provision

@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.municipality import localize, localize_lazy
+from common.municipality import localize_lazy
 from common.validators import long_text
 from common.wareki import PartialDate, Precision, format_date
 from incidents.cases import figures, sharing
@@ -20,10 +20,14 @@ from organization.models import Department, User
 from records.models import OutsourcingVersion
 from web.forms import text_box, token_field
 
-_WHOSE = (
-    "発生元が「区直営」です。委託先の事故は、発生元を変更してください。区直営の事故は、外部委託を空欄にしてください。"
-)
+_WHOSE = "発生元が「{}」です。委託先の事故は、発生元を変更してください。それ以外は、外部委託を空欄にしてください。"
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
+
+
+def _check_contract(contract: object, actor: str | None) -> None:
+    """発生元 begins as 区直営. Left so beside a contract, the 速報 would say that there is no contractor."""
+    if contract and actor in (ActorKind.WARD, ActorKind.RECIPIENT):
+        raise forms.ValidationError(_WHOSE.format(ActorKind(actor).label))
 
 
 class ReportIncidentForm(IncidentForm):
@@ -65,11 +69,10 @@ class ReportIncidentForm(IncidentForm):
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
     def clean_outsourcing(self) -> Any:
-        """発生元 begins as 区直営. Left so beside a contract, the 速報 would say that there is no contractor."""
-        contract = self.cleaned_data["outsourcing"]
-        if contract and self.cleaned_data.get("actor") == ActorKind.WARD and "asks_noticed_on" in self.data:
-            raise forms.ValidationError(localize(_WHOSE))
-        return contract
+        """A released POST is taken as it is."""
+        if "asks_noticed_on" in self.data:
+            _check_contract(self.cleaned_data["outsourcing"], self.cleaned_data.get("actor"))
+        return self.cleaned_data["outsourcing"]
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -118,6 +121,7 @@ class EditIncidentForm(IncidentForm):
 
     def __init__(self, *args: Any, for_office: bool, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.incident = incident
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         if incident.publication not in PUBLISHING:
             del self.fields["names_checked"]
@@ -140,6 +144,13 @@ class EditIncidentForm(IncidentForm):
             "handled": figures.written(one for one in counted if one.counted == Counted.HANDLED),
             "departments": sharing.written(incident.departments.filter(is_removed=False)),
         }
+
+    def clean_outsourcing(self) -> Any:
+        """A stored pair stays, and so does that of a released POST, which has no `recovery_note`."""
+        contract, actor = self.cleaned_data["outsourcing"], self.cleaned_data.get("actor")
+        if "recovery_note" in self.data and (contract, actor) != (self.incident.outsourcing, self.incident.actor):
+            _check_contract(contract, actor)
+        return contract
 
     def clean_departments(self) -> list[sharing.Shared]:
         """The departments with their parts, each once."""
@@ -169,7 +180,6 @@ class LackingFactsForm(EditIncidentForm):
 
     def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
-        self.incident = incident
         kept = {*asked, "lock", "names_checked", "reason"}
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
         self.optional_notes = dict.fromkeys(OPEN_QUESTIONS, "")

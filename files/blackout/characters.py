@@ -75,6 +75,11 @@ def folded(text: str) -> str:
     return unicodedata.normalize("NFC", "".join(map(folded_character, text)))
 
 
+def in_one_spelling(text: str) -> str:
+    """斎藤 as 斉藤, 竹ヶ原 as 竹ケ原. `folded` keeps them apart, since the dictionary needs 書斎 and 一ヶ月."""
+    return text.replace("斎", "斉").replace("ヶ", "ケ")
+
+
 def comparable(text: str) -> str:
     """A folded text in one case and one kind and size of kana (a bank writes キヨウコ), of the same length."""
-    return "".join(letter.lower()[0] for letter in jaconv.enlarge_smallkana(jaconv.hira2kata(text)))
+    return "".join(letter.lower()[0] for letter in jaconv.enlarge_smallkana(jaconv.hira2kata(in_one_spelling(text))))

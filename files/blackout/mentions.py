@@ -15,7 +15,7 @@ from files.blackout.words import Hit, hit_at
 
 _ROMAJI = r"\b(?!(?:to|re|no|date|name)\b)(?:[b-dfghjkmnprstwyz]{0,3}[aiueoōūôû]){1,8}[nh]?\b"
 _IN_ROMAJI = re.compile(f"{_ROMAJI}(?:[ .]{_ROMAJI})?", re.IGNORECASE)
-_IN_KATAKANA = re.compile(f"[{KATAKANA}]{{2,}}(?:[ ・][{KATAKANA}]{{2,}})?")
+_IN_KATAKANA = re.compile(f"[{KATAKANA}]{{2,}}(?:[ ・][{KATAKANA}]{{2,}})?|[{KATAKANA}](?: [{KATAKANA}]\\b)+")
 _IN_HIRAGANA = re.compile(f"[{HIRAGANA}]{{2}} ?(?:さん|さま|ちゃん|くん|様|君)|[{HIRAGANA}] [{HIRAGANA}]")
 _KANA_AS_NAME = re.compile(  # before a title, or as who acts
     f"(?<![{KATAKANA}])[{KATAKANA}]{{2,}}(?=より|から)|(?:(?<![{HIRAGANA}{KANJI}])|(?<=の))"

@@ -4,15 +4,18 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 
 from files.blackout import names
+from files.blackout.characters import in_one_spelling
 from files.blackout.lexicon import ACTION, GIVEN, NAMES, PERSON, PLACE, SURNAME, UNKNOWN, Lexicon, Word
-from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, Span
+from files.blackout.patterns import HIRAGANA, KANJI, KATAKANA, NUMERAL, Span
 
 _BETWEEN_PARTS = re.compile(r"[・=,]|(?<=[a-z])(?=[A-Z])")
 _SURNAME = re.compile(f"[{KANJI}ツノケ]{{1,5}}|[{KATAKANA}]{{2,}}|[{HIRAGANA}]{{2,5}}|[A-Z]{{3,}}")
 _GIVEN = re.compile(f"[{KANJI}]{{1,4}}|[{HIRAGANA}]{{2,4}}[{KANJI}]?|[{KATAKANA}]{{2,}}[{KANJI}]?|[A-Z]{{3,}}")
 _AFTER_THING = re.compile("の(?:中(?!では)|奥|そば|近く)|に(?:い[たるま](?!っ)|[あ入](?:[るり]|った))|[がの]丘")
-_BEFORE_PERSON = re.compile(r"(?:[課係故]|文責|受付|主[事任査]|児童|生徒|旧姓|通称|当時|再度|結果|\d[/:]\d+)$")
-_AFTER_PERSON = re.compile("[区市町村議]長|[区市町村都県]議|地区担当|主[査幹]|本人|夫人|先輩|一家|世帯|被告|容疑者")
+_AFTER_PERSON = re.compile(
+    "[区市町村議]長|[区市町村都県]議|地区担当|主[査幹]|本人|夫人|先輩|一家|世帯|被告|容疑者|あて|宛|"
+    f"ら(?=[はがをにとのもへ]|(?![{HIRAGANA}]))"
+)
 _LONE_BEFORE = re.compile(rf"(?<![^ ])([{KANJI}]) $")
 _LONE_AFTER = re.compile(rf" ([{KANJI}{HIRAGANA}])(?![^ ])")
 
@@ -52,7 +55,7 @@ def places(
     text: str, part: str, lexicon: Lexicon, *, needs_title: bool = False, breaks: Collection[int] = ()
 ) -> Iterator[tuple[Span, bool]]:
     """Where it stands as a name, and whether as half of a full one. `breaks`: where the lines of `text` begin."""
-    for match in re.finditer(" ?".join(map(re.escape, part)), text, re.IGNORECASE):
+    for match in re.finditer(" ?".join(map(re.escape, in_one_spelling(part))), in_one_spelling(text), re.IGNORECASE):
         start, end = match.span()
         if (needs_title and not names.is_addressed(text, end)) or (match[0].islower() and not part.islower()):
             continue
@@ -60,12 +63,13 @@ def places(
             is_name = _is_name(text, start, end, lexicon, breaks)
         else:
             is_free = not re.match(f"[{KATAKANA}A-Za-z0-9][^{HIRAGANA}]", text[start - 1 : start] + part[0])
-            is_name = is_free and (names.has_title(text, end) or names.is_own_word(text, start, end))
+            is_name = is_free and (_has_title(text, end) or names.is_own_word(text, start, end))
         if is_name:
             yield (start, end), _has_other_half(text, start, end, lexicon, breaks)
 
 
 def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collection[int]) -> bool:
+    """Where the dictionary has it as a word of its own, it is one unless the words around it show another sense."""
     part, before = text[start:end].replace(" ", ""), text[max(0, start - 8) : start]
     own = [word for word in lexicon.words(text) if word.start < end and word.end > start]
     first, last = (own[0], own[-1]) if own else (Word(start, end, ""),) * 2
@@ -73,16 +77,13 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     is_introduced = names.is_introduced(before)
     if end in breaks and re.search(f"(?:[{KANJI}][、・]|[ :])$", before):
         return True  # the last of a list, which the next line would make 関係
-    if (first.start < start and not is_introduced) or _is_spaced_word(text, start, end, lexicon):
+    may_begin = is_introduced or (start in breaks and (is_addressed or first.kind in {*NAMES, PLACE}))  # 見本小, 林
+    if (first.start < start and not may_begin) or _is_spaced_word(text, start, end, lexicon):
         return False  # 森林, 小林
     if last.end > end:  # 関する, 一方; but the dictionary also joins 関係長 and 林太郎 wrongly
-        can_be_title = last.kind in NAMES or len(part) > 1 or text[end] not in "方家宅様君"
-        return (can_be_title and names.has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
-    is_sure = last.kind in NAMES or (len(part) > 1 and lexicon.kinds(part) <= {*NAMES, PLACE})
-    is_introduced = is_introduced or bool(_BEFORE_PERSON.search(before))
-    is_joined = start not in breaks and not (is_sure or is_introduced) and re.search(rf"[{KANJI}\d]$", before)
-    if is_joined and not _has_other_half(text, start, end, lexicon, breaks):  # 人工林, but 本件関氏
-        return is_addressed and any(word.end == start and word.start < start - 1 for word in lexicon.words(text))
+        is_sure = last.kind in NAMES or len(part) > 1 or lexicon.sense_as_name(part) == SURNAME
+        can_be_title = is_sure or text[end] not in "方家宅様君"
+        return (can_be_title and _has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
     if part == "誠" and re.match("に(?:恐|申し訳|遺憾|勝手)", text[end:]):
         return False
     if is_addressed:
@@ -91,32 +92,37 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
         return False
     if end not in breaks and (names.is_institution(text, end) or names.is_in_title(text, start, end, lexicon)):
         return False
-    return is_introduced or last.kind in NAMES or not _is_thing(lexicon.kinds(part), before, text[end : end + 5])
+    return is_introduced or last.kind in NAMES or not _is_thing(part, before, text[end : end + 5], lexicon)
+
+
+def _has_title(text: str, end: int) -> bool:
+    return names.has_title(text, end) or bool(_AFTER_PERSON.match(text, end))
 
 
 def _is_addressed(text: str, end: int) -> bool:
-    return names.is_addressed(text, end) or bool(_AFTER_PERSON.match(text, end))
+    return names.is_addressed(text, end) or _has_title(text, end)
 
 
-def _is_thing(senses: frozenset[str], before: str, after: str) -> bool:
-    """Whether the words around it show its ordinary sense: 林の中, その上; of a rare name, 記録（見本）."""
-    if senses <= NAMES:
+def _is_thing(part: str, before: str, after: str, lexicon: Lexicon) -> bool:
+    """Whether the words around it show its ordinary sense: 林の中; of a rare name, 記録（見本） and 見本広場."""
+    if (senses := lexicon.kinds(part)) <= NAMES:
         return False
     if not senses & NAMES and before.endswith("(") and after.startswith(")"):
         return not names.is_introduced(before[:-1])
-    if not senses & NAMES and re.match(f"(?![他等宛及来])[{KANJI}]", after):
-        return True
-    return bool(_AFTER_THING.match(after)) or before.endswith(("この", "その", "あの"))
+    if not senses & NAMES and re.match(f"(?![他等及来])[{KANJI}]", after):
+        return ACTION not in lexicon.kinds(after[:2])  # 烏帽子作成
+    is_count = re.fullmatch(f"[{NUMERAL}]+", part) and re.search(f"(?:[{KANJI}]|[こそあ]の)$", before)  # 第一, 週一回
+    return bool(is_count or _AFTER_THING.match(after))
 
 
 def _is_spaced_word(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """小　林 and 関　係　者; 森　林 may be two people."""
+    """小　林 and 関　係　者; 森　林 and 大　林 may be two people."""
     part = text[start:end].replace(" ", "")
     left, right = _LONE_BEFORE.search(text[max(0, start - 3) : start]), _LONE_AFTER.match(text, end)
     joined = [(left[1], left[1] + part)] if left else []
     joined += [(right[1], part + right[1])] if right else []
     return any(
-        lexicon.kinds(word) and lexicon.sense_as_name(letter) != SURNAME
+        lexicon.kinds(word) and lexicon.sense_as_name(letter) not in NAMES
         for letter, word in joined
         if letter not in "男女子氏様殿宅方有無出欠済可正良" and not names.is_private_person(letter)
     )

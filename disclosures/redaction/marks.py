@@ -30,6 +30,7 @@ class Content(NamedTuple):
     after: str = ""
     kind: str = ""
     reading: str = ""  # of the words, which is withheld with them wherever it stands
+    passage: str = ""  # all that is under a long box or a whole page, for the names in it; `text` is cut short
 
     def columns(self, key: CaseKey) -> dict[str, object]:
         """The values of a mark that says this."""
@@ -94,7 +95,7 @@ def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
     """The words that are blacked out anywhere in the request, with each reading that a mark knows, or with ""."""
     marks = _standing().filter(case=case, state=MarkState.ACCEPTED).only("content")
     contents = (content_of(mark, case.key) for mark in marks)
-    return {(one.text, one.reading) for one in contents if folded(one.text)}
+    return {(text, one.reading) for one in contents for text in (one.text, one.passage) if folded(text)}
 
 
 def own_words(case: DisclosureRequest) -> tuple[str, ...]:

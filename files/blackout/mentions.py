@@ -31,11 +31,12 @@ class Mentions:
     def __init__(self, words: Collection[str], kana: Collection[str] = (), own: Collection[str] = ()) -> None:
         self._lexicon = lexicon = Lexicon()
         shared = {part for one in own for part in _own_parts(one, lexicon)}
+        spaced = (" ".join(map(folded, word.split())) for word in words)
+        self._names = {folded(name) for word in spaced for name in self._names_in(word)}
         words, own = {*map(folded, words)}, {*map(folded, own)}
         self._values = {value for word in words for (start, end), value in _values(word) if end - start > len(word) - 5}
         self._homes = {home for word in words for _, home in self._addresses(word)}
         self._own_homes = {home for one in own for _, home in self._addresses(one)}
-        self._names = {name for word in words for name in self._names_in(word)}
         cuts = [name_parts.cuts(name, lexicon) for name in self._names]
         people = [one for likely, _ in cuts for one in likely]
         whole = (name for name in self._names if lexicon.kinds(name) & NAMES or len(name) == 1 or name not in words)

@@ -109,7 +109,8 @@ class _Parties:
 
         requester, staff, others = map(halves, known[:3])
         self.wanted = {word for name in others for word in (*name, "".join(name))}
-        self.wanted |= {folded(word) for word, _ in known.withheld if names.fullness(folded(word), (), lexicon)}
+        withheld = (folded(word) for word, _ in known.withheld if len(word) <= words.LONGEST_WORD)
+        self.wanted |= {word for word in withheld if names.fullness(word, (), lexicon)}
         self.readings = {reading for _, reading in known.withheld}
         self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
         # Half a name means the requester, whose record it is.

@@ -117,6 +117,14 @@ def word_at(page: PageText, boxes: Sequence[Box]) -> tuple[str, str]:
     return word, next((with_readings(layout, hit)[1] for hit in own), "")
 
 
+def passage_at(page: PageText, boxes: Sequence[Box]) -> str:
+    """All that these boxes withhold, with its gaps and with 。 after each cell, which tell where a name ends."""
+    under = {at for at, one in enumerate(page.characters) if any(box.holds(*one.box.middle) for box in boxes)}
+    cells = (zip(one.text, one.places, strict=True) for one in Layout(page).passages)
+    texts = ("".join(letter if under.issuperset(places) else " " for letter, places in one).strip() for one in cells)
+    return "".join(f"{text}。" for text in texts if text)
+
+
 def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
     """In brackets or after it; on a page that asks for フリガナ, also in the fields next to the word's."""
     first, last = word.places[0], word.places[-1]

@@ -19,7 +19,7 @@ from disclosures.redaction.services.copies import shown_copy, submit_copy
 from disclosures.redaction.services.edits import Edit, Overtaken
 from files.blackout.characters import Character
 from files.blackout.geometry import Box, around, unturned
-from files.blackout.words import word_at
+from files.blackout.words import LONGEST_WORD, passage_at, word_at
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -42,7 +42,9 @@ def mark_whole_page(document: Document, *, page: int, part: int | None, actor: A
     """ページ全体の墨塗り."""
     edit = Edit(document, actor, "mark_whole_page")
     row = edit.page(page)
-    _cover(edit, row, [Content([Box(0, 0, *size_of(row))], kind="ページ全体")], part)
+    boxes = [Box(0, 0, *size_of(row))]
+    passage = "".join(passage_at(text, boxes) for _, text in storage.texts_of([row]))
+    _cover(edit, row, [Content(boxes, kind="ページ全体", passage=passage)], part)
     edit.save()
 
 
@@ -225,5 +227,5 @@ def _boxed(page: OriginalPage, box: Box, turn: int) -> Content:
 def _under(page: OriginalPage, boxes: Sequence[Box]) -> Content:
     for _, text in storage.texts_of([page]):
         word, reading = word_at(text, boxes)
-        return Content(boxes, word, reading=reading)
+        return Content(boxes, word, reading=reading, passage=passage_at(text, boxes) if word[LONGEST_WORD:] else "")
     return Content(boxes)

@@ -5,8 +5,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from disclosures.redaction.comparison import left_legible
+from files.blackout.geometry import Box
 from files.blackout.layout import Layout
 from files.blackout.mentions import Mentions
+from files.blackout.words import passage_at
 from tests.files.blackout.pages import read
 
 
@@ -140,6 +142,14 @@ def test_a_surname_is_found_whatever_touches_it_in_a_log_or_a_table(surname):
 )
 def test_a_name_is_found_in_pieces_and_in_other_letters_and_however_it_was_boxed(word, lines, found):
     assert left(lines, word) == found
+
+
+def test_the_names_of_a_withheld_page_are_found_and_its_other_words_are_not():
+    page = read(
+        "会議録", "", *["夜になると大きな物音がして眠れないという話があった。"] * 9, "出席者　関、森", "", "佐藤さん"
+    )
+    passage = passage_at(page, [Box(0, 0, 900, 215)])  # all but the last line
+    assert left("会議録。関より、森と佐藤さんに物音の話。", passage) == ["関", "森"]
 
 
 def test_a_surname_over_the_end_of_a_page_is_found():

@@ -341,6 +341,23 @@ def test_a_name_in_a_withheld_paragraph_is_withheld_elsewhere(built):
     assert found(second) == [("mention", "関")]
 
 
+@pytest.mark.parametrize("is_whole_page", [False, True])
+def test_a_name_that_was_not_suggested_is_withheld_at_the_end_of_a_long_box(built, is_whole_page):
+    _, second, maker, _ = built
+    person(Role.OFFICE, DepartmentFactory(), name="佐藤　花子")  # so 佐藤さん is taken for staff
+    long = "夜になると大きな物音がして眠れないという話があった。" * 9 + "佐藤さんの話による。"
+    body = f'<p style="font-size: 8pt">{long}</p><p style="break-before: page">翌日、佐藤氏に電話した。</p>'
+    with_original(second, maker, pdf(body))
+    assert not marks_of(second).exists()
+    if is_whole_page:
+        marks.mark_whole_page(second, page=at(second, 1)["page"], part=draft(second).basis.parts[0].key, actor=SYSTEM)
+    else:
+        cover(second, Box(10, 10, 290, 190))
+    check_pages(second)
+    submitted(second, maker)
+    assert found(second) == [("mention", "佐藤")]
+
+
 def test_a_name_of_one_character_is_compared_and_kept_out_of_the_letter(built):
     _, second, maker, _ = built
     with_original(second, maker, original("one-letter-name-a"))

@@ -1,11 +1,11 @@
 """廃棄の入力らん."""
 
-from datetime import timedelta
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 
+from disposal.services.drawing_up import TIME_TO_CONFIRM
 from disposal.services.extending import MOST_YEARS
 from web.forms import CaseForm, ReasonForm, day_box
 
@@ -13,7 +13,7 @@ from web.forms import CaseForm, ReasonForm, day_box
 class DrawUpForm(CaseForm):
     """廃棄予定一覧の作成."""
 
-    due_on = day_box("所管課の確認期限", initial=lambda: timezone.localdate() + timedelta(days=14))
+    due_on = day_box("所管課の確認期限", initial=lambda: timezone.localdate() + TIME_TO_CONFIRM)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

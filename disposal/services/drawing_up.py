@@ -1,7 +1,7 @@
 """廃棄予定一覧の作成: once a year by the office, told to the departments whose documents it names."""
 
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 
 from django.db import IntegrityError, transaction
 
@@ -13,6 +13,8 @@ from history.writing import Actor
 from organization import locks, rules
 from organization.models import User
 from records.surveys.services.campaigns import move_due, require_due, tell_department
+
+TIME_TO_CONFIRM = timedelta(days=14)
 
 
 @transaction.atomic
@@ -41,7 +43,7 @@ def draw_up_disposal(*, on: date, actor: User, due_on: date | None = None) -> Di
 def refresh_disposal(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
     """廃棄予定一覧の読み直し: what was filled in, ended or came into use since; what is kept longer stays so."""
     disposal = locked(disposal, actor, "refresh_disposal")
-    _read(disposal, actor, "refresh_disposal", on)
+    await_departments(disposal, _read(disposal, actor, "refresh_disposal", on), actor, on)
     return disposal
 
 
@@ -53,12 +55,19 @@ def move_disposal_due(disposal: Disposal, *, due_on: date, reason: str, on: date
     return disposal
 
 
+def await_departments(disposal: Disposal, items: Iterable[DisposalItem], actor: Actor, on: date) -> None:
+    """Give the list a new 確認期限 if it has run out before the departments could see that `items` are due."""
+    if disposal.due_on and disposal.due_on <= on and disposal.items.unconfirmed().filter(pk__in=[i.pk for i in items]):
+        reason = "廃棄予定の文書が追加または変更されたため"
+        move_due(disposal, on + TIME_TO_CONFIRM, action="move_disposal_due", reason=reason, actor=actor, on=on)
+
+
 def locked(disposal: Disposal, actor: Actor, action: str) -> Disposal:
     """The list as it stands now, which nobody else changes until the transaction ends. Raises NotPermitted."""
     return locks.locked(disposal, actor, action)
 
 
-def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> None:
+def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> list[DisposalItem]:
     found = run_out(disposal)
     standing = {(item.kind, item.document): item for item in disposal.items.all()}
     changed = [item for key, item in standing.items() if _renewed(item, found.get(key))]
@@ -68,7 +77,10 @@ def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> None:
         item.clean_fields(exclude=["disposal", "department"])
     save_all_as(changed, actor, action=action)
     create_all_as(sorted(new, key=lambda item: (item.kind, item.document)), actor, action=action)
-    _tell(disposal, new, on)
+    words = f"{disposal}に、課の文書があります。保存の延長が必要な文書がないか、確認してください。"
+    for item in {one.department_id: one for one in new if one.department_id != disposal.department_id}.values():
+        tell_department(item, words, on, actor)
+    return [*changed, *new]
 
 
 def _renewed(item: DisposalItem, found: RunOut | None) -> bool:
@@ -92,11 +104,3 @@ def _renewed(item: DisposalItem, found: RunOut | None) -> bool:
     if changed:
         item.confirmed_on = None  # its department saw something else
     return changed
-
-
-def _tell(disposal: Disposal, new: Iterable[DisposalItem], on: date) -> None:
-    one_each = {item.department_id: item for item in new if item.department_id != disposal.department_id}
-    for item in one_each.values():
-        tell_department(
-            item, f"{disposal}に、課の文書があります。保存の延長が必要な文書がないか、確認してください。", on
-        )

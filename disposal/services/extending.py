@@ -2,8 +2,10 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
+from disposal.services.drawing_up import await_departments
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -33,7 +35,9 @@ def take_back_retention(item: DisposalItem, *, reason: str, actor: Actor) -> Dis
     """延長の取消し: the document is to be destroyed after all. Raises AlreadyDecided, ReasonRequired."""
     item = _locked(item, actor, "take_back_retention")
     item.status, item.again_in, item.reason, item.confirmed_on = ItemStatus.DUE, None, "", None
-    return item.store_as(actor, action="take_back_retention", reason=reason)
+    item.store_as(actor, action="take_back_retention", reason=reason)
+    await_departments(item.disposal, [item], actor, timezone.localdate())
+    return item
 
 
 def _locked(item: DisposalItem, actor: Actor, action: str) -> DisposalItem:

@@ -14,7 +14,7 @@ from disclosures.models import Appeal, DisclosureRequest
 from disposal.models import Disposal, DisposalItem, ItemStatus, KindRetention
 from disposal.services.deciding import DepartmentsAwaited, InUseAgain, ListChanged, decide_disposal, seal_of
 from disposal.services.drawing_up import draw_up_disposal, refresh_disposal
-from disposal.services.extending import AlreadyDecided, extend_retention
+from disposal.services.extending import AlreadyDecided, extend_retention, take_back_retention
 from disposal.sheets import values as sheet_values
 from files.errors import Discarded
 from files.forms import Upload
@@ -159,6 +159,24 @@ class TestWithAFileThatRanOut:
         confirm(users[0])
         decide(disposal, head)
         assert waiting() == [0, 0, 0]
+
+    @pytest.mark.parametrize("way", ["added", "filled in", "no longer extended"])
+    def test_a_document_that_falls_due_after_the_day_gives_its_department_a_new_day(self, ward, way, monkeypatch):
+        clerk, head, five, due = ward
+        unfilled, drawn = filed(None, name="収納課"), ON - timedelta(days=20)
+        disposal = draw_up_disposal(on=drawn, due_on=drawn, actor=clerk)
+        assert refresh_disposal(disposal, on=ON, actor=clerk).due_on == drawn
+        if way == "added":
+            filed(five, department=due.department, activity_name="別の業務")
+        elif way == "filled in":
+            number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
+        else:
+            item = extend_retention(disposal.items.due().get(), years=1, reason="係争中", actor=clerk)
+            monkeypatch.setattr(timezone, "localdate", lambda *args: ON)
+            take_back_retention(item, reason="誤り", actor=clerk)
+        assert refresh_disposal(disposal, on=ON, actor=clerk).due_on == ON + timedelta(days=14)
+        with refused(DepartmentsAwaited, "令和13年5月15日"):
+            decide(disposal, head)
 
     def test_a_years_list_is_the_offices_task_until_it_is_drawn_up_with_a_day(self, client, ward):
         clerk, _, five, _ = ward

@@ -135,9 +135,10 @@ def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
 
 
 def open_batch(department: Department, day: date) -> RenewalBatch | None:
-    """The batch that it works on. After a merger there may be two: the earlier comes first."""
+    """The batch that it works on. After a merger or split there may be several: its own, then the earlier."""
     departments = with_predecessors([department.pk], day=day)
-    return RenewalBatch.objects.filter(department__in=departments, status__in=OPEN).order_by("pk").first()
+    batches = RenewalBatch.objects.filter(department__in=departments, status__in=OPEN).order_by("pk")
+    return min(batches, key=lambda batch: batch.department_id != department.pk, default=None)
 
 
 def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:

@@ -16,6 +16,14 @@ from organization.models import Assignment, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
 from records import upgrading
+from records.contracts.services import renewals
+from records.contracts.yearly_contracts import marked_lines, open_batch
+from records.importing.businesses import Business
+from records.models import RenewalBatch
+from records.planning.registrations import unlinked
+from records.planning.services.linking import link_activity, sheet_key
+from records.proposals.services.drafting import edit_record
+from records.register.services.amending import correct_record
 from records.register.services.record_ends import end_record
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from registry.models import ActivityVersion, CollectingForm
@@ -29,6 +37,7 @@ from tests.assessments.factories import work
 from tests.file_register import factories as files
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
+from tests.records import contracts
 from tests.records import factories as made
 from tests.records.test_comments import signed_in
 from tests.registry.factories import change_of, registered_activity, submitted_activity
@@ -216,3 +225,44 @@ def test_the_other_half_does_not_reach_a_notice_through_the_version_before_the_s
         edit_purpose_notice(form, actor=fresh(ward.neighbour), **notice)
     edit_purpose_notice(form, actor=fresh(ward.taker), **notice)
     assert CollectingForm.objects.filter(purpose_notice="課税のため").count() == 2
+
+
+@pytest.mark.parametrize("way", ["link", "correction", "edit"])
+def test_a_sheet_that_gets_its_activity_after_the_split_follows_at_once(ward, way):
+    filed = made.decided if way == "correction" else made.draft
+    loose = {"activity_number": "", "activity_name": ward.business.name, "partner_name": "第四の相手方"}
+    sheet = made.the_record(filed(LINKAGE, department=ward.old, **loose))
+    first, _ = split(ward)
+    sheet, taker, values = fresh(sheet), fresh(ward.taker), {"activity_number": NUMBER}
+    if way == "link":
+        sheet.proposal.store_as(SYSTEM, action="start_registration", new_activity=ward.business.activity)
+        (group,) = unlinked(sheet.proposal, [sheet], taker)
+        link_activity(sheet.proposal, sheet=sheet_key(group), activity=str(ward.business.activity_id), actor=taker)
+    elif way == "correction":
+        correct_record(sheet, values=values, lock=sheet.lock, reason="記入漏れ", actor=person(Role.OFFICE))
+    else:
+        slip = edit_record(sheet, values={"activity_number": OTHER}, lock=sheet.lock, actor=taker)
+        assert edit_record(slip, values=values, lock=slip.lock, actor=taker).lock == fresh(sheet).lock
+    assert fresh(sheet).owner == first
+
+
+@pytest.mark.parametrize("has_loose", [False, True])
+def test_each_half_goes_on_with_its_own_lines_of_an_open_renewal(ward, has_loose):
+    its = [(ward.business, NUMBER), (ward.other, OTHER), (ward.business, NUMBER)]
+    one, other, third = (
+        contracts.contract(ward.old, f"委託{at}", business=Business(version.activity_id, version.name, number))
+        for at, (version, number) in enumerate(its)
+    )
+    if has_loose:
+        contracts.contract(ward.old, "業務のない委託")
+    contracts.requested(ward.old, ward.taker)
+    halves = split(ward)
+    batches = [open_batch(half, TODAY) for half in halves]
+    assert [{line.record for line in marked_lines(batch)} for batch in batches] == [{one, third}, {other}]
+    assert RenewalBatch.objects.filter(status="awaiting_head", department=ward.old).count() == has_loose
+    heads = [fresh(person(Role.HEAD, half)) for half in halves]
+    assert [rules.may_on(head, "return_renewal", batches[0]) for head in heads] == [True, False]
+    with nothing_written():
+        follow_splits(TODAY)
+    for head, batch in zip(heads, batches, strict=True):
+        assert all(line.proposal for line in marked_lines(renewals.approve_renewal(batch, actor=head)))

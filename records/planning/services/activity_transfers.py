@@ -16,15 +16,20 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from history.writing import Actor, Write
+from organization.models.departments import heir_for
 from organization.reassignment import Transferring
-from records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVersion
+from records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVersion, RenewalBatch
+from records.models.renewals import OPEN, BatchStatus
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.models import ActivityTransfer
 from registry.transfers.holders import heirs_of, line_of, split_heirs, with_successors
+from registry.transfers.splits import ACTION, REASON, follow_moved_work
 
 # Nobody outside the department has seen the sheets yet, so their words may change.
 _IN_THE_DEPARTMENT = (Status.DRAFT, Status.AWAITING_HEAD)
+# What the part of a 年度更新 that goes to a half keeps of the whole.
+_KEPT = ("fiscal_year", "status", "written_by_id", "return_reason", "late_reason")
 
 
 def follow_transfer(
@@ -37,8 +42,33 @@ def follow_transfer(
 
 
 def follow_split(activity: int, heirs: Mapping[int, int], write: Write, **kwargs: object) -> None:
-    """Receives `activity_split`."""
+    """Receives `activity_split`. Its lines of an open 年度更新 go into one of the half's, in the same state."""
     list(_follow(activity, heirs, write))
+    batches = RenewalBatch.objects.filter(status__in=OPEN)
+    for batch in batches.filter(department__in=heirs).exclude(department__valid_to=None).select_for_update(of=["self"]):
+        marked = batch.lines.exclude(choice="")
+        if not (going := list(marked.filter(record__activity=activity))):
+            continue
+        same = {name: getattr(batch, name) for name in _KEPT} | {"department_id": heirs[batch.department_id]}
+        own = batches.filter(**same).exclude(lines__record__activity=activity).first() or RenewalBatch(**same)
+        _store(own, "lock", own.lock + 1, write)
+        for line in going:
+            _store(line, "batch_id", own.pk, write)
+        batch.lock += 1
+        batch.status = batch.status if marked.exists() else BatchStatus.WITHDRAWN
+        batch.save_as(write.actor, action=write.action, reason=write.reason)
+
+
+def follow_link(record: RecordVersion, actor: Actor) -> None:
+    """A sheet that a split left to both halves goes to the one that has the business that it now names.
+
+    Not from under the hands of the other half, who may have mistyped the number: then it goes at night.
+    """
+    if record.activity_id and (owner := record.owner).valid_to:
+        half = split_heirs(record.activity_id).get(owner.pk)
+        if half and heir_for(actor, owner, timezone.localdate()).pk in (half, owner.pk):
+            follow_moved_work(Write(actor, ACTION, REASON), record.activity_id)
+            record.refresh_from_db()
 
 
 @transaction.atomic
@@ -96,13 +126,11 @@ def _uses(activity: int, departments: Collection[int]) -> QuerySet:
     return rows.select_for_update().order_by("pk")
 
 
-def _store(
-    row: Proposal | RecordVersion, column: str, department: int | None, write: Write
-) -> list[Proposal | RecordVersion]:
+def _store(row: Any, column: str, value: int | None, write: Write) -> list[Any]:
     """The row, if it had to be written."""
-    if getattr(row, column) == department:
+    if getattr(row, column) == value:
         return []
-    setattr(row, column, department)
+    setattr(row, column, value)
     return [row.save_as(write.actor, action=write.action, reason=write.reason)]
 
 

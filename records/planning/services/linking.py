@@ -16,6 +16,7 @@ from organization.locks import locked
 from organization.models import Department
 from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from records.planning.registrations import Unlinked, unlinked
+from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.locks import lock_proposal
 from records.register.services.amending import correct_record
 from records.sheets.kinds import KINDS, kind_of
@@ -65,6 +66,7 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
         for version in group.linkable:
             if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
                 _link(group, version, actor)
+                follow_link(group.sheets[0], actor)
                 return proposal
     raise NothingToLink
 

@@ -14,6 +14,7 @@ from organization.locks import locked
 from organization.models import Department, User
 from organization.services import one_at_a_time
 from records.models import Proposal, RecordVersion
+from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import locked_record
 from records.sheets.kinds import RecordKind, kind_of
@@ -157,11 +158,13 @@ def edit_record(
     for sibling in siblings:
         if sibling_locks is not None and sibling_locks.get(sibling.pk) != sibling.lock:
             raise StaleEdit(sibling)
-    own = {name: values[name] for name in kind.editable if name in values}
+    own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
     _write(record, own if answers is None else own | {"answers": answers}, actor)
     shared = {name: values[name] for name in kind.shared_fields if name in values}
     for sibling in siblings:
         _write(sibling, shared, actor)
+    if record.activity_id != linked:
+        follow_link(record, actor)
     return record
 
 

@@ -15,6 +15,7 @@ from records.importing.services.migrating import require_essentials
 from records.interview.stored import lasting
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect
+from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.drafting import create_proposal
 from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
 from records.proposals.services.locks import locked_record
@@ -157,4 +158,5 @@ def correct_record(
     reason = with_evidence(reason, evidence)
     put_into_force(record, actor=actor, action="correct_record", reason=reason)
     carry_into_change(record, changed, before, actor=actor, reason=reason)
+    follow_link(record, actor)
     return record

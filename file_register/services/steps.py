@@ -77,7 +77,9 @@ def register_personal_file(
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
         steps.close_request(version, write)
-        abolish_personal_file(version.replaces, on=on, reason=version.end_reason, actor=actor)
+        business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
+        is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
+        abolish_personal_file(version.replaces, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
         return version
     refuse_before_activity(version, on)
     if coming := version.coming_count:
@@ -166,7 +168,9 @@ def _draft_after(
 
 
 @transaction.atomic
-def abolish_personal_file(version: PersonalFileVersion, *, on: date, reason: str, actor: Actor) -> PersonalFileVersion:
+def abolish_personal_file(
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, notify: bool = True
+) -> PersonalFileVersion:
     """個人情報ファイルの廃止: the ward no longer holds the file from `on`; its newest version ends on that day.
 
     Raises NotPermitted, ChangeUnderWay, AlreadyChanged, Abolished, ReasonRequired, ValidationError for a day that is
@@ -181,7 +185,8 @@ def abolish_personal_file(version: PersonalFileVersion, *, on: date, reason: str
     file.abolished_on, file.abolition_reason = on, reason.strip()
     file.store_as(actor, action="abolish_personal_file", reason=reason)
     text = f"個人情報ファイル「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
-    notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
+    if notify:
+        notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
     return version
 
 

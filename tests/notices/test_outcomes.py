@@ -18,7 +18,7 @@ from organization.models import Role
 from organization.permissions import RULES
 from organization.permissions.outcomes import OUTCOMES
 from registry.procedure import filings
-from registry.services import register_activity, return_activity, submit_activity
+from registry.services import register_activity, request_activity_abolition, return_activity, submit_activity
 from safeguards.services.plans import send_self_checks
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
@@ -88,6 +88,11 @@ def test_a_file_that_takes_a_step_with_its_activity_is_no_second_notice(section)
             step(lead, actor=officer)
     file.refresh_from_db()
     assert (file.status, [text[:6] for text in heard(clerk)]) == ("registered", ["業務「収納」"] * 2)
+    lead.refresh_from_db()
+    request = request_activity_abolition(lead, on=date(2025, 10, 1), reason="終了", actor=clerk)
+    filings.register(request, on=request.ends_on, actor=officer)
+    file.refresh_from_db()
+    assert (file.valid_to, [text[:9] for text in heard(clerk)[2:]]) == (request.ends_on, ["業務「収納」の廃止"])
 
 
 def test_a_department_hears_of_its_self_check_but_not_its_member_who_asked_for_it(section):

@@ -29,11 +29,10 @@ from history.sealed import STAND_IN
 from history.writing import Actor
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident
-from notices.services import tell
 from organization import rules
-from organization.charge_holders import holders
 from organization.locks import locked
-from organization.models import Department, Role, Ward
+from organization.models import Department, Ward
+from records.surveys.services.campaigns import tell_department
 
 FACTS = ("received_on", "channel", "topic", "department")
 
@@ -141,9 +140,7 @@ def answer_complaint(
     text = f"{row}の対応が終了しました。結果：{Result(result).label}"
     standing = row.referrals.filter(is_removed=False).select_related("department").order_by("pk")
     for referral in {one.department_id: one for one in standing}.values():
-        for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
-            if user != actor:
-                tell(user, text, referral.get_absolute_url())
+        tell_department(referral, text, on, actor)
     return row
 
 

@@ -114,7 +114,7 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
     count = audit.findings.standing().count()
     words = f"指摘事項が{count}件あります。改善を報告してください。" if count else "指摘事項はありません。"
-    tell_department(audit, f"個人情報保護に関する監査の結果が確定しました。{words}", on)
+    tell_department(audit, f"個人情報保護に関する監査の結果が確定しました。{words}", on, actor)
     return audit
 
 

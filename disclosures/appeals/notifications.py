@@ -3,13 +3,11 @@
 from django.utils import timezone
 
 from disclosures.models import Appeal
-from notices.services import tell
-from organization.charge_holders import holders
-from organization.models import Role
+from history.writing import Actor
+from records.surveys.services.campaigns import tell_department
 
 
-def notify_departments(appeal: Appeal, words: str) -> None:
+def notify_departments(appeal: Appeal, words: str, actor: Actor) -> None:
     """By the request's number alone. The notice leads to the department's own page, which has the parts in force."""
     for referral in appeal.case.referrals.standing().select_related("department"):
-        for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), referral.department):
-            tell(user, f"開示等請求（{appeal.case.number}）{words}", referral.get_absolute_url())
+        tell_department(referral, f"開示等請求（{appeal.case.number}）{words}", timezone.localdate(), actor)

@@ -272,15 +272,15 @@ def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
     """For a service that edits a draft under its lock: what was asked for or approved no longer holds."""
     dispatch = of_draft(kinds.get(kind), row)
     if dispatch.approval:
-        _notify_of_lapse(dispatch)
+        _notify_of_lapse(dispatch, but=actor.pk)
         reset(dispatch)
         save(dispatch, actor, action)
 
 
-def _notify_of_lapse(dispatch: Dispatch) -> None:
+def _notify_of_lapse(dispatch: Dispatch, but: int | None = None) -> None:
     if dispatch.approval == Approval.APPROVED:
         given = Dispatch.history.filter(id=dispatch.pk, action="approve_dispatch").order_by("-pk")
-        for user in User.objects.filter(pk=given.values_list("history_user_id", flat=True).first()):
+        for user in User.objects.filter(pk=given.values_list("history_user_id", flat=True).first()).exclude(pk=but):
             notify(user, _LAPSED, dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
 
 

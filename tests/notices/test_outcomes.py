@@ -1,15 +1,19 @@
 """Whoever asked hears the outcome, and a 課 what is planned or published about it; nobody hears of their own act."""
 
+import ast
 import re
 from datetime import date
 from functools import partial
+from pathlib import Path
 from uuid import uuid4
 
 import pytest
 from django.apps import apps
+from django.conf import settings
 from django.urls import reverse
 
 from audits.services.planning import drop_audit, plan_audit
+from disclosures.decisions.services import referring
 from file_register.services import create_personal_file
 from history.writing import request_id
 from incidents.cases.services.reporting import accept_incident
@@ -20,6 +24,7 @@ from organization.permissions.outcomes import OUTCOMES
 from registry.procedure import filings
 from registry.services import register_activity, request_activity_abolition, return_activity, submit_activity
 from safeguards.services.plans import send_self_checks
+from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
@@ -118,3 +123,29 @@ def test_an_accepted_incident_is_named_by_its_number_alone(section):
     clerk = person(Role.CLERK, section)
     incident = accept_incident(reported(section), actor=person(Role.OFFICE))
     assert heard(clerk) == [f"事故{incident.receipt_number}の報告を、情報公開課が受け付けました。"]
+
+
+def test_an_officer_who_also_serves_the_department_is_not_told_of_their_own_referral(section):
+    clerk, officer = person(Role.CLERK, section), person(Role.OFFICE, section)
+    AssignmentFactory(user=officer, department=section, role=Role.CLERK)
+    case, given = received(), {"on": RECEIVED_ON, "actor": officer}
+    referring.refer_request(case, departments=[section], question="", due_on=RECEIVED_ON, **given)
+    asked = case.referrals.get()
+    referring.answer_referral(asked, is_held=False, found=[], opinion="保有なし", lock=asked.lock, **given)
+    referring.return_referral(case.referrals.get(), reason="再確認", due_on=RECEIVED_ON, **given)
+    referring.remove_referral(case.referrals.get(), reason="誤り", **given)
+    assert (len(heard(clerk)), heard(officer)) == (3, [])
+
+
+def test_no_service_notifies_a_department_without_naming_the_actor():
+    calls = [
+        (path.name, node)
+        for app in apps.get_app_configs()
+        if Path(app.path).parent == settings.BASE_DIR
+        for path in Path(app.path).rglob("*.py")
+        if "tell_department(" in (source := path.read_text())
+        for node in ast.walk(ast.parse(source))
+        if isinstance(node, ast.Call) and ast.unparse(node.func) == "tell_department"
+    ]
+    assert calls
+    assert [(name, call.lineno) for name, call in calls if "actor" not in ast.unparse(call)] == []

@@ -105,7 +105,7 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
     write(appeal, actor, action, {}, texts)
     add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
     list_parties(appeal, actor, action)
-    notify_departments(appeal, "について、審査請求がありました。")
+    notify_departments(appeal, "について、審査請求がありました。", actor)
     return appeal
 
 
@@ -187,7 +187,7 @@ def rule_appeal(
         if ruling == Ruling.WITHDRAWN
         else f"裁決（{Ruling(ruling).label}）がありました。"
     )
-    notify_departments(row, f"について、{ended}")
+    notify_departments(row, f"について、{ended}", actor)
     return write(row, actor, "rule_appeal", values, {"ruling_reason": reason, "departure_reason": departure_reason})
 
 

@@ -36,7 +36,7 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
         if party.ruling_told_on or party.change_told_on or party.disclosure_told_on:
             party.ruling_told_on = party.change_told_on = party.disclosure_told_on = None
             party.save_as(actor, action=_ACTION, reason=reason)
-    notify_departments(appeal, "の裁決の登録は、取り消されました。")
+    notify_departments(appeal, "の裁決の登録は、取り消されました。", actor)
     return appeal
 
 
@@ -49,7 +49,7 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     if appeal.ruled_on and overturns(appeal) and executions.filter(executed_on__gte=appeal.ruled_on).exists():
         raise OutOfTurn("この審査請求の裁決に基づく開示の実施があります。先に実施の登録を取り消してください。")
     take_back(appeal, actor, "remove_appeal", reason)
-    notify_departments(appeal, "の審査請求の登録は、取り消されました。")
+    notify_departments(appeal, "の審査請求の登録は、取り消されました。", actor)
     if case.status == RequestStatus.DECIDED and (status := settled_status(case)) != case.status:
         case.store_as(actor, action="remove_appeal", reason=reason, status=status)
     return appeal

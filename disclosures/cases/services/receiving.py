@@ -29,10 +29,7 @@ from disclosures.strike_outs import REQUEST
 from history.casekeys import CaseKey, CaseKeyErased
 from history.errors import DomainError
 from history.writing import Actor
-from notices.services import tell
 from organization import rules
-from organization.charge_holders import holders
-from organization.models import Role
 from organization.strike_outs import strike_out
 from records.surveys.services.campaigns import tell_department
 
@@ -129,7 +126,8 @@ def edit_request(
         if kind == RequestKind.DISCLOSURE:
             case.disclosed_on, case.disclosure, information = None, None, ""
         for referral in case.referrals.standing():
-            tell_department(referral, f"開示等請求（{case.number}）は、{case.get_kind_display()}に訂正されました。", on)
+            words = f"開示等請求（{case.number}）は、{case.get_kind_display()}に訂正されました。"
+            tell_department(referral, words, on, actor)
     _check_facts(case, on, is_late_checked=is_late_checked)
     case.seal(subject=subject)
     if information is not None:
@@ -167,8 +165,8 @@ def strike_out_request(case: DisclosureRequest, *, reason: str, on: date, actor:
     case = locked(case, actor, REQUEST.action)
     refuse_names(case, reason=reason)
     for referral in case.referrals.standing():
-        for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
-            tell(user, f"開示等請求（{case.number}）の受付は取り消されました。対応は不要です。", reverse("home"))
+        words = f"開示等請求（{case.number}）の受付は取り消されました。対応は不要です。"
+        tell_department(referral, words, on, actor, reverse("home"))
     discard_contents(case, action="discard_file", actor=actor)
     strike_out(case, kind=REQUEST, reason=reason, actor=actor)
     case.key.erase(timezone.now())

@@ -338,7 +338,7 @@ def record(
         document.save_as(actor, action=action)
     follow(case, actor, action, is_settled=not scope.leaves_rest and not undecided(case).exists())
     if case.status != RequestStatus.OPEN:
-        spare_departments(case, on)
+        spare_departments(case, on, actor)
     return outcome
 
 

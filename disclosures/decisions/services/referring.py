@@ -72,7 +72,7 @@ def refer_request(
             values = {"department": department, "asked_on": on, "due_on": due_on}
             row, is_new = enter(Referral(case=case), actor, "refer_request", values, {"question": question})
         if is_new:
-            tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on)
+            tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on, actor)
     return case
 
 
@@ -130,7 +130,7 @@ def answer_referral(
         raise ValidationError({"documents": message})
     values = {"is_held": is_held, "answered_on": on}
     write(referral, actor, "answer_referral", values, {"opinion": opinion, "return_reason": ""})
-    for user in holders([Role.OFFICE], on):
+    for user in (one for one in holders([Role.OFFICE], on) if one != actor):
         tell(user, f"{_named(case)}の照会に、{referral.department.name}が回答しました。", case.get_absolute_url())
     return referral
 
@@ -151,7 +151,7 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})
     values = {"answered_on": None, "is_held": None, "due_on": due_on}
     write(referral, actor, "return_referral", values, {"return_reason": reason})
-    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on)
+    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on, actor)
     return referral
 
 
@@ -164,20 +164,19 @@ def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) 
     referral = _locked(referral, actor, "remove_referral")
     _refuse_decided(referral)
     if referral.answered_on is None:
-        _spare(referral, f"{_named(referral.case)}の照会は取り消されました。", on)
+        _spare(referral, f"{_named(referral.case)}の照会は取り消されました。", on, actor)
     return take_back(referral, actor, "remove_referral", reason)
 
 
-def spare_departments(case: DisclosureRequest, on: date) -> None:
+def spare_departments(case: DisclosureRequest, on: date, actor: Actor | None = None) -> None:
     """回答の不要の知らせ, once the request is over, to the departments that had still to answer."""
     for referral in case.referrals.standing().filter(answered_on=None).select_related("department"):
-        _spare(referral, f"{_named(case)}の処理は終了しました（{case.get_status_display()}）。", on)
+        _spare(referral, f"{_named(case)}の処理は終了しました（{case.get_status_display()}）。", on, actor)
 
 
-def _spare(referral: Referral, words: str, on: date) -> None:
+def _spare(referral: Referral, words: str, on: date, actor: Actor | None) -> None:
     """The notice leads to the first page: the referral is out of sight, or can no longer be answered."""
-    for user in holders([Role.CLERK, Role.HEAD], on, referral.department):
-        tell(user, f"{words}照会への回答は不要です。", reverse("home"))
+    tell_department(referral, f"{words}照会への回答は不要です。", on, actor, reverse("home"))
 
 
 def _locked(referral: Referral, actor: Actor, action: str) -> Referral:

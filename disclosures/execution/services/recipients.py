@@ -39,7 +39,7 @@ def record_remedy(holder: Referral | DisclosureRequest, *, day: date | None, on:
     require(actor, action, remedy.holder, case)
     if day is not None and not remedy.granted_on <= day <= on:
         raise WrongDay(f"実施した日は、決定または裁決の日（{format_date(remedy.granted_on)}）から本日までの日です。")
-    for user in holders([Role.OFFICE], on) if is_department and day and remedy.is_owed else ():
+    for user in set(holders([Role.OFFICE], on)) - {actor} if is_department and day and remedy.is_owed else ():
         tell(user, f"{case}の実施を、所管課が登録しました。", case.get_absolute_url())
     write(remedy.holder, actor, action, {"remedied_on": day}, {})
 

@@ -50,7 +50,7 @@ def open_spread(
         row = SpreadAnswer(spread=spread, name=one.name, department=one.department, partner=one.partner, position=place)
         row.store_as(actor, action="open_spread")
         if row.department is not None:
-            tell_department(row, f"横展開の照会があります。回答期限は{format_date(due_on)}です。", on)
+            tell_department(row, f"横展開の照会があります。回答期限は{format_date(due_on)}です。", on, actor)
     return spread
 
 
@@ -90,7 +90,7 @@ def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Acto
     move_due(spread, due_on, action=action, reason=reason, actor=actor, on=on)
     for row in spread.answers.waiting().filter(department__isnull=False).select_related("department__parent"):
         # The reason may speak of the case; it stands on the pages, not in a mail.
-        tell_department(row, f"横展開の照会の回答期限は、{format_date(due_on)}になりました。", on)
+        tell_department(row, f"横展開の照会の回答期限は、{format_date(due_on)}になりました。", on, actor)
     return spread
 
 

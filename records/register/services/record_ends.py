@@ -19,7 +19,8 @@ from history.once import sent_before
 from history.writing import Actor
 from notices.services import tell
 from organization import rules
-from organization.models import Assignment, Department, Role
+from organization.charge_holders import holders
+from organization.models import Department, Role
 from organization.models.departments import heir_for
 from records.models import Proposal, RecordVersion
 from records.proposals.services.drafting import begin_file, create_proposal
@@ -108,8 +109,10 @@ def end_activity_records(
     action = "end_activity_records"
     proposal = begin_file(title=title, department=department, token=token, actor=actor, action=action, reason=reason)
     _add_ends(proposal, locked, ends_on, reason, actor, action)
-    if not rules.may_on(actor, "edit_proposal", proposal):
-        _tell_department(proposal)
+    if not rules.may_on(actor, "edit_proposal", proposal):  # the clerks learn of a draft that was begun for them
+        words = f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きを作成しました。"
+        for user in holders([Role.CLERK], timezone.localdate(), proposal.department):
+            tell(user, words, reverse("view_proposal", args=[proposal.pk]))
     return proposal
 
 
@@ -159,14 +162,3 @@ def _copy(record: RecordVersion) -> RecordVersion:
 def _require_fitting(record: RecordVersion) -> None:
     if problems := end_problems(record):
         raise RecordContradictory([f"{record}：{problem}" for problem in problems])
-
-
-def _tell_department(proposal: Proposal) -> None:
-    """The clerks learn of a draft that somebody else began for them."""
-    people = Assignment.objects.as_of(timezone.localdate()).filter(department=proposal.department, role=Role.CLERK)
-    for charge in people.filter(user__is_active=True).select_related("user").order_by("user"):
-        tell(
-            charge.user,
-            f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きを作成しました。",
-            reverse("view_proposal", args=[proposal.pk]),
-        )

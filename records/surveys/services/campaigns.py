@@ -82,12 +82,12 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
     return Reminded(told, without)
 
 
-def tell_department(row: Any, words: str, on: date, actor: Actor | None = None) -> int:
-    """A notice that leads to `row`, to the clerks and heads of its department, or of those that took over from it.
+def tell_department(row: Any, words: str, on: date, actor: Actor | None = None, url: str = "") -> int:
+    """A notice that leads to `url`, else to `row`, to the clerks and heads of its department or its successors.
 
     Not to `actor`. Answers how many people the department has.
     """
     people = holders([Role.CLERK, Role.HEAD], on, row.department)
     for user in (one for one in people if one != actor):
-        tell(user, words, row.get_absolute_url())
+        tell(user, words, url or row.get_absolute_url())
     return len(people)

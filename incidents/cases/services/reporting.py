@@ -98,7 +98,7 @@ def report_incident(
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
     count(incident, figures, Counted.AFFECTED, actor, "report_incident")
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
-    for user in holders([Role.OFFICE], on):
+    for user in (one for one in holders([Role.OFFICE], on) if one != actor):
         tell(user, "事故の報告があります。", incident.get_absolute_url())
     return accept_incident(incident, actor=actor) if accept else incident
 

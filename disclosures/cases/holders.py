@@ -80,7 +80,9 @@ class Holders:
         """Its holder. For one that the office entered: `chosen`, else whoever holds anything."""
         if document.referral_id is not None:
             return self._organs([self._referrals[document.referral_id].department])
-        return self._organs([chosen]) if chosen else self.of_case()
+        # Where every referral was revoked, the documents that they left still say who that is.
+        left = [self._referrals[one.referral_id].department for one in self._documents if one.referral_id]
+        return self._organs([chosen] if chosen else self.departments() or left)
 
     def of_outcome(self, outcome: Outcome) -> list[Organ]:
         """Who made this decision; each sends a letter of its own."""

@@ -89,7 +89,7 @@ BENDS = (
     Bend("abandon_revision", "決定の見直しが不要になった", "見直しの取りやめ",
          lambda now: [one for one in now.outcomes if one.awaits]),
     Bend("issue_letter", "送付した書類が戻ってきた", "返戻の登録",
-         lambda now: [one for one in now.letters if one.sent_on]),
+         lambda now: [one for one in now.letters if one.sent_on and one.dispatch_key]),
     Bend("strike_out_request", "同じ請求を二重に入力した", "受付の取消し",
          lambda now: not (_left(now) or now.appeals or any(one.notified_on for one in now.outcomes))),
     Bend("correct_request_day", "請求のあった日を誤って入力した", "請求のあった日の訂正"),

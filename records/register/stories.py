@@ -1,9 +1,9 @@
 """A record's history through all its versions."""
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Value
 
 from history.stories import Story
-from organization import rules
+from organization import modules, rules
 from organization.models import User
 from records.models import Proposal, RecordVersion
 from records.sheets.kinds import kind_of
@@ -14,7 +14,9 @@ def story(user: User, record: RecordVersion) -> Story:
     kind = kind_of(record)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
     versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
-    versions = versions.select_related("proposal", *kind.related).annotate(may_open_proposal=Exists(proposal))
+    versions = versions.select_related("proposal", *kind.related).annotate(
+        may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
+    )
     return Story(rules.permitted(versions, user, kind.view_page))
 
 

@@ -38,20 +38,25 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    rules = tuple(rule for rule in all_rules().values() if _is_on(rule))
-    # Most rules find nothing on most days: one narrow query says for all users which of them are worth reading.
-    codes = _SUSPECTS.get((rules, day), lambda: set(_suspects(rules, day).all())) if rules else set()
-    asked = [(rule, _rows(rule, day)) for rule in rules if rule.code in codes]
-    if departments is not None:
-        asked = [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
+    codes = _suspects(_asked(all_rules(), departments, day))
+    return _in_effect(_asked(codes, departments, day), day, reader)
+
+
+def _asked(codes: Collection[str], departments: Collection[int] | None, day: date) -> list[tuple[Rule, QuerySet]]:
+    asked = [(rule, _rows(rule, day)) for rule in all_rules().values() if rule.code in codes and _is_on(rule)]
+    if departments is None:
+        return asked
+    return [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
+
+
+def _suspects(asked: list[tuple[Rule, QuerySet]]) -> set[str]:
+    """Most rules find nothing on most days: one narrow query says which of them are worth reading."""
+    parts = [rows.order_by().values_list(Value(rule.code), flat=True) for rule, rows in asked]
+    return set(parts[0].union(*parts[1:])) if parts else set()
+
+
+def _in_effect(asked: list[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
     return [one for one in find(asked, day, reader) if one.since is not None]
-
-
-@lru_cache(maxsize=2)  # as `_rows`
-def _suspects(rules: tuple[Rule, ...], day: date) -> QuerySet:
-    """The codes of those rules that have rows."""
-    first, *rest = (_rows(rule, day).order_by().values_list(Value(rule.code), flat=True) for rule in rules)
-    return first.union(*rest)
 
 
 @lru_cache(maxsize=64)  # putting them together takes longer than the database's answer
@@ -67,7 +72,9 @@ def _is_on(rule: Rule) -> bool:
 def of_user(user: User, day: date) -> list[Misfit]:
     """All for the office and the auditor, else those of the user's departments; the newest first."""
     sees_all = not user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR})
-    found = of_departments(None if sees_all else own_departments(user), day, user)
+    every = _asked(all_rules(), None, day)  # asked for the whole ward, so that all users share the answer
+    codes = _SUSPECTS.get((day, *(rule.code for rule, _ in every)), lambda: _suspects(every))
+    found = _in_effect(_asked(codes, None if sees_all else own_departments(user), day), day, user)
     return sorted((one for one in found if one.is_visible), key=lambda one: one.since or day, reverse=True)
 
 

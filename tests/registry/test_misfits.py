@@ -403,6 +403,7 @@ def test_migrated_records_are_one_task_with_a_count_and_more_of_them_cost_no_mor
 
     client, listed = browser(ward.clerk), f"{reverse('misfit_list')}?state=migrated"
     client.get(reverse("home"))
+    queries()  # what an earlier test has left in `history.memo` costs a query to discard
     migrate(0)
     few = queries()
     migrate(1)

@@ -13,6 +13,7 @@ from councils.models import MeetingPaper
 from councils.upgrading import after_migrate
 from history.writing import SYSTEM
 from home.searching import results
+from incidents.models import Incident, Measure
 from organization import rules
 from organization.models import User
 from records.models import Paper, PaperSection, Proposal
@@ -66,6 +67,8 @@ def in_sight(user, owner):
     if owner is Paper:  # what the council got is also a 会議資料, which all staff may print
         given = MeetingPaper.objects.filter(is_removed=False, paper__isnull=False).values("paper")
         rows |= Paper.objects.filter(pk__in=given).exclude(proposal__status__in=WITH_THE_DEPARTMENT)
+    if owner is Measure:  # its own page is its 担当課's; it also stands on that of its incident
+        rows |= Measure.objects.filter(incident__in=rules.permitted(Incident.objects.all(), user, "view_incident"))
     return set(rows.values_list("pk", flat=True))
 
 

@@ -13,7 +13,7 @@ _HANGS = "asks every register what hangs on the activity"
 _COMPARES = "composes the draft from the present facts, to show what has changed"
 # By route: the most queries that it takes on the demo, and why.
 MORE_QUERIES = {
-    "annual_report": (56, _COUNTS),
+    "annual_report": (53, _COUNTS),
     "commission_answers": (42, _COUNTS),
     "audit_precheck": (47, "reads every register of the department"),
     "view_department": (57, "asks every register what the department holds"),
@@ -21,14 +21,7 @@ MORE_QUERIES = {
     "undo_activity_registration": (50, _HANGS),
     "undo_activity_transfer": (47, _HANGS),
     "complete_statement": (48, _COMPARES),
-    "view_letter": (86, _COMPARES),
-    "issue_letter": (86, _COMPARES),
-    "view_disclosurerequest": (
-        171,
-        f"reads each kind of row of the request; with a letter that awaits 決裁, it {_COMPARES}",
-    ),
-    "approve_dispatch": (103, _COMPARES),
-    "return_dispatch": (103, _COMPARES),
+    "view_disclosurerequest": (73, "reads each kind of row of the request, and runs the next step's view inside"),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
 # The tables of logged looks, and the trail that signs them.

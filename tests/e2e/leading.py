@@ -1,6 +1,6 @@
 """A walk from a role's home by primary buttons alone, with its page loads counted."""
 
-from playwright.sync_api import expect
+from playwright.sync_api import Error, expect
 
 from tests.e2e import keyboard
 
@@ -12,7 +12,12 @@ def follow(target):
     if target.evaluate("one => Boolean(window.htmx && one.form?.matches('[data-inline]'))"):
         form = page.locator("form[data-inline]").element_handle()
         target.click()
-        form.wait_for_element_state("hidden")
+        try:
+            form.wait_for_element_state("hidden")
+        except Error as error:
+            if "not attached" not in error.message:
+                raise
+            keyboard.loaded(page)  # the step has led away from the desk
         expect(page.locator(".htmx-settling")).to_have_count(0)
         return
     with page.expect_event("domcontentloaded"):

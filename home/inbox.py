@@ -82,20 +82,17 @@ _MEMOS: dict[str, Memo[Inbox]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
 
 def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
     """With at most `room` rows in each pile. A module's sources are read again only after a write to their tables."""
-    sources, by_module = queries.offered(user, day), defaultdict(list)
-    for source in sources:
-        if not source.is_live:
-            by_module[type(source).__module__].append(source)
+    sources = queries.offered(user, day)
     parts, whose = [], (user.pk, frozenset(user.writer_ids_today), rules.reach(user))
-    for module, its in by_module.items():
-        key = whose, day, room, municipality.last_read(), *(source.code for source in its)
+    for module, its in queries.open_by_module(source for source in sources if not source.is_live).items():
+        key = whose, day, room, municipality.last_read(), *(source.key for source in its)
         parts.append(_MEMOS[module].get(key, partial(_read, its, room), trail=its[0].shared("trail", dict)))
     parts.append(_read([source for source in sources if source.is_live], room))
     return Inbox(_first([part.own for part in parts], room), _first([part.awaited for part in parts], room))
 
 
-def _read(sources: Sequence[TaskSource], room: int) -> Inbox:
-    found, inbox = queries.find(sources), Inbox(Pile([], Counter()), Pile([], Counter()))
+def _read(sources: list[TaskSource], room: int) -> Inbox:
+    found, inbox = queries.find_own(sources), Inbox(Pile([], Counter()), Pile([], Counter()))
     totals = [one.total for one in found if one.source.counted_in]
     share = next((most for most in range(LEAST_READ, room) if sum(min(one, most) for one in totals) >= room), room)
     for one in found:

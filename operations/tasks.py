@@ -19,13 +19,10 @@ class Problems(TaskSource):
     actions, roles = ("system_state",), notifications.ROLES
     counted_in, list_url = "system_state", reverse_lazy("system_state")
     is_computed = is_live = True
-    queryset = User.objects.none()
+    queryset, has_rows = User.objects.none(), False
 
     def own_rows(self) -> QuerySet:
         return self.rows()
-
-    def probe(self) -> None:
-        return None
 
     def read(self, rows: QuerySet) -> list[Problem]:
         return problems(timezone.now())

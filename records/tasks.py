@@ -185,7 +185,7 @@ class IncompleteRecords(Proposals):
     due, assumed_days = "", 365
 
     def probe(self) -> QuerySet:
-        return Proposal.objects.filter(Proposal.owned_by(self.user.department_ids_today), status=Status.MIGRATED)
+        return Proposal.objects.filter(status=Status.MIGRATED)
 
     def own_rows(self) -> QuerySet:
         return incomplete_proposals(self.user, self.day).filter(Proposal.owned_by(self.user.department_ids_today))

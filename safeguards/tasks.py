@@ -102,9 +102,6 @@ class OwedDuties(TaskSource):
     def own_rows(self) -> QuerySet:
         return self.rows()
 
-    def probe(self) -> QuerySet:
-        return self.rows()
-
     def read(self, rows: QuerySet) -> list[_Owed]:
         own = self.user.departments_of(one for one in self.user.assignments_today if one.role in _DEPARTMENT)
         scopes = [Scope(year, self.day, own) for year in rows.values_list("fiscal_year", flat=True)]

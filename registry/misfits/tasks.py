@@ -32,13 +32,10 @@ class Misfits(TaskSource):
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
-    queryset = Dismissal.objects.none()  # the rules have the rows
+    queryset, has_rows = Dismissal.objects.none(), False  # the rules have the rows
 
     def own_rows(self) -> QuerySet:
         return self.rows()
-
-    def probe(self) -> None:
-        """None: one for each rule would cost every visit more than the memo does."""
 
     def read(self, rows: QuerySet) -> list[Line]:
         own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today

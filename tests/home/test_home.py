@@ -13,6 +13,7 @@ from audits.models import TrailCheck
 from common.wareki import format_date
 from history.writing import SYSTEM
 from organization.models import Role
+from records.models import ReminderDay
 from records.proposals.services import steps
 from records.proposals.services.drafting import edit_proposal
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -195,7 +196,7 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
 
 
 # With nothing kept. Each app counts its sources by a query of its own, so that it can be kept apart.
-MOST = {Role.CLERK: 23, Role.HEAD: 19, Role.OFFICE: 28, Role.AUDITOR: 6}
+MOST = {Role.CLERK: 17, Role.HEAD: 13, Role.OFFICE: 24, Role.AUDITOR: 5}
 
 
 def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):
@@ -257,3 +258,31 @@ def test_a_write_to_a_proposal_renews_only_the_tasks_that_read_proposals(client,
     assert [
         table for table in ("disclosures_disclosurerequest", "incidents_incident", "audits_audit") if table in read
     ] == []
+
+
+def test_an_earlier_reminder_brings_an_ending_to_a_home_that_was_kept(client, department):
+    client.force_login(person(Role.CLERK, department))
+    today = timezone.localdate()
+    for days in (9, 120):
+        ending_on(today + timedelta(days=days), department)
+    for total in (1, 2):
+        end_transaction()
+        assert len(listed(client.get(reverse("home")))["ending"]) == total
+        ReminderDay(days=150 + total, valid_from=today).save_as(SYSTEM, action="edit_reference")
+
+
+def test_what_is_empty_for_all_is_asked_once_until_something_arrives_there(department):
+    first, second = Client(), Client()
+    for client in (first, second):
+        client.force_login(person(Role.CLERK, department))
+    end_transaction()
+    first.get(reverse("home"))
+    with CaptureQueriesContext(connection) as statements:
+        second.get(reverse("home"))
+    read = "".join(one["sql"] for one in statements)
+    assert [
+        table for table in ("records_inquiry", "disclosures_referral", "audits_auditfinding") if table in read
+    ] == []
+    ending_on(timezone.localdate() + timedelta(days=9), department)
+    end_transaction()
+    assert ["ending" in listed(client.get(reverse("home"))) for client in (first, second)] == [True, True]

@@ -70,14 +70,9 @@ def listed(route, user):
 def tasks(source):
     return {
         (task.url, task.title): {"title": task.title, "detail": task.detail, "state": task.state[1], "day": task.day}
-        for found in queries.find([type(source)(source.user, source.day, {}, **_options(source))])
+        for found in queries.find([type(source)(source.user, source.day, {}, **source.options)])
         for task in found.read(found.total)
     }
-
-
-def _options(source):
-    """A source shares its reads with the others of a page; here each must make its own."""
-    return {name: value for name, value in vars(source).items() if name not in {"user", "day", "_shared"}}
 
 
 def _get(url):

@@ -1,9 +1,10 @@
-"""What the sources hold for one user: how many in one query, then the rows that are shown."""
+"""What the sources hold: whether anything at all, then how many for one user, then the rows that are shown."""
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from typing import Any, TypeVar
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
@@ -18,6 +19,8 @@ from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 
 T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
+_EMPTY: Memo[set[Hashable]] = Memo(room=USERS_A_DAY)
+_FEW = 2  # sources of a module that are not worth a query of their own
 
 
 @dataclass(frozen=True)
@@ -69,22 +72,46 @@ class Found:
 
 
 def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[Found]:
-    """Those of `sources` in which something waits. Most are empty most of the time, and cost no query of their own.
-
-    `ahead`: with the items that are as yet only in the calendar.
-    """
+    """Those of `sources` in which something waits. `ahead`: with the items that are as yet only in the calendar."""
     sources = list(sources)
-    probes = {source: probe for source in sources if (probe := source.probe()) is not None}
-    rows = {source: source.own_rows() for source in sources if source not in probes}
-    stored = {source: own for source, own in rows.items() if not source.is_computed}
-    totals = _count(stored | {one: User.objects.filter(Exists(its), pk=one.user.pk) for one, its in probes.items()})
-    probed = {source: source.own_rows() for source in probes if totals.pop(source, 0)}
-    totals |= _count({source: own for source, own in probed.items() if not source.is_computed})
-    found = {
-        source: _computed(source, own, ahead) if source.is_computed else Found(source, own, totals.get(source, 0))
-        for source, own in (rows | probed).items()
-    }
-    return [found[source] for source in sources if source in found and found[source].total]
+    left = {source for its in open_by_module(sources).values() for source in its}
+    return find_own([source for source in sources if source in left], ahead=ahead)
+
+
+def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]:
+    """Those in which anything waits for anybody. Most are empty most of the time, and all users share the answer."""
+    by_module: dict[str, list[TaskSource]] = defaultdict(list)
+    for source in sources:
+        by_module[type(source).__module__].append(source)
+    asked_together: dict[str, list[TaskSource]] = defaultdict(list)
+    for module, its in by_module.items():
+        asked_together[module if len(its) > _FEW else ""] += [source for source in its if source.has_rows]
+    empty: set[Hashable] = set()
+    for its in filter(None, asked_together.values()):
+        key = its[0].day, municipality.last_read(), *(source.key for source in its)
+        empty |= _EMPTY.get(key, partial(_empty, its), trail=its[0].shared("trail", dict))
+    left = {module: [source for source in its if source.key not in empty] for module, its in by_module.items()}
+    return {module: its for module, its in left.items() if its}
+
+
+def _empty(sources: list[TaskSource]) -> set[Hashable]:
+    """Their keys, by one query. It is built by copies that have no user and have read nothing yet."""
+    shared: dict[Any, Any] = {}
+    probes = [Exists(type(one)(User(), one.day, shared, **one.options).probe()) for one in sources]
+    (found,) = User.objects.order_by().values_list(*probes)[:1]
+    return {source.key for source, has_any in zip(sources, found, strict=True) if not has_any}
+
+
+def find_own(sources: list[TaskSource], *, ahead: bool = False) -> list[Found]:
+    """As `find`, of sources that are known to be open."""
+    rows = {source: source.own_rows() for source in sources}
+    totals = _count({source: own for source, own in rows.items() if source.has_rows})
+    found = [
+        _computed(source, own, ahead) if source.is_computed else Found(source, own, totals[source])
+        for source, own in rows.items()
+        if totals.get(source) or not source.has_rows
+    ]
+    return [one for one in found if one.total]
 
 
 def _count(rows: dict[TaskSource, QuerySet]) -> dict[TaskSource, int]:

@@ -107,12 +107,14 @@ class TaskSource:
     can_return = False  # a row is sent back and forth, so it arrived when it was last written
     is_live = False  # it reads the clock or files, so nothing of it is kept
     is_computed = False  # `read` decides in Python what waits, and returns a list
+    has_rows = True  # False: `read` looks elsewhere, so it is always called
     # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
     # Only where the bench shows that the home needs it.
     memo = ""
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
-        self.user, self.day, self._shared = user, day, shared
+        self.user, self.day, self._shared, self.options = user, day, shared, options
+        self.key = type(self), *options.values()  # several sources may have one code
         vars(self).update(options)
 
     def rows(self) -> QuerySet:
@@ -133,9 +135,9 @@ class TaskSource:
         """Those of `rows` that wait for the user."""
         return self.permitted(self.rows(), self.actions)
 
-    def probe(self) -> QuerySet | None:
-        """Where `own_rows` or `read` is costly: simpler rows, without which nothing waits and neither is called."""
-        return self.permitted(self.rows(), self.actions) if self.is_computed else None
+    def probe(self) -> QuerySet:
+        """Rows without which nothing waits for anybody. Where `rows` is costly, simpler ones will do."""
+        return self.rows()
 
     def read(self, rows: QuerySet) -> Any:
         """`rows` in their order, with all that `task` and `dates` show."""

@@ -50,7 +50,9 @@ class WorkerBeside:
 
 def _keep(server: int) -> None:
     """Have a worker for as long as the process `server` is there and nobody says stop."""
-    os.setsid()  # Ctrl-C is for the server; the worker is told afterwards, and only once
+    # Ctrl-C is for the server; the worker is told afterwards, and only once. Not a session of its own: Linux shares the
+    # processors equally among sessions, whatever their niceness.
+    os.setpgid(0, 0)
     told: list[int] = []
     signal.signal(signal.SIGTERM, lambda number, frame: told.append(number))
     signal.signal(signal.SIGINT, signal.SIG_IGN)

@@ -102,8 +102,8 @@ def processes_of(folder: Path) -> list[int]:
 
 
 def worker_of(folder: Path) -> int:
-    """The process that does the long work: in the session of its keeper, which leads it."""
-    (worker,) = [pid for pid in processes_of(folder) if os.getsid(pid) not in {pid, os.getsid(0)}]
+    """The process that does the long work: in the process group of its keeper, which leads it."""
+    (worker,) = [pid for pid in processes_of(folder) if os.getpgid(pid) not in {pid, os.getpgid(0)}]
     return worker
 
 

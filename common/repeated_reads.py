@@ -3,7 +3,7 @@
 @read_once
 def facts_of(incident, day): ...
 
-@reads_once
+@shares_reads
 def view_incident(request, pk): ...
 """
 
@@ -33,7 +33,7 @@ def reading_once() -> Iterator[None]:
         _RESULTS.reset(token)
 
 
-def reads_once(view: Callable[..., Any]) -> Callable[..., Any]:
+def shares_reads(view: Callable[..., Any]) -> Callable[..., Any]:
     """A view whose GET runs inside `reading_once`, its template included."""
 
     @wraps(view)

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
-from common.repeated_reads import reads_once
+from common.repeated_reads import shares_reads
 from common.views import go_to
 from disclosures.cases import related_rows
 from disclosures.cases.steps import steps_of
@@ -50,7 +50,7 @@ _DONE_IN_VIEW = 3
 
 @confidential
 @require_GET
-@reads_once
+@shares_reads
 def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
     """開示等請求. `?letter=` opens the approval or issue of that letter, and `?tab=` one of the folded parts."""
     return _respond(request, find_request(request, "view_disclosurerequest", pk))

@@ -11,7 +11,7 @@ from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from common.repeated_reads import reads_once
+from common.repeated_reads import shares_reads
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
@@ -87,7 +87,7 @@ class DraftLetterView(RequestFormView):
 
 @confidential
 @require_GET
-@reads_once
+@shares_reads
 def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等: the sheet as it prints, and what keeps a draft from going out."""
     letter = _find(request, "view_letter", pk, number)
@@ -236,7 +236,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
         return super().get_form_kwargs() | {"words": words, "to_fill": needed}
 
 
-@method_decorator(reads_once, name="get")
+@method_decorator(shares_reads, name="get")
 class IssueLetterView(IssueMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = IssueLetterForm

@@ -12,7 +12,7 @@ from django.utils.safestring import SafeString
 from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
-from common.repeated_reads import reads_once
+from common.repeated_reads import shares_reads
 from dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
@@ -36,7 +36,7 @@ class DispatchFormView(ServiceFormView):
         return self.object.paper_kind.get(self.object.row)
 
 
-@method_decorator(reads_once, name="get")
+@method_decorator(shares_reads, name="get")
 class ApproveDispatchView(DispatchFormView):
     form_class = DecisionForm
     service = approvals.approve_dispatch

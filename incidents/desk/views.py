@@ -15,7 +15,7 @@ from django.urls import reverse
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
-from common.repeated_reads import reads_once, remember
+from common.repeated_reads import remember, shares_reads
 from dispatches.models import Approval, Dispatch
 from dispatches.steps import UNDER_WAY
 from incidents.cases.steps import Progress, paper_url
@@ -43,7 +43,7 @@ _unkept = cache_control(private=True, no_store=True)  # a browser's copy of a �
 
 @require_GET
 @_unkept
-@reads_once
+@shares_reads
 def view_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     """事故: its steps, or the tab that `?tab=` names. `?paper=` opens that paper, with its next step."""
     return _respond(request, pk)

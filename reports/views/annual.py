@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
 from common.released import figure_as_released
-from common.repeated_reads import reads_once
+from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.views.mixins import IssueMixin
 from incidents.models import IncidentKind
@@ -46,7 +46,7 @@ _TABLE_6 = "incidents"  # `?table=`
 
 
 @require_GET
-@reads_once
+@shares_reads
 def annual_report(request: HttpRequest) -> HttpResponse:
     """運用状況: as it was issued, else as the registers are now; every figure leads to the list that it counts."""
     today = timezone.localdate()

@@ -1,6 +1,7 @@
 """A cell as its number format shows it (ECMA-376, 18.8.31), for .xlsx and .xls; an .ods stores what it shows.
 
 A whole day is always 2022-03-31, with the words that its format sets around it: one spelling says the same as any.
+The package ssf is not used, because it has had no release since 2020.
 """
 
 import calendar

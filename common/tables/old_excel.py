@@ -1,4 +1,4 @@
-"""Reads an .xls (Excel 97–2003)."""
+"""Reads an .xls (Excel 97–2003) with xlrd: python-calamine cannot tell struck-through cells or hidden rows."""
 
 import io
 import struct

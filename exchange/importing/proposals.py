@@ -1,4 +1,9 @@
-"""The operations that the reader is sure of in a table: headings, rows that are no entry, gaps, and further lines."""
+"""The operations that the reader is sure of in a table: headings, rows that are no entry, gaps, and further lines.
+
+No rules cover every layout, so the only assumption is that a row is an entry and a value belongs to the heading above
+it. Anything else is an operation that can be undone. One that no other row supports (a single gap or further line,
+a row that repeats like a footer) becomes a question.
+"""
 
 import re
 from collections import Counter

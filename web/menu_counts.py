@@ -12,12 +12,17 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
 MAX_AGE = 60  # seconds
-_ATTRIBUTE = "menu_counts"
+_ATTRIBUTE, _KEEPS = "menu_counts", "keeps_menu_counts"
 
 
 def remember(request: HttpRequest, counts: dict[str, int]) -> None:
     """Show `counts` on this page, and on those of the next minute."""
     setattr(request, _ATTRIBUTE, counts)
+
+
+def keep(request: HttpRequest) -> None:
+    """Spare the counts at this write: an interview saves every few seconds, and counting costs more than its page."""
+    setattr(request, _KEEPS, True)
 
 
 def known(request: HttpRequest) -> dict[str, int] | None:
@@ -38,7 +43,7 @@ class MenuCountsMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
-        if _may_write(request) and getattr(request, "is_visit", False):
+        if _may_write(request) and getattr(request, "is_visit", False) and not hasattr(request, _KEEPS):
             # Deleting the counts would not do: a response that was counted before the write may arrive after it.
             _set(response, settings.WRITE_COOKIE_NAME, secrets.token_urlsafe(6))
         elif (counts := getattr(request, _ATTRIBUTE, None)) is not None:

@@ -31,6 +31,7 @@ from registry.impact_subjects import of_activity
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.services import create_activity
+from web import menu_counts
 from web.base import PageMixin
 from web.editing import ServiceFormView
 from web.forms import text_box
@@ -150,6 +151,7 @@ class AnswerView(QuestionsView):
 
     def perform(self, form: BaseForm) -> None:
         self.tell_followers(self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"]))
+        menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
         """By the steps as they are now: an answer may have added or dropped a file."""

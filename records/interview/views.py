@@ -33,6 +33,7 @@ from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
+from web import menu_counts
 from web.interview import paused
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
@@ -128,6 +129,7 @@ def answer_questions(
         except (DomainError, ValidationError) as refusal:
             form.add_error(None, refusal.messages if isinstance(refusal, ValidationError) else str(refusal))
         else:
+            menu_counts.keep(request)
             return go_to(request, paused(request) or _next_url(request, record, page, then))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
     similar = examples(request.user, record, names) if names else {}

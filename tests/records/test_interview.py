@@ -301,3 +301,13 @@ def test_an_answer_that_the_items_speak_against_is_pointed_out(client):
     assert ("項目に「マイナンバー」" in page, "項目に「病歴」" in page) == (True, True)
     edited(record, number_data="specific", sensitive_data="yes")
     assert "項目に「" not in client.get(url).text
+
+
+def test_the_page_after_an_answer_does_not_count_the_tasks_again(client):
+    department = section("収納課")
+    clerk_of(client, department)
+    record = the_record(draft(department=department, kind=LINKAGE))
+    client.get(reverse("home"))
+    saved = send(client, record, "items", then="back")
+    assert saved.status_code == 303
+    assert "data-counts" not in client.get(saved["Location"], follow=True).text

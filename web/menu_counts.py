@@ -1,6 +1,7 @@
 """The menu's counts, kept in a signed cookie: a page that has them neither counts nor fetches them.
 
-They may be a minute old, except after the user's own write. A cookie needs no query, and holds on every host.
+They may be a minute old; the user's own write outdates them, unless it calls `keep`.
+A cookie needs no query, and holds on every host.
 """
 
 import secrets

@@ -1,12 +1,12 @@
 """役割ごとの画面の速さ: what each role opens most, against the plain admin's list of the same files."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
 from django.urls import resolve, reverse
 
-from bench.rows import ACTION, BenchWard
+from bench.rows import ACTION, BenchWard, prepare
 from bench.timing import Line, timed, timed_after
 from bench.visitors import Visitor, of_django
 from councils.models import Meeting
@@ -15,6 +15,7 @@ from history.writing import SYSTEM
 from incidents.models import Incident
 from organization.models import Role, User
 from records.models import Proposal
+from records.proposals.services import steps
 from records.sheets.kinds import LINKAGE
 from records.states import Status
 from registry.models import Activity
@@ -29,23 +30,34 @@ _OWN_ROWS: dict[str, Any] = {
 def role_lines(ward: BenchWard) -> Iterator[Line]:
     """The main pages of each role; what everybody reads is seen by the office."""
     admin = partial(of_django(ward.office).get, reverse("plain:records_proposal_changelist"))
-    rounds = min(ROUNDS, ward.most_rounds)
+    rounds, proposal = min(ROUNDS, ward.most_rounds), prepare().draft.proposal
     for words, (user, url) in _pages(ward).items():
         page = partial(Visitor(user).get, url)
         target = DASHBOARD_TO_ADMIN if url == reverse("home") else TO_ADMIN
         yield timed(f"{words}／素の管理画面の一覧", page, admin, target=target, rounds=rounds)
-        if row := _read_by(url, ward):
-            write, name = partial(row.save_as, SYSTEM, action=ACTION), f"{words}：更新の直後／素の管理画面の一覧"
+        for when, write in _writes(url, proposal).items():
+            name = f"{words}：{when}の直後／素の管理画面の一覧"
             yield timed_after(name, write, page, admin, target=TO_ADMIN, rounds=rounds)
 
 
-def _read_by(url: str, ward: BenchWard) -> Any:
-    """The row after whose change a page is measured again: a proposal for a home, else the page's own, if any."""
+def _writes(url: str, proposal: Proposal) -> dict[str, Callable[[], object]]:
+    """After which a page is measured again: to a proposal for a home, else to the page's own row, if any."""
     match = resolve(url)
     if match.url_name == "home":
-        return ward.draft.proposal
-    model = _OWN_ROWS.get(match.url_name or "")
-    return model and model.objects.get(pk=match.kwargs["pk"])
+        return {"更新": partial(_rename, proposal), "手続": partial(_hand_in_and_back, proposal)}
+    if model := _OWN_ROWS.get(match.url_name or ""):
+        return {"更新": partial(model.objects.get(pk=match.kwargs["pk"]).save_as, SYSTEM, action=ACTION)}
+    return {}
+
+
+def _rename(proposal: Proposal) -> None:
+    proposal.store_as(SYSTEM, action=ACTION, title=f"測定用の案件（{proposal.lock}）")
+
+
+def _hand_in_and_back(proposal: Proposal) -> None:
+    """Each step changes the state of the proposal and of its sheet."""
+    for status in (Status.AWAITING_HEAD, Status.DRAFT):
+        steps.move(proposal, status, actor=SYSTEM, action=ACTION)
 
 
 def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:

@@ -1,10 +1,9 @@
-"""Keeps a result in this process until a table that it was read from changes.
+"""Keeps a result in this process until something that it was read from changes.
 
 The audit trail says when: every write to a tracked table appends a link, in the order of the commits. So a kept result
 is never stale, on any host, and nobody has to invalidate it.
 """
 
-import re
 from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
 from typing import Any, Generic, NamedTuple, TypeVar
@@ -13,35 +12,30 @@ from django.db import connection
 from django.db.models import QuerySet
 
 from history import chain
+from history.dependencies import Position, by_trail, changed_by, named_in
 from history.links import Link
 
 T = TypeVar("T")
-_TABLE = re.compile(r'(?:FROM|JOIN) "(\w+)"')
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
+_MOST_COMPARED = 10  # likewise, of the changes to its own tables
 # Untracked tables that no longer change once the database is set up.
 CONSTANT_TABLES: set[str] = set()
-# The tables read for the innermost result that is being looked up.
-_READ: ContextVar[set[str]] = ContextVar("memo_read")
-
-
-class _Position(NamedTuple):
-    sequence: int
-    digest: str
-    table: str
+# The tables and columns read for the innermost result that is being looked up.
+_READ: ContextVar[set[tuple[str, str]]] = ContextVar("memo_read")
 
 
 class _Kept(NamedTuple):
-    position: _Position | None  # None: not to be kept
-    tables: set[str]  # as links name them
+    position: Position | None  # None: not to be kept
+    columns: dict[str, set[str] | None]  # by table as links name it; None: all
     result: Any
-    read: set[str]  # as the database names them
+    read: set[tuple[str, str]]  # as the database names them
 
 
 class Memo(Generic[T]):
     """Results by key. Callers must not modify them.
 
-    The tables of a result are those that its queries name. One that read an untracked table is not kept.
-    A result that is computed from other kept results has their tables too.
+    A result depends on the columns that its queries name, and on rows being added to or deleted from their tables.
+    One that read an untracked table is not kept. One that is computed from other kept results has their columns too.
     """
 
     def __init__(self, ignoring: Collection[str] = (), room: int = 128) -> None:
@@ -70,37 +64,41 @@ class Memo(Generic[T]):
         return kept.result
 
 
-def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, _Position | None]:
-    """`kept` unless one of its tables has changed since, and the end of the trail."""
+def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, Position | None]:
+    """`kept` unless what it has read has changed since, and the end of the trail."""
     first = kept.position.sequence if kept and kept.position else 0
     if first not in trail:
         newer = _links().filter(sequence__gte=first)[:_MOST_LINKS] if first else []
-        trail[first] = [_Position(*row) for row in newer or _links()[:1]]
+        trail[first] = [Position(*row) for row in newer or _links()[:1]]
     since = trail[first]
     # The oldest is another one after too many changes, or where a backup was restored.
-    if kept and since[-1:] == [kept.position] and not any(link.table in kept.tables for link in since[:-1]):
+    if kept and since[-1:] == [kept.position] and not _is_outdated(kept, since[:-1]):
         return kept._replace(position=since[0]), since[0]
     return None, next(iter(since), None)
 
 
+def _is_outdated(kept: _Kept, since: list[Position]) -> bool:
+    links = [link for link in since if link.table in kept.columns]
+    if len(links) > _MOST_COMPARED or any(kept.columns[link.table] is None for link in links):
+        return True
+    return any((changed := changed_by(link)) is None or changed & (kept.columns[link.table] or set()) for link in links)
+
+
 def _links() -> QuerySet:
-    return Link.objects.order_by("-sequence").values_list(*_Position._fields)
+    return Link.objects.order_by("-sequence").values_list(*Position._fields)
 
 
-def _computed(compute: Callable[[], Any], last: _Position | None, ignoring: set[str]) -> _Kept:
+def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[str]) -> _Kept:
     """`last` was read before: a write in between costs one more computation, never a stale result."""
     read = _READ.get()
     read.clear()  # of the trail, which an enclosing computation has noted
 
     def note_tables(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
-        _READ.get().update(_TABLE.findall(sql))
+        _READ.get().update(named_in(sql))
         return execute(sql, *rest)
 
     with connection.execute_wrapper(note_tables):
         result = compute()
-    # A table's history grows with the same links as the table changes.
-    trails = {
-        one._meta.db_table: table for table, model in chain.tables().items() for one in (model, model.instance_type)
-    }
-    position = last if read - CONSTANT_TABLES - ignoring <= trails.keys() else None
-    return _Kept(position, {trails.get(table, "") for table in read}, result, read)
+    tracked = {one._meta.db_table for model in chain.tables().values() for one in (model, model.instance_type)}
+    position = last if {table for table, _ in read} - CONSTANT_TABLES - ignoring <= tracked else None
+    return _Kept(position, by_trail(read), result, read)

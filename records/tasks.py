@@ -138,7 +138,7 @@ class SheetsToLink(Proposals):
 class ActivitiesToNumber(Activities):
     code, title, order = "activities_to_number", "業務登録番号のない業務", 69
     verb, button, form = "業務登録番号を付ける", "入力", "number_activity"
-    actions = ("number_activity",)
+    actions, memo = ("number_activity",), code
 
     def rows(self) -> QuerySet:
         return unnumbered_activities(self.day)

@@ -1,9 +1,10 @@
 """What the rules find: for departments, for a user, and for the page of one row."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet, Value
@@ -72,10 +73,20 @@ def _is_on(rule: Rule) -> bool:
 def of_user(user: User, day: date) -> list[Misfit]:
     """All for the office and the auditor, else those of the user's departments; the newest first."""
     sees_all = not user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR})
-    every = _asked(all_rules(), None, day)  # asked for the whole ward, so that all users share the answer
-    codes = _SUSPECTS.get((day, *(rule.code for rule, _ in every)), lambda: _suspects(every))
-    found = _in_effect(_asked(codes, None if sees_all else own_departments(user), day), day, user)
+    found = _in_effect(_asked(_kept_suspects(day), None if sees_all else own_departments(user), day), day, user)
     return sorted((one for one in found if one.is_visible), key=lambda one: one.since or day, reverse=True)
+
+
+def _kept_suspects(day: date) -> set[str]:
+    """Of the whole ward, so that all users share the answer."""
+    groups: dict[object, list[tuple[Rule, QuerySet]]] = defaultdict(list)
+    for rule, rows in _asked(all_rules(), None, day):
+        groups[rule.model if rule.is_costly else None].append((rule, rows))
+    codes: set[str] = set()
+    trail: dict[int, Any] = {}
+    for asked in groups.values():
+        codes |= _SUSPECTS.get((day, *(rule.code for rule, _ in asked)), partial(_suspects, asked), trail)
+    return codes
 
 
 def own_departments(user: User) -> set[int]:

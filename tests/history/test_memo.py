@@ -1,12 +1,18 @@
-"""A kept result holds until one of its tables changes, and no longer."""
+"""A kept result holds until something that it has read changes, and no longer."""
+
+from datetime import date
 
 import pytest
 from django.db import transaction
+from django.db.models import Exists, OuterRef
+from django.db.models.functions import ExtractYear
 
 from history.memo import Memo
+from history.writing import SYSTEM
 from notices.models import Notice
 from notices.services import tell
-from organization.models import Department, Role, User
+from organization.department_names import full_name_of
+from organization.models import Assignment, Department, Role, User
 from tests.organization.factories import DepartmentFactory, person
 
 
@@ -47,3 +53,51 @@ def test_a_full_memo_drops_only_what_was_used_longest_ago():
     for key in "abcadacdb":
         memo.get(key, lambda key=key: computed.append(key))
     assert "".join(computed) == "abcdb"
+
+
+READS = {
+    "a value": (lambda: Department.objects.values_list("name"), "name"),
+    "a filter": (lambda: Department.objects.filter(name="税務課").values_list("pk"), "name"),
+    "an order": (lambda: Department.objects.order_by("name").values_list("pk"), "name"),
+    "a join": (lambda: Assignment.objects.values_list("department__name"), "name"),
+    "a join of itself": (lambda: Department.objects.values_list("children__name"), "name"),
+    "a function": (lambda: Department.objects.order_by("pk").values_list(ExtractYear("valid_from")), "valid_from"),
+    "raw SQL": (lambda: Assignment.objects.values_list(full_name_of("department")), "name"),
+    "subqueries with one alias": (
+        lambda: Assignment.objects.values_list(
+            Exists(Department.objects.filter(pk=OuterRef("department"), name="税務課")),
+            Exists(Assignment.objects.filter(valid_from__year=2001)),
+        ),
+        "name",
+    ),
+    "whole rows": (lambda: Department.objects.all(), "name valid_from"),
+    "the history": (lambda: Department.history.values_list("history_id"), "name valid_from"),
+}
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_an_edit_renews_the_results_that_have_read_its_column_and_no_others():
+    department, memo = DepartmentFactory(), Memo()
+    person(Role.CLERK, department)
+
+    def computed():
+        found = set()
+        for key, (rows, _) in READS.items():
+            memo.get(key, lambda key=key, rows=rows: (found.add(key), list(rows())))
+        return found
+
+    assert computed() == set(READS)
+    for column, value in (("name", "税務課"), ("valid_from", date(2001, 4, 1))):
+        setattr(department, column, value)
+        department.save_as(SYSTEM, action="edit_organization")
+        assert computed() == {key for key, (_, columns) in READS.items() if column in columns.split()}
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_column_that_the_trail_lacks_may_have_changed_with_any_write():
+    user, memo = person(Role.OFFICE), Memo()
+    for text in ("one", "two"):
+        user.password = text
+        user.save_as(SYSTEM, action="edit_organization")
+        assert memo.get("", lambda: User.objects.values_list("password", flat=True).get(pk=user.pk)) == text

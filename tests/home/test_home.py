@@ -196,7 +196,7 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
 
 
 # With nothing kept. Each app counts its sources by a query of its own, so that it can be kept apart.
-MOST = {Role.CLERK: 17, Role.HEAD: 13, Role.OFFICE: 24, Role.AUDITOR: 5}
+MOST = {Role.CLERK: 21, Role.HEAD: 17, Role.OFFICE: 27, Role.AUDITOR: 5}
 
 
 def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):

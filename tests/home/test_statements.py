@@ -1,10 +1,12 @@
 """SQL statements of every page: the same with few rows and with many, and not more than its limit."""
 
+import sqlite3
 from collections.abc import Callable, Iterator
 from copy import deepcopy
 from typing import Any
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 from pytest_django import DjangoDbBlocker
 
@@ -15,6 +17,8 @@ from bench.rows import BenchWard
 from bench.timing import statements
 from bench.visitors import Visitor
 from common.paging import PER_PAGE
+from history.dependencies import named_in
+from history.writing import SYSTEM
 from organization.models import Role, User
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
 from records.proposals.services import steps
@@ -213,3 +217,35 @@ def _save(visitor: Visitor, ward: BenchWard) -> None:
     draft = LinkageVersion.objects.get(pk=ward.draft.pk)
     data = form_data(draft) | {"purpose": f"{draft.purpose}。"}
     visitor.post(reverse("edit_record", args=[LINKAGE, draft.pk]), data, status=303)
+
+
+@pytest.mark.only_on("sqlite")
+def test_the_memo_sees_every_column_that_sqlite_reads_for_the_pages_that_are_kept(ward: BenchWard) -> None:
+    read: set[tuple[str, str]] = set()
+    unseen: set[tuple[str, str]] = set()
+
+    def note(action: int, table: str, column: str, *rest: Any) -> int:
+        if action == sqlite3.SQLITE_READ:
+            read.add((table, column))
+        return sqlite3.SQLITE_OK
+
+    def compare(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
+        read.clear()
+        result = execute(sql, *rest)
+        if sql.startswith("SELECT"):
+            unseen.update(one for one in read - named_in(sql) if one[0] in tables)
+        return result
+
+    tables = set(connection.introspection.table_names())
+    visitors = [Visitor(_one_of(role, ward)) for role in STAFF]
+    ward.draft.proposal.save_as(SYSTEM, action=rows.ACTION)  # until it is linked, nothing is kept
+    connection.connection.set_authorizer(note)
+    try:
+        with connection.execute_wrapper(compare):
+            for visitor in visitors:
+                visitor.get(reverse("home"))
+            for name in ("flow_map", "misfit_list", "activity_list", "proposal_list", "safeguard_board"):
+                Visitor(ward.office).get(reverse(name))
+    finally:
+        connection.connection.set_authorizer(None)
+    assert unseen == set()

@@ -123,7 +123,9 @@ def _count(rows: dict[TaskSource, QuerySet]) -> dict[TaskSource, int]:
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
     def every() -> list[Any]:
-        return _kept(source, "items", lambda: source.read(rows))  # sources of one memo share them
+        read = partial(_kept, source, "items", partial(source.read, rows))
+        # Sources of one memo share them. They are of one module, so the first has told its memo what was read.
+        return source.shared(f"items of {source.memo}", read) if source.memo else read()
 
     def pressing() -> list[Any]:
         return [item for item in every() if source.is_pressing(item)]

@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.utils.deprecation import MiddlewareMixin
 
+from common import municipality
 from dispatches.models import Dispatch
 from dispatches.services.approvals import is_void, lapse_if_changed
 from history.casekeys import CaseKey
@@ -27,7 +28,7 @@ class LapsedApprovalsMiddleware(MiddlewareMixin):
         if is_write and getattr(request.user, "has_submitted_papers", False):
             for one in Dispatch.objects.submitted():
                 try:
-                    if _VOID.get((one.pk, timezone.localdate()), partial(is_void, one)):
+                    if _VOID.get((one.pk, timezone.localdate(), municipality.last_read()), partial(is_void, one)):
                         with request_id(""):  # no part of the user's step
                             lapse_if_changed(one)
                 except Exception:

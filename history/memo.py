@@ -68,8 +68,11 @@ def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, 
     """`kept` unless what it has read has changed since, and the end of the trail."""
     first = kept.position.sequence if kept and kept.position else 0
     if first not in trail:
-        newer = _links().filter(sequence__gte=first)[:_MOST_LINKS] if first else []
-        trail[first] = [Position(*row) for row in newer or _links()[:1]]
+        # All who share `trail` see the same end, or a result could be marked as newer than one of its parts.
+        ends = [link.sequence for since in trail.values() for link in since[:1]]
+        links = _links().filter(sequence__lte=ends[0]) if ends else _links()
+        newer = links.filter(sequence__gte=first)[:_MOST_LINKS] if first else []
+        trail[first] = [Position(*row) for row in newer or links[:1]]
     since = trail[first]
     # The oldest is another one after too many changes, or where a backup was restored.
     if kept and since[-1:] == [kept.position] and not _is_outdated(kept, since[:-1]):

@@ -134,7 +134,8 @@ class ActivityListView(BatchListView):
                 (rules.reach(self.user), self.day, *self.values.items()),
                 partial(count_each, self.found, self.conditions),
             )
-            self.counts = count() if "q" in self.values else _COUNTED.get(key, count)
+            # An organ's departments were read before the count, where the memo does not see them.
+            self.counts = count() if {"q", "organ"} & self.values.keys() else _COUNTED.get(key, count)
         page = page_of(self.request, rows.only(*self.only), total=self.counts["shown"], keyset=True)
         self.old_texts = VERSIONS.other_texts(page.rows, self.values.get("q", ""), self.day)
         return page

@@ -8,6 +8,7 @@ from django.http import Http404
 from django.urls import path
 from django.utils.functional import cached_property
 
+from common import municipality
 from history.memo import Memo
 from organization import rules as permissions
 from registry.misfits import queries, services
@@ -46,7 +47,7 @@ class MisfitListView(ListView):
         return [*columns, Column("対応不要とした理由", "dismissal.reason")] if is_dismissed else columns
 
     def get_rows(self) -> list[Misfit]:
-        key = self.today, permissions.reach(self.user)
+        key = self.today, permissions.reach(self.user), municipality.last_read()
         found = _FOUND.get(key, lambda: queries.of_user(self.user, self.today))
         self.counts = {("state", state): sum(map(holds, found)) for state, holds in _STATES.items()}
         return list(filter(_STATES[self.values.get("state", "")], found))

@@ -101,3 +101,17 @@ def test_a_column_that_the_trail_lacks_may_have_changed_with_any_write():
         user.password = text
         user.save_as(SYSTEM, action="edit_organization")
         assert memo.get("", lambda: User.objects.values_list("password", flat=True).get(pk=user.pk)) == text
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_write_while_a_page_is_built_is_seen_by_the_next_one():
+    department, inner, outer = DepartmentFactory(), Memo(), Memo()
+
+    def count(trail):
+        return inner.get("", Department.objects.count, trail)
+
+    before, trail = count({}), {}
+    count(trail)
+    DepartmentFactory(parent=department.parent, name="税務課")
+    outer.get("", lambda: count(trail), trail)
+    assert outer.get("", lambda: count({})) == before + 1

@@ -199,6 +199,21 @@ def test_the_page_of_a_transfer_counts_records_of_the_same_name(ward):
     assert "外部委託の記録票（2件）" in page.text
 
 
+def test_a_kept_home_shows_a_new_misfit_and_the_present_words_of_an_old_one(ward):
+    def shown(user, code):
+        end_transaction()
+        own, awaited = browser(user).get(reverse("home")).context["inbox"]
+        return " ".join(row.task.title for row in [*own.rows, *awaited.rows] if row.source.code == code)
+
+    assert shown(ward.office, "watched_misfits") == ""
+    abolish(ward)
+    assert ward.proposal.title in shown(ward.clerk, "misfits")
+    ward.proposal.refresh_from_db()
+    ward.proposal.store_as(SYSTEM, action="edit_proposal", title="改めた件名")
+    found = "改めた件名" in shown(ward.clerk, "misfits"), "外部委託" in shown(ward.office, "watched_misfits")
+    assert found == (True, True)
+
+
 def test_the_leftovers_are_tasks_marks_and_faults_until_the_abolition_is_undone(ward):
     version, own = abolish(ward), [ward.record, ward.file, ward.work, ward.proposal]
     assert set(tasks(ward.clerk)) == {fault.url for fault in checked(ward, "activities").faults} == urls(*own)

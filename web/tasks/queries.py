@@ -34,6 +34,8 @@ class Found:
 
     def read(self, limit: int) -> list[Task]:
         """The first tasks."""
+        if self.items is not None:  # no query reads them, so a memo would never see them change
+            return self._tasks(self.items[:limit])
         purpose = self.source.code, min(limit, self.total)
         return _kept(self.source, purpose, lambda: self._tasks(list(self._in_order()[:limit])))
 
@@ -122,15 +124,11 @@ def _count(rows: dict[TaskSource, QuerySet]) -> dict[TaskSource, int]:
 
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
-    def every() -> list[Any]:
-        read = partial(_kept, source, "items", partial(source.read, rows))
-        # Sources of one memo share them. They are of one module, so the first has told its memo what was read.
-        return source.shared(f"items of {source.memo}", read) if source.memo else read()
-
-    def pressing() -> list[Any]:
-        return [item for item in every() if source.is_pressing(item)]
-
-    items = every() if ahead and source.calendar else _kept(source, source.code, pressing)
+    read = partial(_kept, source, "items", partial(source.read, rows))
+    # Sources of one memo share them. They are of one module, so the first has told the home's memo what was read.
+    items = source.shared(f"items of {source.memo}", read) if source.memo else read()
+    if not (ahead and source.calendar):
+        items = [item for item in items if source.is_pressing(item)]
     return Found(source, rows, len(items), items)
 
 

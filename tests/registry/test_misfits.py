@@ -422,6 +422,7 @@ def test_migrated_records_are_one_task_with_a_count_and_more_of_them_cost_no_mor
     migrate(0)
     few = queries()
     migrate(1)
+    queries()  # the memo looks at each write since the last visit, so both visits follow one migration
     record = made.the_record(migrate(2))
     assert (queries(), few[1] <= 7) == (few, True)
     assert {url: task.title for url, task in tasks(ward.clerk).items()} == {listed: "移行した記録の確認（3件）"}

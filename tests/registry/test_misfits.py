@@ -418,11 +418,10 @@ def test_migrated_records_are_one_task_with_a_count_and_more_of_them_cost_no_mor
 
     client, listed = browser(ward.clerk), f"{reverse('misfit_list')}?state=migrated"
     client.get(reverse("home"))
-    queries()  # what an earlier test has left in `history.memo` costs a query to discard
     migrate(0)
-    few = queries()
+    queries()  # a write first, so that `history.memo` keeps nothing that an earlier test has left
     migrate(1)
-    queries()  # the memo looks at each write since the last visit, so both visits follow one migration
+    few = queries()
     record = made.the_record(migrate(2))
     assert (queries(), few[1] <= 7) == (few, True)
     assert {url: task.title for url, task in tasks(ward.clerk).items()} == {listed: "移行した記録の確認（3件）"}

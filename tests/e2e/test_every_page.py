@@ -142,3 +142,18 @@ def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(wa
         page.locator(part).evaluate(paint, wrong)
         assert [line for line in axe_findings(page) if line.startswith("color-contrast") and "#words" in line], part
         page.locator(part).evaluate(paint, "")
+
+
+@pytest.mark.sweep
+def test_the_checks_that_come_after_the_page_move_no_link_beside_a_papers_editor(ward):
+    """The sweep above measures before they come, unless the machine is busy."""
+    editor = next(page for page in pages.papers() if page.name == "edit_paper")
+    window, held = ward.window(editor.username), []
+    window.route(lambda url: url.endswith("?aids=alone"), lambda route: held.append(route))
+    with window.expect_request(lambda request: request.url.endswith("?aids=alone")):
+        window.goto(editor.address)
+    link = window.get_by_role("link", name="相手方の文書から選択")
+    before = link.bounding_box()
+    held[0].continue_()
+    window.get_by_role("heading", name="提出前の点検").wait_for()
+    assert link.bounding_box() == before

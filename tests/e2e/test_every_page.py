@@ -157,3 +157,14 @@ def test_the_checks_that_come_after_the_page_move_no_link_beside_a_papers_editor
     held[0].continue_()
     window.get_by_role("heading", name="提出前の点検").wait_for()
     assert link.bounding_box() == before
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("address", ["/public/files/", "/login/"])
+def test_neither_frame_is_drawn_before_its_end_has_come_to_a_slow_computer(ward, address):
+    window = ward.window("")
+    window.context.new_cdp_session(window).send("Emulation.setCPUThrottlingRate", {"rate": 8})
+    for _ in range(5):  # where the parser pauses is a matter of chance
+        window.goto(address)
+        assert window.evaluate(MEASURES)[1] < SHIFT
+    assert window.locator(window.locator("link[rel=expect][blocking=render]").get_attribute("href")).count() == 1

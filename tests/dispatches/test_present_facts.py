@@ -30,6 +30,7 @@ from history.errors import DomainError
 from history.facts import Fact, FactsChanged, changes, snapshot
 from history.writing import SYSTEM
 from notices.models import Notice
+from organization.models import Ward
 from records.models import Partner
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
@@ -233,13 +234,15 @@ def test_a_letter_that_goes_stale_before_its_approval_returns_to_its_drafter(des
 def test_only_a_write_to_what_an_approved_paper_is_made_from_has_it_compared_again(desk):
     approved(desk.letter, desk)
     clerk, counts = browser(desk.clerk), []
-    for name in ("見本商事", "見本物産"):
+    town = Ward.objects.get()
+    town.telephone = "03-0000-0000"
+    for row in (Partner(name="見本商事", token=uuid4()), Partner(name="見本物産", token=uuid4()), town):
+        row.save_as(SYSTEM, action="edit_organization")
         end_transaction()
         with CaptureQueriesContext(connection) as queries:
             clerk.post(reverse("read_all_notices"))
         counts.append(sum('"disclosures_' in one["sql"] for one in queries))
-        Partner(name=name, token=uuid4()).save_as(SYSTEM, action="create_partner")
-    assert counts[0] > counts[1] == 0
+    assert [count > 0 for count in counts] == [True, False, True]
 
 
 @pytest.mark.parametrize("kind", [OutcomeKind.PARTIAL, OutcomeKind.REFUSED])

@@ -12,6 +12,7 @@ from exchange.lives import Life
 from history.writing import SYSTEM
 from registry.migrating import migrate_activities
 from registry.services import abolish_activity, register_activity
+from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.registry.factories import (
     activity_draft,
@@ -211,6 +212,18 @@ def test_narrows_down_to_an_organ(ward):
     answer = ward.client("監査").get(URL, {"organ": board.pk})
     assert names(answer) == ["あちらの業務"]
     assert "実施機関：教育委員会" in answer.content.decode()
+
+
+def test_an_organs_counts_follow_a_department_that_moves_to_it(ward):
+    board, room = OrganFactory(name="教育委員会"), DepartmentFactory(name="指導室")
+    activity_draft(room)
+    client, counts = ward.client("監査"), []
+    for parent in (room.parent, board):
+        room.store_as(SYSTEM, action="edit_organization", parent=parent)
+        end_transaction()
+        chips = client.get(URL, {"organ": board.pk}).context["list"]["filters"]
+        counts += [chip["label"] for chip in chips if chip["label"].startswith("下書き")]
+    assert counts == ["下書き 0件", "下書き 1件"]
 
 
 def test_shows_the_movement_of_a_fiscal_year(ward):

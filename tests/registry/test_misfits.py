@@ -17,7 +17,7 @@ from file_register.services import abolish_personal_file
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
-from organization.models import Role
+from organization.models import Role, Ward
 from organization.rules import NotPermitted
 from records.contracts.services import contracts
 from records.importing.businesses import Business
@@ -212,6 +212,16 @@ def test_a_kept_home_shows_a_new_misfit_and_the_present_words_of_an_old_one(ward
     ward.proposal.store_as(SYSTEM, action="edit_proposal", title="改めた件名")
     found = "改めた件名" in shown(ward.clerk, "misfits"), "外部委託" in shown(ward.office, "watched_misfits")
     assert found == (True, True)
+
+
+def test_the_kept_list_calls_the_office_by_its_present_name(ward):
+    abolish(ward)
+    client, town = browser(ward.clerk), Ward(name="見本市", kind="市")
+    for office in ("総務課", "法務課"):
+        town.office = office
+        town.save_as(SYSTEM, action="edit_organization")
+        end_transaction()
+        assert f"ファイルは、{office}が廃止します" in client.get(reverse("misfit_list")).text
 
 
 def test_the_leftovers_are_tasks_marks_and_faults_until_the_abolition_is_undone(ward):

@@ -145,18 +145,25 @@ def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(wa
 
 
 @pytest.mark.sweep
-def test_the_checks_that_come_after_the_page_move_no_link_beside_a_papers_editor(ward):
+@pytest.mark.parametrize(
+    ("part", "route", "query", "comes", "stays"),
+    [
+        (pages.papers, "edit_paper", "?aids=alone", "#aids-index h2", "a[href$='/policies/']"),
+        (pages.in_force, "view_proposal", "?number=1", "[role=status] > .chip >> nth=1", "dt:text-is('注記')"),
+    ],
+    ids=["editor", "proposal"],
+)
+def test_the_checks_that_come_after_the_page_move_nothing_below_them(ward, part, route, query, comes, stays):
     """The sweep above measures before they come, unless the machine is busy."""
-    editor = next(page for page in pages.papers() if page.name == "edit_paper")
-    window, held = ward.window(editor.username), []
-    window.route(lambda url: url.endswith("?aids=alone"), lambda route: held.append(route))
-    with window.expect_request(lambda request: request.url.endswith("?aids=alone")):
-        window.goto(editor.address)
-    link = window.get_by_role("link", name="相手方の文書から選択")
-    before = link.bounding_box()
+    page = next(page for page in part() if page.name == route)
+    window, held = ward.window(page.username), []
+    window.route(lambda url: url.endswith(query), lambda one: held.append(one))
+    with window.expect_request(lambda request: request.url.endswith(query)):
+        window.goto(page.address)
+    before = window.locator(stays).bounding_box()
     held[0].continue_()
-    window.get_by_role("heading", name="提出前の点検").wait_for()
-    assert link.bounding_box() == before
+    window.locator(comes).wait_for()
+    assert window.locator(stays).bounding_box() == before
 
 
 @pytest.mark.sweep

@@ -4,9 +4,8 @@ import time
 from collections.abc import Callable
 
 
-def eventually(look: Callable[[], object], seconds: float = 300) -> None:
+def eventually(look: Callable[[], object], seconds: float = 30) -> None:
     """Go on as soon as `look` answers something; fail after so many seconds."""
-    # The default is long: the worker gives way to every other process, so also to the tests that run beside this one.
     until = time.monotonic() + seconds
     while not look():
         assert time.monotonic() < until, "it did not come about"

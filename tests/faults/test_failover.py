@@ -168,7 +168,7 @@ def test_the_standby_takes_over_under_load_and_nothing_that_was_confirmed_is_los
             assert "書きかけの相手方" not in names
             assert list(verify()) == []
             job = trail_checks.ask_for_check(actor=auditor)  # the worker has found the new server, too
-            eventually(lambda: Job.objects.filter(pk=job.pk, state=JobState.DONE).exists())
+            eventually(lambda: Job.objects.filter(pk=job.pk, state=JobState.DONE).exists(), seconds=60)
             assert TrailCheck.objects.get().fault_count == 0
 
 

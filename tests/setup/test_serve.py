@@ -46,7 +46,12 @@ def environment(folder: Path, port: int) -> dict[str, str]:
 def served(folder: Path, end: signal.Signals = signal.SIGINT) -> Iterator[tuple[str, str]]:
     """What bin/serve says until it names the address, and that address; ended by Ctrl-C or another signal."""
     process = subprocess.Popen(
-        [SERVE], env=environment(folder, free_port()), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        [SERVE],
+        env=environment(folder, free_port()),
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        start_new_session=True,  # in ours, its worker would give way to all the other tests too
     )
     said = ""
     for line in process.stdout:
@@ -103,7 +108,7 @@ def processes_of(folder: Path) -> list[int]:
 
 def worker_of(folder: Path) -> int:
     """The process that does the long work: in the process group of its keeper, which leads it."""
-    (worker,) = [pid for pid in processes_of(folder) if os.getpgid(pid) not in {pid, os.getpgid(0)}]
+    (worker,) = [pid for pid in processes_of(folder) if os.getpgid(pid) not in {pid, os.getsid(pid)}]
     return worker
 
 

@@ -1,6 +1,6 @@
 """Which 課 answers for what was filed under an activity: computed from its transfers and the organization."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 
 from django.utils import timezone
@@ -32,12 +32,21 @@ def heirs_of(activity: int) -> dict[int, int]:
 
 def split_heirs(activity: int) -> dict[int, int]:
     """For each split department and its predecessors, the half that has the activity today, or had it last."""
+    return split_heirs_of_each([activity])[activity]
+
+
+def split_heirs_of_each(activities: Collection[int]) -> dict[int, dict[int, int]]:
+    """`split_heirs` by activity; two queries for all of them."""
     split, ties = split_by(today := timezone.localdate())
-    begun = ActivityVersion.objects.filter(activity=activity, status=ActivityStatus.REGISTERED, valid_from__lte=today)
-    if not split or (half := begun.order_by("valid_from").values_list("department", flat=True).last()) is None:
-        return {}
+    found: dict[int, dict[int, int]] = {activity: {} for activity in activities}
+    if not split:
+        return found
+    begun = ActivityVersion.objects.filter(activity__in=found, status=ActivityStatus.REGISTERED, valid_from__lte=today)
+    halves = dict(begun.order_by("valid_from").values_list("activity", "department"))  # the latest stays
     back = [(after, before) for before, after in ties]
-    return dict.fromkeys(reached((reached([half], back) - {half}) & split, back) - {half}, half)
+    for activity, half in halves.items():
+        found[activity] = dict.fromkeys(reached((reached([half], back) - {half}) & split, back) - {half}, half)
+    return found
 
 
 def line_of(department: Department, day: date) -> set[int]:

@@ -23,13 +23,16 @@ from records.models import RenewalBatch
 from records.planning.registrations import unlinked
 from records.planning.services.linking import link_activity, sheet_key
 from records.proposals.services.drafting import edit_record
+from records.proposals.services.steps import approve_proposal, request_approval
 from records.register.services.amending import correct_record
 from records.register.services.record_ends import end_record
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from records.states import Status
 from registry.models import ActivityVersion, CollectingForm
 from registry.procedure import filings
 from registry.purpose_notices.services import edit_purpose_notice
 from registry.services import register_activity, request_activity_abolition
+from registry.transfers.holders import split_heirs_of_each
 from registry.transfers.services import transfer_activity, undo_activity_transfer
 from registry.transfers.splits import follow_splits
 from reports.holdings import holdings
@@ -134,6 +137,21 @@ def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
     assert end_record(ward.outsourcing, actor=fresh(ward.taker), **end).department == first
     with nothing_written():
         follow_splits(TODAY)
+
+
+def test_the_halves_of_all_activities_of_a_proposal_are_read_at_once(ward, django_assert_num_queries):
+    decided = []
+    for number in (SIBLING, OTHER):
+        proposal = made.draft(OUTSOURCING, department=ward.old, activity_number=NUMBER, partner_name=number)
+        made.add_sheet(proposal, OUTSOURCING, activity_number=number, partner_name=number)
+        filed = approve_proposal(request_approval(fresh(proposal), actor=SYSTEM), actor=SYSTEM, on=made.SUBMITTED_ON)
+        decided.append(made.carry_on(filed, Status.DECIDED))
+    first, second = split(ward)
+    one, other = ward.business.activity_id, ward.other.activity_id
+    with django_assert_num_queries(2):
+        found = split_heirs_of_each([one, other])
+    assert found == {one: {ward.old.pk: first.pk}, other: {ward.old.pk: second.pk}}
+    assert [fresh(proposal).transferred_to for proposal in decided] == [first, None]
 
 
 def test_only_files_that_no_half_has_alone_are_asked_about(ward):

@@ -23,7 +23,7 @@ from records.models.renewals import OPEN, BatchStatus
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.models import ActivityTransfer
-from registry.transfers.holders import heirs_of, line_of, split_heirs, with_successors
+from registry.transfers.holders import heirs_of, line_of, split_heirs, split_heirs_of_each, with_successors
 from registry.transfers.splits import ACTION, REASON, follow_moved_work
 
 # Nobody outside the department has seen the sheets yet, so their words may change.
@@ -83,7 +83,7 @@ def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = 
 def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[Proposal | RecordVersion]:
     """Yields the rows that were not yet where `heirs` says."""
     for proposal in _naming(activity):  # first, because one that is open again is filed anew
-        if activity in (named := {record.activity_id for record in proposal.records()}):
+        if activity in (named := {record.activity_id for record in proposal.records(_activity_only)}):
             heir = heirs.get(proposal.department_id) if len(named) == 1 else _common_half(proposal, named)
             yield from _store(proposal, "transferred_to_id", heir, write)
     for kind in KINDS.values():
@@ -95,9 +95,15 @@ def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[P
         yield from _store(use, "providing_department_id", heirs[use.providing_department_id], write)
 
 
+def _activity_only(sheets: QuerySet) -> QuerySet:
+    """A proposal is read once for each of its activities, and whole sheets are wide."""
+    return sheets.select_related(None).only("activity", "position")
+
+
 def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
     """After a split, the half that has all of its activities."""
-    halves = {split_heirs(one).get(proposal.department_id) for one in activities if one is not None}
+    heirs = split_heirs_of_each([one for one in activities if one is not None])
+    halves = {one.get(proposal.department_id) for one in heirs.values()}
     return halves.pop() if len(halves) == 1 else None
 
 

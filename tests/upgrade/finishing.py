@@ -15,6 +15,8 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
+from printing.prose.filling import TO_FILL
+
 OFFICE, DEPARTMENT = ("kokai-tanto", "kokai-kacho"), ("shuno-tanto", "shuno-kacho")
 # By the case's name: its model, who takes turns, and the status in which it has ended.
 ENDS = {
@@ -26,6 +28,35 @@ ENDS = {
     "prompt_report_in_draft": ("incidents.Statement", OFFICE, {"issued"}),
     "incident_with_measures": ("incidents.Incident", OFFICE, {"closed"}),
     "approved_by_one_officer": ("records.Proposal", OFFICE, {"notified"}),
+    "defence_in_draft": ("disclosures.Letter", OFFICE, {"issued"}),
+    "ruling_awaiting_approval": ("disclosures.Letter", OFFICE, {"issued"}),
+}
+DAYS_AHEAD = 90
+
+
+def in_force(rows):
+    """On the day of the backup, and on the later day for which the change or the end was accepted."""
+    return [rows.as_of(timezone.localdate() + timedelta(days=days)).exists() for days in (0, DAYS_AHEAD)]
+
+
+def publication(rows):
+    return [rows.get().status, rows.get().publication, rows.get().published_on.is_blank]
+
+
+def hearing(rows):
+    return [rows.get().status, rows.get().heard_until < timezone.localdate()]
+
+
+# What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
+WAITING = {
+    "accepted_change": ("records.LinkageVersion", in_force, [False, True]),
+    "accepted_end": ("records.OutsourcingVersion", in_force, [True, False]),
+    "accepted_activity_change": ("registry.ActivityVersion", in_force, [False, True]),
+    "accepted_activity_end": ("registry.ActivityVersion", in_force, [True, False]),
+    "accepted_file_change": ("file_register.PersonalFileVersion", in_force, [False, True]),
+    "published_incident": ("incidents.Incident", publication, ["open", "at_once", False]),
+    "closed_without_publication": ("incidents.Incident", publication, ["closed", "", True]),
+    "full_assessment": ("assessments.Assessment", hearing, ["running", True]),
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
@@ -61,7 +92,7 @@ def values_of(form, button):
     """What a browser sends, with an answer for each field that was refused, or is required and empty."""
     values = {}
     for name, value in form.form_values():
-        values.setdefault(name, []).append(value)
+        values.setdefault(name, []).append(value.replace(TO_FILL, "見本"))
     for field in reversed(form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@disabled)]")):
         is_empty = not "".join(values.get(field.name, [])).strip()
         is_refused = field.xpath("ancestor-or-self::*[@aria-invalid='true']")
@@ -100,7 +131,26 @@ def page_of(row, user):
         return reverse("approve_dispatch", args=[dispatch.pk])
     if hasattr(row, "get_absolute_url"):
         return row.get_absolute_url()
+    if hasattr(row, "work"):
+        return reverse("view_assessedwork", args=[row.work_id])
+    if hasattr(row, "activities"):
+        return reverse("view_personalfile", args=[row.file_id])
     return reverse("view_activity", args=[row.activity_id])
+
+
+def signed_in(username):
+    client, user = Client(), apps.get_model("organization.User").objects.get(username=username)
+    client.force_login(user)
+    return client, user
+
+
+def look_at(name, key):
+    """Raises Stranded unless the case stands as it was left, and its page opens."""
+    model, read, expected = WAITING[name]
+    rows, (client, user) = apps.get_model(model).objects.filter(pk=key), signed_in(OFFICE[0])
+    found = (client.get(page_of(rows.get(), user), follow=True).status_code, read(rows))
+    if found != (200, expected):
+        raise Stranded(f"{found} in place of {(200, expected)}")
 
 
 def finish(name, key):
@@ -112,8 +162,7 @@ def finish(name, key):
         return rows.get().status in ends
 
     for username in islice(cycle(usernames), VISITS):
-        client, user = Client(), apps.get_model("organization.User").objects.get(username=username)
-        client.force_login(user)
+        client, user = signed_in(username)
         log.append(username)
         visit(client, page_of(rows.get(), user), has_ended, log)
         if has_ended():
@@ -129,7 +178,7 @@ def stranded(recorded):
         patched.setattr(timezone, "now", lambda: now() - since)
         for name, key in recorded["keys"].items():
             try:
-                finish(name, key)
+                (look_at if name in WAITING else finish)(name, key)
             except Stranded as pages:
                 found[name] = str(pages)
     return found

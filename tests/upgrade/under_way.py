@@ -7,10 +7,17 @@ from datetime import timedelta
 from django.db import transaction
 from django.utils import timezone
 
-from disclosures.decisions.services.deciding import remove_outcome
+from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
+from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
+from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import draft_first_notice
+from disclosures.models import LetterKind, OutcomeKind, Ruling
 from dispatches.services.approvals import return_dispatch, submit_paper
+from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import close_incident
+from incidents.models import Publication
+from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.services import draft_statement
 from organization.models import User
 from organization.paper_approvals import PaperApproval
@@ -18,19 +25,35 @@ from records.interview.script import pages_of
 from records.interview.services import answer_questions, start_interview
 from records.planning.procedures import Plan
 from records.proposals.services.drafting import add_records, create_proposal, edit_record
-from records.proposals.services.steps import submit_proposal
-from records.sheets.kinds import LINKAGE
+from records.proposals.services.settling import accept_proposal
+from records.proposals.services.steps import approve_proposal, request_approval, submit_proposal
+from records.register.services.amending import revise_record
+from records.register.services.record_ends import end_record
+from records.sheets.kinds import LINKAGE, OUTSOURCING
+from records.states import Route
 from registry.models import ActivityVersion
-from registry.services import create_activity, submit_activity
+from registry.services import (
+    create_activity,
+    edit_activity,
+    register_activity,
+    request_activity_abolition,
+    revise_activity,
+    submit_activity,
+)
+from tests.assessments import factories as assessments
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
-from tests.incidents.factories import answered, known
+from tests.file_register.factories import changed_file, registered_file
+from tests.incidents.factories import answered, known, sent
 from tests.organization.one_officer import choose_one_officer
+from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
 from tests.registry.factories import VALUES
+from tests.upgrade.finishing import DAYS_AHEAD
 
 TODAY = timezone.localdate()
-SOON = (TODAY + timedelta(days=90)).isoformat()
+LATER = TODAY + timedelta(days=DAYS_AHEAD)
+SOON = LATER.isoformat()
 
 
 def user(name):
@@ -88,8 +111,9 @@ def submitted_activity():
     return submit_activity(draft, actor=clerk)
 
 
-def incident(title, figures, **replies):
-    return answered(known(TODAY.isoformat(), department=department(), title=title, figures=figures), TODAY, **replies)
+def incident(title, figures, values=None, **replies):
+    case = known(TODAY.isoformat(), department=department(), title=title, figures=figures, **values or {})
+    return answered(case, TODAY, **replies)
 
 
 def prompt_report_in_draft():
@@ -121,6 +145,124 @@ def approved_by_one_officer():
     return proposal
 
 
+def ago(days):
+    return TODAY - timedelta(days=days)
+
+
+def accepted(proposal):
+    proposal = approve_proposal(request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=TODAY)
+    accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
+    return records.the_record(proposal)
+
+
+def record_in_force(kind, **values):
+    proposal = create_proposal(title="収納課の案件（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM)
+    (record,) = add_records(proposal, kind=kind, activities=[], token=uuid.uuid4(), actor=SYSTEM)
+    records.edited(record, **records.VALUES[kind.code] | values)
+    return records.the_record(records.accepted_under_the_act(proposal, Route.NOTIFICATION))
+
+
+def accepted_change():
+    record = record_in_force(LINKAGE, partner_name="見本信用金庫", linked_on="令和5年6月1日")
+    given = {"title": "電算結合の変更（見本）", "reason": "項目を加えるため（見本）", "token": uuid.uuid4()}
+    proposal = revise_record(record, **given, starts_on=LATER, actor=user("shuno-tanto"))
+    records.edited(records.the_record(proposal), provided_items="氏名、住所、生年月日")
+    return accepted(proposal)
+
+
+def accepted_end():
+    record = record_in_force(OUTSOURCING, partner_name="見本印刷株式会社", continues_from="令和5年6月1日")
+    given = {"title": "外部委託の終了（見本）", "reason": "直営に戻すため（見本）", "token": uuid.uuid4()}
+    accepted(end_record(record, **given, ends_on=LATER - timedelta(days=1), actor=user("shuno-tanto")))
+    return record
+
+
+def activity_in_force(name):
+    values = VALUES | {"name": name, "responsible": "収納課長"}
+    draft = create_activity(department=department(), values=values, token=uuid.uuid4(), actor=SYSTEM)
+    return register_activity(submit_activity(draft, actor=SYSTEM), on=ago(60), actor=SYSTEM)
+
+
+def accepted_activity_change():
+    version = activity_in_force("還付の案内に関する業務（見本）")
+    draft = revise_activity(version, reason="名称を改めるため（見本）", actor=user("shuno-tanto"))
+    draft = edit_activity(
+        draft, values={"name": "還付に関する業務（見本）"}, lock=draft.lock, actor=user("shuno-tanto")
+    )
+    return register_activity(submit_activity(draft, actor=SYSTEM), on=LATER, actor=SYSTEM)
+
+
+def accepted_activity_end():
+    version = activity_in_force("納付の催告に関する業務（見本）")
+    registered_file(department(), on=ago(60), name="催告の対象者ファイル（見本）", activities=[version.activity])
+    request = request_activity_abolition(
+        version, on=LATER, reason="事業を終えるため（見本）", actor=user("shuno-kacho")
+    )
+    register_activity(request, on=LATER, actor=SYSTEM)
+    return version
+
+
+def accepted_file_change():
+    version = registered_file(department(), on=ago(60), name="還付の対象者ファイル（見本）")
+    return changed_file(version, LATER, name="還付金の受取人ファイル（見本）")
+
+
+def appeal():
+    case = received(ago(100), values={"wished_method": "copy"})
+    case = steps.documented(case, Found(steps.TITLE, 3, [steps.name_withheld()]))
+    outcome = steps.decided(case, OutcomeKind.PARTIAL, decided_on=ago(90), on=TODAY)
+    outcome = notify_outcome(outcome, notified_on=ago(90), on=TODAY, actor=SYSTEM)
+    texts = {"claim": "全部を開示するよう求める。（見本）", "grounds": "同席した人の氏名は、既に知っている。（見本）"}
+    return file_appeal(outcome, filed_on=ago(60), **texts, on=TODAY, actor=user("kokai-tanto"))
+
+
+def defence_in_draft():
+    return letters.drafted(appeal().case, LetterKind.DEFENCE, TODAY, actor=user("kokai-tanto"))
+
+
+def ruling_awaiting_approval():
+    by = {"on": TODAY, "actor": user("kokai-tanto")}
+    row = consult_appeal(appeal(), consulted_on=ago(50), number="見本諮問第1号", **by)
+    row = report_appeal(row, reported_on=ago(10), number="見本答申第1号", conclusion=Ruling.REJECTED, **by)
+    row = rule_appeal(row, ruled_on=TODAY, ruling=Ruling.REJECTED, reason="答申のとおり。（見本）", **by)
+    letter = letters.drafted(row.case, LetterKind.RULING, TODAY, actor=by["actor"])
+    letter = letters.edited(letter, number="見本第105号")
+    submit_paper(letter.PAPER_KIND, letter, **by)
+    return letter
+
+
+def large_leak(title):
+    values = {"cause": "宛名の確認が不十分であったため（見本）", "has_my_number": False}
+    return incident(title, "3000名分", values, rule43_4="yes")
+
+
+def published_incident():
+    case, by = large_leak("催告書の誤送付（見本）"), {"on": TODAY, "actor": user("kokai-tanto")}
+    words = {
+        "publication_ground": "対象者が多いため（見本）",
+        "public_summary": "3000名分の催告書を誤って送付しました。（見本）",
+    }
+    case = decide_publication(
+        case, publication=Publication.AT_ONCE, **words, names_checked=True, reason="", lock=case.lock, **by
+    )
+    return publish_incident(case, published_on=TODAY, lock=case.lock, **by)
+
+
+def closed_without_publication():
+    case = large_leak("還付通知の誤送付（見本）")
+    for kind, law in (("leak-report-prompt", "act"), ("leak-report-final", "act"), ("incident-notice", "")):
+        sent(case, kind, TODAY, law)
+    case = close_incident(case, measures="宛名を2人で照合する。（見本）", due_on=LATER, on=TODAY, actor=SYSTEM)
+    assert not case.publication
+    return case
+
+
+def full_assessment():
+    work = assessments.work(department(), name="地方税の収納に関する事務（見本）", held_from=LATER + timedelta(days=60))
+    work = assessments.counted(work, 350_000, 600, on=ago(45))
+    return assessments.heard(assessments.started(work, judged_on=ago(40), on=TODAY), first=ago(35))
+
+
 CASES = {
     "awaiting_approval": lambda: awaiting_approval()[0],
     "returned": lambda: returned()[0],
@@ -130,6 +272,16 @@ CASES = {
     "prompt_report_in_draft": prompt_report_in_draft,
     "incident_with_measures": incident_with_measures,
     "approved_by_one_officer": approved_by_one_officer,
+    "accepted_change": accepted_change,
+    "accepted_end": accepted_end,
+    "accepted_activity_change": accepted_activity_change,
+    "accepted_activity_end": accepted_activity_end,
+    "accepted_file_change": accepted_file_change,
+    "defence_in_draft": defence_in_draft,
+    "ruling_awaiting_approval": ruling_awaiting_approval,
+    "published_incident": published_incident,
+    "closed_without_publication": closed_without_publication,
+    "full_assessment": full_assessment,
 }
 
 

@@ -1,6 +1,7 @@
 """bin/bundle: what it packs is set up where there is no network. This project is small, its one part made for it."""
 
 import os
+import platform
 import shutil
 import subprocess
 import zipfile
@@ -38,6 +39,9 @@ def project(tmp_path: Path, parts: Path) -> Path:
     """Committed and never set up. An extra needs that part; another one, and the tests, a package of the system."""
     folder = tmp_path / "project"
     shutil.copytree(settings.BASE_DIR / "bin", folder / "bin")
+    (folder / "deploy").mkdir()
+    container = (settings.BASE_DIR / "deploy/Containerfile").read_text()
+    (folder / "deploy/Containerfile").write_text(container.replace("debian:12-slim", "debian:9-slim"))
     packages = "postgresql: no-such-server\n# For the tests alone.\nno-such-package\n"
     (folder / "bin/system-packages.txt").write_text(packages)
     (folder / "pyproject.toml").write_text('version = "1.2.3"\n')
@@ -63,6 +67,9 @@ def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, pa
     host = Path(archive.removesuffix(".tar.gz"))
     assert (host / "VERSION").read_text().strip() == host.name
     assert host.name.startswith("nerima-privacy-1.2.3-")
+    system = platform.freedesktop_os_release()
+    debian = system.get("VERSION_ID", system["VERSION_CODENAME"]) if system["ID"] == "debian" else "9"
+    assert f"/debian:{debian}-slim\nFROM " in (host / "deploy/Containerfile").read_text()
     run(*NO_NETWORK, "bin/setup", folder=host)
     (tmp_path / "ward").symlink_to(host)  # what is served from then on
     run(tmp_path / "ward/bin/setup", "--check")

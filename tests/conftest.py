@@ -47,9 +47,6 @@ VIEWPORT = {"width": 1366, "height": 768}  # the ward's notebooks
 PROFILE = {"locale": "ja-JP", "timezone_id": "Asia/Tokyo", "viewport": VIEWPORT}
 
 
-ASKS_THE_DATABASE = {"db", "transactional_db", "live_server", "_served_ward", "city"}
-
-
 def pytest_addoption(parser: pytest.Parser) -> None:
     """The main flows go by keys and check each state; other browser tests click (tests/e2e/conftest.py)."""
     parser.addoption("--keyboard", action="store_true", help="all browser tests go by keys, with axe on each state")
@@ -57,16 +54,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Leave out, rather than skip, what cannot show anything on this engine.
-
-    That is what is marked `only_on` for the other engine and, on PostgreSQL, every test that uses no database.
-    """
-    here = "postgresql" if settings.DATABASE_URL else "sqlite"
+    """`bin/test --lf` leaves out what passed."""
     kept, left_out = [], []
     for item in items:
-        marker = item.get_closest_marker("only_on")
-        engines = marker.args if marker else ("sqlite", "postgresql") if _asks_the_database(item) else ("sqlite",)
-        (kept if here in engines and not _has_passed(config, item) else left_out).append(item)
+        (left_out if _has_passed(config, item) else kept).append(item)
     if left_out:
         config.hook.pytest_deselected(items=left_out)
         items[:] = kept
@@ -89,10 +80,6 @@ def pytest_collection_finish() -> None:
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()
-
-
-def _asks_the_database(item: pytest.Item) -> bool:
-    return item.get_closest_marker("django_db") is not None or bool(ASKS_THE_DATABASE & {*item.fixturenames})
 
 
 @pytest.hookimpl(wrapper=True)

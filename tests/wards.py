@@ -21,7 +21,7 @@ from pytest_django import DjangoDbBlocker
 from common import municipality
 from home.demo import loading, reports
 from records.demo.demo import DatabaseFilled, database_is_empty, load_ward
-from tests import rows
+from tests import clock, rows
 from tests.ending import end_transaction
 from tests.kept import digest, kept
 
@@ -59,11 +59,11 @@ def _load_and_keep(name: str, path: Path) -> None:
 
 @cache
 def _state() -> str:
-    """Of everything that a loading reads, the day among it."""
+    """Of everything that a loading reads, the day and the clock among it."""
     folders = [folder for folder in settings.BASE_DIR.iterdir() if folder.is_dir() and folder.name[0] != "."]
     paths = [path for folder in folders if folder.name not in NOT_THE_WARDS for path in folder.rglob("*")]
     files = [path for path in paths if path.is_file() and path.suffix != ".pyc"]
-    return digest([settings.BASE_DIR / "requirements.txt", *files], str(timezone.localdate()))
+    return digest([settings.BASE_DIR / "requirements.txt", *files], str(timezone.localdate()), clock.HOURS_BEHIND)
 
 
 @contextmanager

@@ -1,6 +1,9 @@
 """For the test suite: the real parts, cheaper password hashing, a database of its own."""
 
 import os
+from datetime import UTC, datetime, timedelta
+
+from django.utils import timezone
 
 from nerima_privacy.settings import databases
 from nerima_privacy.settings.base import *  # noqa: F403
@@ -28,3 +31,11 @@ WHITENOISE_USE_FINDERS = True
 WHITENOISE_AUTOREFRESH = True
 STATIC_ROOT = BASE_DIR / "static"
 STATICFILES_DIRS = []
+
+# tests/clock.py keeps a run away from midnight. Here, because the processes that a test starts need the same day.
+if _behind := timedelta(hours=int(os.environ.get("TEST_HOURS_BEHIND", 0))):
+
+    def _now() -> datetime:
+        return datetime.now(UTC) - _behind
+
+    timezone.now = _now

@@ -27,6 +27,7 @@ def next_button(client, row):
     return step and step.button
 
 
+@pytest.mark.quick
 def test_the_steps_lead_from_the_figures_to_the_submission():
     department, today = DepartmentFactory(), timezone.localdate()
     row, office, clerk = work(department), signed_in(Role.OFFICE), signed_in(Role.CLERK, department)

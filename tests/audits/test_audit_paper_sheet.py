@@ -25,6 +25,7 @@ def ward(django_db_setup, django_db_blocker):
         yield
 
 
+@pytest.mark.quick
 def test_the_paper_says_what_its_source_says():
     paper = AuditPaper.objects.get()
     pdf = output.print_rows(sheets.get("audit-paper"), [paper], today=timezone.localdate())

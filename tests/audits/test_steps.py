@@ -13,6 +13,7 @@ from web.steps import current
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.quick
 def test_the_steps_lead_from_the_result_to_the_confirmed_improvement():
     item, department = AuditItemFactory(), DepartmentFactory()
     audit = planned(department)

@@ -8,7 +8,11 @@ from tests.e2e.leading import Walk
 
 ADDED = 3  # page loads that an approval may add for a paper
 WITH_APPROVAL = pytest.mark.parametrize(
-    "is_asked", [pytest.param(False, marks=pytest.mark.main_flow), pytest.param(True, marks=pytest.mark.sweep)]
+    "is_asked",
+    [
+        pytest.param(False, marks=[pytest.mark.main_flow, pytest.mark.quick]),
+        pytest.param(True, marks=pytest.mark.sweep),
+    ],
 )
 
 

@@ -38,6 +38,7 @@ def first_letter(ward, department):
 
 
 @pytest.mark.main_flow
+@pytest.mark.quick
 def test_an_ordinary_disclosure_takes_fifteen_pages_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
     choose()

@@ -8,10 +8,11 @@ from playwright.sync_api import expect
 from history.writing import SYSTEM
 from organization.models import Ward
 from tests.e2e.access import axe_findings
-from tests.e2e.filing import field, fill
+from tests.e2e.filing import downloaded, field, fill
 from tests.e2e.leading import Walk, follow
 from tests.e2e.test_moving_in import PASSWORD, today
 from tests.e2e.test_small_town import answer_the_questions, town
+from tests.printing.papers import fold, text_of
 
 __all__ = ["town"]
 pytestmark = pytest.mark.sweep
@@ -44,6 +45,7 @@ def approve_and_register(ward, seen):
     return office, head.loads
 
 
+@pytest.mark.quick
 def test_an_activity_with_its_file_is_published_in_fourteen_pages_and_changed_in_ten(ward):
     Ward.objects.get().store_as(SYSTEM, action="edit_master", reason="見本", head_approves_filings=True)
     clerk = Walk(page := ward.window("shuno-tanto"))
@@ -68,6 +70,8 @@ def test_an_activity_with_its_file_is_published_in_fourteen_pages_and_changed_in
     expect(office.page.get_by_role("main")).to_contain_text(FILE)
     assert "/public/" in office.page.url
     assert clerk.loads + heads + office.loads <= 14
+    sheet = fold(text_of(downloaded(office.page, office.page.get_by_role("link", name="単票（PDF）"))))
+    assert [one for one in (FILE, ITEMS, OFFICE) if fold(one) not in sheet] == [], sheet
 
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("登録した内容を変更する")

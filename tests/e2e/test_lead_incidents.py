@@ -83,6 +83,7 @@ def take_to_the_end(clerk, office, head, picture):
 
 
 @pytest.mark.main_flow
+@pytest.mark.quick
 def test_a_leak_is_told_once_and_closed_in_24_page_loads(ward):
     choose()
     clerk = Walk(ward.window("shuno-tanto"))

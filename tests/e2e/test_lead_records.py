@@ -6,9 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from records.models import Proposal
-from tests.e2e.filing import accept_for_the_council, field, fill, open_waiting, state, take_step
+from tests.e2e.filing import accept_for_the_council, downloaded, field, fill, open_waiting, state, take_step
 from tests.e2e.keyboard import with_the_pointer
 from tests.e2e.leading import Walk, follow
+from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.main_flow
 
@@ -26,6 +27,7 @@ def choose(page, choices):
         page.get_by_role("group", name=question).get_by_label(choice, exact=True).check()
 
 
+@pytest.mark.quick
 def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(ward):
     page = ward.window("shuno-tanto")
     walk = Walk(page)
@@ -84,3 +86,8 @@ def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(w
     accept_for_the_council(office)
     ward.settle()
     assert [record.route for record in Proposal.objects.get(title=TITLE).records()] == ["consultation"]
+    office.goto(proposal.get_absolute_url())
+    sheet = fold(text_of(downloaded(office, office.get_by_role("link", name="様式をPDF出力"))))
+    assert [
+        one for one in ("電算結合記録票", "見本照会サービス株式会社", "口座の有無") if fold(one) not in sheet
+    ] == [], sheet

@@ -8,7 +8,9 @@ from incidents.models import YearlyTable
 from reports.models import AnnualReport
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
+from tests.e2e.filing import downloaded
 from tests.e2e.leading import Walk
+from tests.printing.papers import fold, text_of
 
 
 @WITH_APPROVAL
@@ -30,3 +32,7 @@ def test_the_yearly_report_is_issued_in_four_pages(ward, is_asked):
     assert walk.loads + heads <= 4 + ADDED * is_asked
     ward.settle()
     assert AnnualReport.objects.of_year(year).issued_on == YearlyTable.objects.of_year(year).issued_on == today
+    report = fold(text_of(downloaded(page, page.get_by_role("link", name="PDF出力", exact=True).first)))
+    assert [
+        one for one in (fiscal_year.label(year), "運用状況", "業務の登録の状況") if fold(one) not in report
+    ] == [], report

@@ -22,7 +22,7 @@ from organization.permissions.councils import COUNCILS
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.web.menus import assert_menu_leads_to_every_list
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 # Lines of the table that are no page of their own, each with the reason.
 WITHOUT_PAGE = {

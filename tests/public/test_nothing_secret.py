@@ -290,6 +290,7 @@ def seen(marks, read):
 
 
 @pytest.mark.parametrize("signed_in", [False, True])
+@pytest.mark.quick
 def test_nothing_that_is_not_public_is_read_anywhere_and_all_that_is_public_is(scene, signed_in):
     client = Client()
     if signed_in:
@@ -301,6 +302,7 @@ def test_nothing_that_is_not_public_is_read_anywhere_and_all_that_is_public_is(s
     assert {resolve(address.split("?")[0]).url_name for address in read} == PUBLISHED
 
 
+@pytest.mark.quick
 def test_the_walk_sees_what_a_policy_opens(scene):
     scene.policy.activity_fields = [field.key for field in ACTIVITY_FIELDS]
     scene.policy.save_as(SYSTEM, action="edit_reference")
@@ -321,6 +323,7 @@ def test_no_secret_is_found_by_the_search(scene, client):
             assert client.get(reverse("public_search"), {"q": entry.scope}).context["page"].total == 1
 
 
+@pytest.mark.quick
 def test_without_a_policy_nothing_of_the_businesses_is_read(scene):
     scene.policy.valid_to = scene.today
     scene.policy.valid_from = scene.today - timedelta(days=1)

@@ -29,7 +29,7 @@ def script(path: Path, body: str) -> None:
 
 def run(project: Path, *, tests: str, tool: str | None) -> subprocess.CompletedProcess:
     """.ci/run with that bin/test, and with that tool or none."""
-    script(project / "bin/test", f"echo tests; {tests}")
+    script(project / "bin/test", f'echo tests "$@"; {tests}')
     if tool:
         script(project.parent / "shared/tools/fresh-machine", tool)
     return subprocess.run([project / ".ci/run"], capture_output=True, text=True, check=False)
@@ -46,9 +46,16 @@ def test_where_no_bare_system_can_be_made_it_runs_the_tests_directly(project):
     assert done.stdout.count("tests\n") == 1
 
 
-@pytest.mark.parametrize(("status", "handed_on"), [(0, 0), (1, 1), (3, 1), (5, 5)])
-def test_the_tests_run_once_and_their_status_is_handed_on(project, status, handed_on):
+@pytest.mark.parametrize(("status", "handed_on"), [(1, 1), (3, 1), (5, 5)])
+def test_a_failed_quick_tier_ends_the_run_and_its_status_is_handed_on(project, status, handed_on):
     done = run(project, tests=f"exit {status}", tool=BARE_SYSTEM)
     # The tool needs root; anybody else runs the tests directly, where 3 needs no other meaning.
     assert done.returncode == (handed_on if os.geteuid() == 0 else status)
-    assert done.stdout.count("tests\n") == 1
+    assert done.stdout.removeprefix("bare\n") == "tests\n"
+
+
+@pytest.mark.parametrize("tool", [None, BARE_SYSTEM])
+@pytest.mark.parametrize("status", [0, 1])
+def test_the_slow_tier_follows_the_quick_one_and_decides(project, tool, status):
+    done = run(project, tests=f'[ -z "$1" ] || exit {status}', tool=tool)
+    assert (done.returncode, done.stdout.removeprefix("bare\n")) == (status, "tests\ntests --slow\n")

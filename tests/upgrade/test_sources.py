@@ -7,6 +7,7 @@ import sys
 from importlib.util import find_spec
 from pathlib import Path
 
+import pytest
 from django.conf import settings
 
 from tests.upgrade import sources
@@ -49,6 +50,7 @@ def test_every_released_module_can_be_imported(tmp_path):
     assert (done.returncode, done.stdout.splitlines()) == (0, []), done.stderr
 
 
+@pytest.mark.quick
 def test_no_released_migration_has_changed_or_vanished():
     now = sources.migrations()
     assert [name for record in released("migrations") for name in record if now.get(name) != record[name]] == []

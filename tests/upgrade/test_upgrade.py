@@ -12,7 +12,7 @@ import pytest
 from django.conf import settings
 
 from printing.seeds import read_seeds
-from tests import migrated
+from tests import clock, migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table
 from tests.upgrade.restoring import contents_file, losses
@@ -22,18 +22,24 @@ PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
 
 
+@pytest.fixture(autouse=True)
+def _true_clock(monkeypatch):
+    """A backup of this morning would lie ahead of the tests' clock."""
+    monkeypatch.setenv(clock.VARIABLE, "0")
+
+
 def recorded(backup):
     return json.loads(contents_file(backup).read_text())
 
 
 def backups_with_contents():
-    """The latest release's backups are restored by every `bin/test`; earlier ones are sweeps."""
+    """The latest release's backups are restored by CI, SQLite's in the quick tier; earlier ones are sweeps."""
     backups = [path for path in sorted(HERE.glob("*.tar.gz.age")) if contents_file(path).exists()]
     versions = {path: tuple(map(int, recorded(path)["version"].split("."))) for path in backups}
     for path, version in versions.items():
         engine = path.name.removesuffix(".tar.gz.age").rpartition("-")[2]
-        cost = pytest.mark.both_engines if version == max(versions.values()) else pytest.mark.sweep
-        yield pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), cost])
+        tier = pytest.mark.quick if version == max(versions.values()) else pytest.mark.sweep
+        yield pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), tier])
 
 
 RELEASES = [

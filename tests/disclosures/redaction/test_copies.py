@@ -182,6 +182,7 @@ class TestSubmitted:
         fold = html.fromstring(page.text).get_element_by_id("dismissed")
         assert ([one.text for one in fold.iter("mark")], fold.get("open")) == ([NAME], None)
 
+    @pytest.mark.quick
     def test_no_marked_word_comes_out_of_the_copy_also_on_a_turned_and_cropped_page(self):
         document, office = self.document, browser(self.maker)
         reject(document, 2)

@@ -10,7 +10,7 @@ import pytest
 
 from tests import tiers
 
-LIMIT = 0.15  # seconds for one case of a test
+LIMIT = 0.12  # seconds for one case of a test
 # A test moves only when it is this many times beyond the limit, so that the list does not change with every run.
 MARGIN = 2
 HEADING = "# The tests that `bin/test` leaves to `bin/test --slow`. `bin/test --tiers --write` rewrites this list."

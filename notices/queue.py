@@ -1,8 +1,8 @@
 """順番: what becomes of an entry of the queue that failed, or whose worker died with it in hand.
 
 It is tried again, later and later, and in the end stays there as failed, for the administrator to see; a chore is never
-given up, and a mail that the server refused or may have taken is not repeated. What is put into the queue must do no
-harm when it is done twice; a job looks after itself (notices.jobs).
+given up, and a mail whose recipient was refused, or that the server may have taken, is not repeated. What is put into
+the queue must do no harm when it is done twice; a job looks after itself (notices.jobs).
 """
 
 import logging
@@ -18,7 +18,7 @@ from django_tasks.signals import task_finished
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from notices import jobs
-from notices.delivery import Undelivered
+from notices.delivery import ServerFault, ServerUnavailable, Undelivered
 from notices.life import signs
 from notices.models import Job, JobState
 from notices.shutdown import Stopped
@@ -27,15 +27,18 @@ from organization.models import User
 
 logger = logging.getLogger(__name__)
 
-# Before each new try. A mail server may be away for a night.
+# Before each new try.
 PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 20, 60, 240, 720))
 LOST = timedelta(hours=1)  # no mail and no night's work takes as long
 CHORE_PAUSES = PAUSES[:4]  # the last one is repeated
+SERVER_PATIENCE = timedelta(days=10)  # a mail server's fault may last over the closed days of the new year
 LATE = timedelta(minutes=30)  # what is due waits no longer for a worker that works
 UNATTENDED = timedelta(minutes=2)  # a worker is started again sooner
 _NOT_DONE = [TaskResultStatus.READY, TaskResultStatus.RUNNING, TaskResultStatus.FAILED]
 _MAILS = [task.module_path for task in (send_notice, send_digest, send_text)]
-_UNDELIVERED = f"{Undelivered.__module__}.{Undelivered.__name__}"
+_UNDELIVERED, _SERVER_FAULT, _UNAVAILABLE = (
+    f"{one.__module__}.{one.__name__}" for one in (Undelivered, ServerFault, ServerUnavailable)
+)
 
 NAMES = {
     "send_notice": "お知らせのメール",
@@ -63,6 +66,7 @@ class Backlog(NamedTuple):
     chores: list[str]
     is_unattended: bool
     undelivered: dict[str, str]  # the reason by address, of mails that are not tried again
+    server_fault: str = ""  # what the mail server last said or did, where that keeps mails back
 
 
 class WorkerLost(Exception):
@@ -88,6 +92,10 @@ def try_later(entry: DBTaskResult) -> None:
     """Put a failed entry back, unless it has had all its tries."""
     if pause := _pause(entry):
         put_back(entry, timezone.now() + pause)
+        if entry.exception_class_path == _UNAVAILABLE:
+            # One try stands for all: each may take a timeout, and many failed sign-ins lock the account.
+            waiting = DBTaskResult.objects.filter(status=TaskResultStatus.READY, exception_class_path=_UNAVAILABLE)
+            waiting.filter(run_after__lte=timezone.now()).update(run_after=entry.run_after)
 
 
 def recover(now: datetime) -> None:
@@ -123,22 +131,33 @@ def behind(now: datetime) -> QuerySet:
 def backlog(now: datetime) -> Backlog:
     """One query, and more where a mail was given up: that counts until a later one has gone out."""
     entries = behind(now).annotate(has_worker=signs().any_worker()).defer("traceback").order_by()
-    mails, given_up, chores, is_unattended = 0, [], set(), False
+    mails, given_up, chores, is_unattended = [], [], set(), False
     for entry in entries:
         is_mail, has_failed = entry.task_path in _MAILS, bool(entry.exception_class_path)
         if entry.status == TaskResultStatus.FAILED:
-            given_up += [entry.finished_at] if is_mail and entry.exception_class_path != _UNDELIVERED else []
+            given_up += [entry] if is_mail and entry.exception_class_path != _UNDELIVERED else []
             continue
         is_unattended |= entry.due_at < now - UNATTENDED and not entry.has_worker
         if is_mail:
-            mails += has_failed or entry.due_at < now - LATE
+            mails += [entry] if has_failed or entry.due_at < now - LATE else []
         elif has_failed and (name := _chore_of(entry)):
             chores.add(name)
     if given_up:
         sent = DBTaskResult.objects.successful().filter(task_path__in=_MAILS).aggregate(last=Max("finished_at"))["last"]
-        mails += sum(sent is None or at > sent for at in given_up)
+        mails += [entry for entry in given_up if sent is None or entry.finished_at > sent]
     is_refused = any(entry.exception_class_path == _UNDELIVERED for entry in entries)
-    return Backlog(mails, sorted(chores), is_unattended, _undelivered() if is_refused else {})
+    undelivered = _undelivered() if is_refused else {}
+    return Backlog(len(mails), sorted(chores), is_unattended, undelivered, _server_fault(mails))
+
+
+def _server_fault(mails: list[DBTaskResult]) -> str:
+    faulted = [entry for entry in mails if entry.exception_class_path in (_SERVER_FAULT, _UNAVAILABLE)]
+    return _text_of(max(faulted, key=lambda entry: entry.started_at or entry.enqueued_at)) if faulted else ""
+
+
+def _text_of(entry: DBTaskResult) -> str:
+    """Of the exception that ended its last try."""
+    return str(entry.traceback.splitlines()[-1].removeprefix(f"{entry.exception_class_path}: "))
 
 
 def _undelivered() -> dict[str, str]:
@@ -148,7 +167,7 @@ def _undelivered() -> dict[str, str]:
     in_use = set(User.objects.filter(is_active=True).values_list("email", flat=True))
     found = {}
     for entry in mails.failed().filter(exception_class_path=_UNDELIVERED).order_by("finished_at"):
-        address, _, reason = entry.traceback.splitlines()[-1].removeprefix(f"{_UNDELIVERED}: ").partition(" ")
+        address, _, reason = _text_of(entry).partition(" ")
         if address in in_use and reached.get(address, entry.finished_at) <= entry.finished_at:
             found[address] = reason
     return found
@@ -171,8 +190,11 @@ def _pause(entry: DBTaskResult) -> timedelta | None:
     if entry.exception_class_path == _UNDELIVERED:
         return None
     tries = max(len(entry.worker_ids), 1)
+    repeated = CHORE_PAUSES[min(tries, len(CHORE_PAUSES)) - 1]
     if entry.task_path == run_chore.module_path:
-        return CHORE_PAUSES[min(tries, len(CHORE_PAUSES)) - 1]
+        return repeated
+    if entry.exception_class_path in (_SERVER_FAULT, _UNAVAILABLE):
+        return repeated if timezone.now() < entry.enqueued_at + SERVER_PATIENCE else None
     return PAUSES[tries - 1] if tries <= len(PAUSES) else None
 
 

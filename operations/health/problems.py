@@ -134,10 +134,10 @@ def _queue(backlog: queue.Backlog) -> Iterator[Problem]:
         fact = "一括処理のプログラムが停止しています。"
         yield Problem("worker", "一括処理のプログラム", "停止", fact, "db_worker のサービスを起動してください。")
     if backlog.mails:
-        remedy = "メールサーバー（EMAIL_HOST）、宛先および db_worker を確認してください。約18時間は自動で再送します。"
-        yield Problem("mail", "メール", "未送信", f"送信できていないメールが{backlog.mails:,}件あります。", remedy)
+        fact = f"送信できていないメールが{backlog.mails:,}件あります。"
+        yield Problem("mail", "メール", "未送信", fact, _mail_remedy(backlog.server_fault))
     if failed := sorted(backlog.undelivered.items()):
-        fact = f"メールサーバーが受け付けなかった宛先が{len(failed):,}件あります。"
+        fact = f"メールの配達を確認できない宛先が{len(failed):,}件あります。"
         named = "".join(f"{address}（{reason}）。" for address, reason in failed[:10])
         remedy = f"{named}このメールは再送しません。メールアドレスと、メールサーバーの設定やログを確認してください。"
         yield Problem("undelivered", "メール", "不達", fact, remedy)
@@ -145,6 +145,16 @@ def _queue(backlog: queue.Backlog) -> Iterator[Problem]:
         fact = f"定期処理に失敗しました（{'、'.join(backlog.chores)}）。"
         remedy = "ファイルの保管場所の状態と、db_worker のログを確認してください。成功するまで自動で再実行します。"
         yield Problem("chores", "定期処理", "失敗", fact, remedy)
+
+
+def _mail_remedy(server_fault: str) -> str:
+    if not server_fault:
+        return "メールサーバー（EMAIL_HOST）、宛先および db_worker を確認してください。約18時間は自動で再送します。"
+    return (
+        f"メールサーバー（{settings.EMAIL_HOST}:{settings.EMAIL_PORT}）に送信できません（{server_fault}）。"
+        "サーバーの状態、利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWORD）および差出人（MAIL_FROM）を"
+        f"確認してください。{queue.SERVER_PATIENCE.days}日間は、1時間以内の間隔で自動で再送します。"
+    )
 
 
 def _moment(at: datetime) -> str:

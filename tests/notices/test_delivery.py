@@ -2,12 +2,14 @@
 
 import ssl
 from contextlib import suppress
+from datetime import timedelta
 from email import message_from_bytes
 from socketserver import StreamRequestHandler, ThreadingTCPServer
 from threading import Thread
 from time import sleep
 
 import pytest
+from django.db.models import F
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
@@ -24,27 +26,31 @@ from tests.signin.slapd import certificate
 
 __all__ = ["mailed"]
 pytestmark = pytest.mark.django_db(transaction=True)
+HANG_UP = "hang up"
+USUAL = {"greeting": "220 mihon", "EHLO": "250-mihon\r\n250 AUTH PLAIN", "AUTH": "235 ok", "DATA": "354 go on"}
 
 
 class Session(StreamRequestHandler):
-    """Replies by `server.replies`: by command, and "." for a whole message. None: no reply."""
+    """Replies by `server.replies`: by command, "greeting", and "." for a whole message. None: no reply."""
 
     def handle(self):
         with suppress(OSError):
-            self.reply("220 mihon")
+            self.reply("greeting")
             for line in self.rfile:
                 command = line[:4].decode().upper()
                 self.server.commands.append(command)
-                if command == "DATA":
-                    self.reply("354 go on")
+                if self.reply(command) == USUAL["DATA"]:
                     self.server.messages.append(message_from_bytes(b"".join(iter(self.rfile.readline, b".\r\n"))))
                     sleep(self.server.delay)
-                    command = "."
-                self.reply(self.server.replies.get(command, "250 ok"))
+                    self.reply(".")
 
-    def reply(self, text):
+    def reply(self, stage):
+        text = (USUAL | self.server.replies).get(stage, "250 ok")
+        if text == HANG_UP:
+            raise ConnectionAbortedError
         if text:
             self.wfile.write(f"{text}\r\n".encode())
+        return text
 
 
 @pytest.fixture
@@ -64,7 +70,7 @@ def twice(worker):
 
     def work():
         worker()
-        DBTaskResult.objects.filter(task_path__contains=".send_").update(run_after=timezone.now())
+        due_again()
         worker()
 
     return work
@@ -83,7 +89,7 @@ def state(settings, sign_in):
     return read
 
 
-@pytest.mark.parametrize("command", ["MAIL", "RCPT", "."])
+@pytest.mark.parametrize("command", ["RCPT", "."])
 def test_a_permanent_refusal_is_tried_once_and_its_address_is_named(command, server, mailed, twice, state):
     server.replies[command] = "550-5.1.1 User\r\n550 unknown"
     tell(mailed, "お知らせ。")
@@ -92,6 +98,95 @@ def test_a_permanent_refusal_is_tried_once_and_its_address_is_named(command, ser
     page = state()
     assert "shuno@example.jp（550 5.1.1 User unknown）" in page
     assert "自動で再送します" not in page
+
+
+SERVER_FAULTS = [
+    {"greeting": "554 No SMTP service here"},
+    {"greeting": "421 Too busy"},
+    {"EHLO": "550 Access denied", "HELO": "550 Access denied"},
+    {"AUTH": "535 5.7.8 Password expired"},
+    {"MAIL": "530 5.7.0 Must issue a STARTTLS command first"},
+    {"MAIL": "550 5.1.1 Sender unknown"},
+    {"RCPT": "554 5.7.1 <shuno@example.jp>: Relay access denied"},
+    {"RCPT": "550 relay not permitted"},
+    {"RCPT": "553 sorry, not in my list of allowed rcpthosts (#5.7.1)"},
+    {"RCPT": "550 5.1.0 <privacy@city.example.jp>: Sender address rejected"},
+    {"RCPT": "530 Authentication required"},
+    {"RCPT": "450 4.2.0 <shuno@example.jp>: Greylisted"},
+    {"DATA": "554 Transaction failed"},
+    {".": "554 5.7.1 Message refused"},
+    {".": "552 5.3.4 Message too big"},
+    *({stage: HANG_UP} for stage in ("greeting", "EHLO", "AUTH", "MAIL", "RCPT", "DATA")),
+]
+
+
+def due_again():
+    DBTaskResult.objects.filter(task_path__contains=".send_").update(run_after=timezone.now())
+
+
+def test_a_fault_of_the_server_at_any_stage_blames_no_recipient_and_the_mail_follows(server, mailed, worker, settings):
+    settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
+    for replies in SERVER_FAULTS:
+        server.replies = replies
+        tell(mailed, "お知らせ。")
+        worker()
+        found, reply = queue.backlog(timezone.now()), next(iter(replies.values()))
+        assert (found.mails, found.undelivered) == (1, {}), replies
+        assert found.server_fault.startswith("Connection" if reply == HANG_UP else reply[:3]), replies
+        assert "shuno" not in found.server_fault
+        server.replies, server.messages = {}, []
+        due_again()
+        worker()
+        assert (len(server.messages), queue.backlog(timezone.now()).mails) == (1, 0), replies
+
+
+def test_a_server_without_the_starttls_that_is_asked_for_is_at_fault(server, mailed, worker, settings):
+    settings.EMAIL_USE_TLS = True
+    tell(mailed, "お知らせ。")
+    worker()
+    assert ("STARTTLS" in queue.backlog(timezone.now()).server_fault, server.messages) == (True, [])
+
+
+@pytest.mark.both_engines
+def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mailed, worker, state, settings):
+    """W3."""
+    settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
+    server.replies["AUTH"], mails = (
+        "535 5.7.8 Password expired",
+        DBTaskResult.objects.filter(task_path__contains="send"),
+    )
+    for _ in range(3):
+        tell(mailed, "お知らせ。")
+    worker()
+    for _ in range(24):
+        due_again()
+        worker()
+    assert server.commands.count("AUTH") == 3 + 24
+    assert not mails.filter(run_after__gt=timezone.now() + timedelta(hours=1)).exists()
+    page = state()
+    assert f"メールサーバー（127.0.0.1:{settings.EMAIL_PORT}）に送信できません（535 5.7.8 Password expired）" in page
+    assert "shuno@example.jp" not in page
+    server.replies.clear()
+    due_again()
+    worker()
+    assert (len(server.messages), "送信できていないメール" in state()) == (3, False)
+
+
+def test_a_fault_of_the_server_is_not_retried_for_ever_and_stays_named(server, mailed, worker):
+    server.replies["greeting"] = "554 No SMTP service here"
+    tell(mailed, "お知らせ。")
+    DBTaskResult.objects.update(enqueued_at=F("enqueued_at") - queue.SERVER_PATIENCE)
+    worker()
+    assert DBTaskResult.objects.get(task_path__endswith="send_notice").status == "FAILED"
+    assert queue.backlog(timezone.now()).server_fault == "554 No SMTP service here"
+
+
+def test_nothing_after_the_final_dot_but_a_refusal_sends_a_second_copy(server, mailed, twice):
+    for stage, reply in [(".", HANG_UP), (".", "???"), ("QUIT", HANG_UP), ("QUIT", "554 no"), ("QUIT", "2" * 9000)]:
+        server.replies, server.messages = {stage: reply}, []
+        tell(mailed, "お知らせ。")
+        twice()
+        assert (len(server.messages), bool(queue.backlog(timezone.now()).undelivered)) == (1, stage == "."), reply
 
 
 @pytest.mark.both_engines

@@ -174,7 +174,7 @@ def look(run: ImportRun, *, actor: User) -> ImportRun:
         run = locked(run)
         if not run.can_be_checked:
             raise NotConfirmed
-        title = f"{run.register_label}の取込みの確認（{run.file_name}）"
+        title = f"{run.register_label}の取込みの確認"
         run.job = jobs.start(CHECK, title=title, owner=actor, arguments={"run": run.pk})
         return run.save_as(actor, action=ACTION, reason=run.file_name)
 
@@ -204,7 +204,7 @@ def claim(run: ImportRun, *, actor: Actor, in_background: bool = False) -> Impor
     if isinstance(actor, User):
         run.owner = actor
         if in_background:
-            title = f"{run.register_label}の取込み（{run.file_name}）"
+            title = f"{run.register_label}の取込み"
             run.job = jobs.start(APPLY, title=title, owner=actor, arguments={"run": run.pk})
     try:
         with transaction.atomic():

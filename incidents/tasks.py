@@ -27,21 +27,12 @@ from incidents.publication.publishing import PUBLISHING, periods, policy_on
 from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
-from web.tasks.sources import row_of
 
 Owing = tuple[Incident, Duties]
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
 
 
-class ByNumber(TaskSource):
-    """A reminder names an incident by its number, because its title may tell of a person."""
-
-    def notice_name(self, item: Any, title: str) -> str:
-        case = row_of(item)
-        return f"{title.removesuffix(str(case))}{case.receipt_number or '受付番号なし'}"
-
-
-class Incidents(ByNumber):
+class Incidents(TaskSource):
     counted_in, related, button, assumed_days = "incident_list", ["department__parent"], "確認", 0
     queryset = Incident.objects.unfinished()
 
@@ -50,7 +41,7 @@ class Incidents(ByNumber):
 
 
 @register
-class ReportsOwed(ByNumber):
+class ReportsOwed(TaskSource):
     """Incidents in which a report, a judgement or a notice is owed."""
 
     code, title, order = "incident_clocks", "報告の期限がある事故", 10
@@ -154,12 +145,9 @@ class MeasuresToDo(TaskSource):
         task = self.line(row, verb=verb, state=("accepted", "未完了"))
         return self.owed_by(row.owner.pk if row.owner else None, task, "措置の実施を督促する")
 
-    def notice_name(self, item: Measure, title: str) -> str:
-        return f"事故{item.incident.receipt_number}の措置"
-
 
 @register
-class ReportsToComplete(ByNumber):
+class ReportsToComplete(TaskSource):
     code, title, order = "open_reports", "追完が必要な確報", 13
     verb, button = "確報で不明とした項目を追完する", "確認"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
@@ -174,7 +162,7 @@ class ReportsToComplete(ByNumber):
 
 
 @register
-class PublicationsToDo(ByNumber):
+class PublicationsToDo(TaskSource):
     """One that is published with others waits until its period has ended."""
 
     code, title, order = "publications", "公表を決定した事故", 14

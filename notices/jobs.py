@@ -287,9 +287,10 @@ def _write_end(job: Job, progress: Progress, state: JobState, message: str) -> N
 
 
 def _tell_owner(job: Job) -> None:
+    """Without its message, which may quote a file: the notice leaves by mail."""
     words = {
         JobState.DONE: f"「{job.title}」が完了しました。",
-        JobState.FAILED: f"「{job.title}」に失敗しました。{job.message}",
+        JobState.FAILED: f"「{job.title}」に失敗しました。原因は、一括処理のページで確認してください。",
         JobState.INTERRUPTED: f"「{job.title}」が中断しました。",
     }[JobState(job.state)]
     if job.state == JobState.DONE and job.failures:

@@ -12,6 +12,7 @@ from common import fiscal_year
 from common.municipality import localize_lazy
 from common.pages import HasPage
 from common.validators import long_text, reason_text
+from common.wareki import format_date
 from history.conflicts import Difference
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves
@@ -273,6 +274,11 @@ class CommissionMatter(CountedSaves, TrackedModel, HasPage):
     def __str__(self) -> str:
         return self.subject
 
+    @property
+    def outside_name(self) -> str:
+        """In mail and calendar files: its subject may tell of an incident or a person."""
+        return f"{self.get_kind_display()}（{self.number or format_date(self.received_on)}）"
+
     def clean(self) -> None:
         """A visit with findings stays a visit, and none is held before it was announced (ValidationError)."""
         if self.pk and not self.is_visit and self.findings.filter(is_removed=False).exists():
@@ -356,6 +362,11 @@ class VisitFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return self.text if len(self.text) <= 80 else f"{self.text[:79]}…"
+
+    @property
+    def outside_name(self) -> str:
+        """In mail and calendar files, without its text."""
+        return self.matter.outside_name
 
     def clean(self) -> None:
         """Nothing is due or corrected before the visit was announced (ValidationError)."""

@@ -35,7 +35,7 @@ class VisitFindings(TaskSource):
     counted_in, list_url = "finding_list", reverse_lazy("visit_finding_list")
     detail, due = "{row.place}{late}", "due_on"
     calendar = Calendar("visit_findings", title, 101)
-    related = ["department__parent"]
+    related = ["department__parent", "matter"]
     queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)
 
 

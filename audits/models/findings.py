@@ -87,6 +87,11 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     def __str__(self) -> str:
         return self.text if len(self.text) <= 80 else f"{self.text[:79]}…"
 
+    @property
+    def outside_name(self) -> str:
+        """In mail and calendar files, without its text."""
+        return str(self.audit)
+
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """A finding belongs to the department that was audited."""

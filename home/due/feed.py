@@ -27,7 +27,7 @@ def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes
         event.add("dtstamp", timezone.now())
         event.add("dtstart", due.day)
         event.add("dtend", due.day + timedelta(days=1))
-        event.add("summary", f"【{due.category.label}】{due.title}")
+        event.add("summary", f"【{due.category.label}】{due.outside_title}")
         event.add("url", url)
         if due.department:
             event.add("location", due.department)

@@ -27,7 +27,8 @@ def grouped(
             department = first.departments[0] if by_department else ""
             shown = [department] if department else [f"{len(names):,}課"] if len(names) > 1 else names
             title = f"{len(others) + 1:,}件の{first.category.label}"
-            entries.append(replace(first, title=title, url=url_of(first, department), departments=shown, part=""))
+            url = url_of(first, department)
+            entries.append(replace(first, title=title, outside_title=title, url=url, departments=shown, part=""))
         else:
             entries.append(first)
     return sorted(entries, key=lambda due: not due.is_legal)

@@ -258,6 +258,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return f"{fiscal_year.label(self.receipt_year)}第{self.receipt_serial}号" if self.receipt_year else ""
 
     @property
+    def outside_name(self) -> str:
+        """In mail, calendar files and file names: its title may tell of a person."""
+        return self.receipt_number or "受付番号なし"
+
+    @property
     def actor_words(self) -> str:
         """「委託事業者（区内病院）」."""
         label = str(ActorKind(self.actor).label)  # a list asks for each of its rows

@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from common.pages import HasPage
 from common.validators import long_text, reason_text
+from common.wareki import format_date
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
 from incidents.models.choices import IncidentStatus
@@ -59,6 +60,11 @@ class Spread(TrackedModel):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def outside_name(self) -> str:
+        """In mail and calendar files, without its title."""
+        return f"{format_date(self.opened_on)}の照会"
 
     def get_absolute_url(self) -> str:
         """The inquiry's own page."""
@@ -149,6 +155,11 @@ class SpreadAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return f"{self.name}の回答"
+
+    @property
+    def outside_name(self) -> str:
+        """That of its inquiry."""
+        return self.spread.outside_name
 
     @property
     def shown_state(self) -> ShownState:

@@ -128,6 +128,11 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
         """The trail's index keeps this in clear."""
         return self.get_kind_display() if self.key_id else self.title
 
+    @property
+    def outside_name(self) -> str:
+        """In mail and file names, without its title."""
+        return f"{self.get_kind_display()}　{self.incident.outside_name}"
+
     def get_absolute_url(self) -> str:
         """The statement's own page."""
         return reverse("view_statement", args=[self.incident_id, self.pk])

@@ -109,6 +109,11 @@ class Measure(DepartmentScoped, TrackedModel):
     def __str__(self) -> str:
         return self.text[:80]
 
+    @property
+    def outside_name(self) -> str:
+        """In mail and calendar files, without its text."""
+        return f"事故{self.incident.receipt_number}の措置"
+
     def get_absolute_url(self) -> str:
         """Its owner may be a department that does not see the incident."""
         return reverse("report_measure", args=[self.pk])

@@ -54,9 +54,7 @@ class Statements(PaperKind):
         return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
 
     def notice_name(self, dispatch: Dispatch) -> str:
-        """By the incident's number, because its title may tell of a person."""
-        row = self.get(dispatch.row)
-        return f"{row.get_kind_display()}　{row.incident.receipt_number or '受付番号なし'}"
+        return self.get(dispatch.row).outside_name
 
     def page(self, row: Any, options: Options) -> str:
         return finished_page(row)

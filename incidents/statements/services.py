@@ -319,7 +319,7 @@ def issue_statement(
         with imprint.using(author=organ_name(form_items.sender(row))):
             pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
         if row.key is None:
-            row.file = files.store(f"{row.get_kind_display()}　{row.title}.pdf", pdf, actor=actor, purpose=STATEMENT)
+            row.file = files.store(f"{row.outside_name}.pdf", pdf, actor=actor, purpose=STATEMENT)
         else:
             row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
         row.store_as(actor, action="issue_statement")

@@ -61,7 +61,7 @@ _INCIDENT = Subject(
 )
 _STATEMENT = Subject("incidents.Statement", "事故{row.incident.receipt_number}", ("incident.department", "shares"))
 _AUDIT = Subject("audits.Audit", "{row}")
-_FINDING = Subject("audits.AuditFinding", "監査の指摘事項「{row}」", request="report_improvement")
+_FINDING = Subject("audits.AuditFinding", "{row.outside_name}の指摘事項", request="report_improvement")
 _SELF_CHECK = Subject("safeguards.SelfCheck", "{row}")
 _REMEDY = Subject("safeguards.SelfCheckAnswer", "自己点検の改善事項「{row}」", request="report_remedy")
 _ASSESSMENT = Subject("assessments.Assessment", "{row}", ("work.departments",), ("view_assessedwork", "work_id"))

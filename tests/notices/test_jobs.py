@@ -101,7 +101,7 @@ def test_a_refusal_ends_the_job_with_its_own_words_and_nothing_half_saved(kind, 
     assert (job.state, job.message) == (JobState.FAILED, "3行目の業務登録番号が重なっています。")
     assert (job.done, job.total) == (1, 2)
     assert [notice.text for notice in Notice.objects.all()] == [
-        "「試しの処理」に失敗しました。3行目の業務登録番号が重なっています。"
+        "「試しの処理」に失敗しました。原因は、一括処理のページで確認してください。"
     ]
 
 

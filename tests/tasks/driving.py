@@ -46,15 +46,15 @@ def name_of(source):
     return f"{type(source).__module__.partition('.')[0]}.{type(source).__name__}"
 
 
-def faults_of(cases, w, depth=0):
-    """What is wrong with `cases`, whose first `depth` starts stand. Each start is built once."""
+def faults_of(cases, w, depth=0, check=None):
+    """What is wrong with `cases`, whose first `depth` starts stand, or what `check` finds. Each start is built once."""
     faults = []
     for case in cases:
         if len(case.start.path) == depth:
-            faults += _guarded(str(case), _drive, case, w)
+            faults += _guarded(str(case), check or _drive, case, w)
     for start in dict.fromkeys(case.start.path[depth] for case in cases if len(case.start.path) > depth):
         later = [case for case in cases if start in case.start.path]
-        faults += _guarded(start.build.__name__, _descend, start, later, copy(w), depth)
+        faults += _guarded(start.build.__name__, _descend, start, later, copy(w), depth, check)
     return faults
 
 
@@ -66,12 +66,12 @@ def _guarded(name, function, *arguments):
         return [f"{name}: {traceback.format_exc(limit=-4)}"]
 
 
-def _descend(start, cases, w, depth):
+def _descend(start, cases, w, depth, check):
     with pytest.MonkeyPatch.context() as patched:
         if start.on:
             patched.setattr(timezone, "now", clock(start.on))
         build(start, w)
-        return faults_of(cases, w, depth + 1)
+        return faults_of(cases, w, depth + 1, check)
 
 
 def build(start, w):

@@ -7,6 +7,7 @@ import pytest
 from history.memo import Memo
 from organization.models import User
 from tests.reverses.ward import build_ward
+from tests.tasks import leaving
 from tests.tasks.cases import CASES, NOT_DRIVEN
 from tests.tasks.driving import faults_of, name_of, without_memo
 from tests.wards import standing
@@ -24,6 +25,15 @@ def ward(django_db_setup, django_db_blocker):
 @pytest.mark.parametrize("app", sorted({case.source.partition(".")[0] for case in CASES}))
 def test_a_task_is_gone_once_its_owner_has_sent_what_its_button_leads_to(ward, app):
     if faults := faults_of([case for case in CASES if case.source.startswith(f"{app}.")], ward):
+        pytest.fail("\n".join(faults), pytrace=False)
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("app", leaving.APPS)
+def test_no_typed_word_of_a_case_is_in_the_calendar_file_a_notice_or_a_file_name(ward, app):
+    """W2."""
+    cases = [case for case in CASES if case.source.startswith(f"{app}.")]
+    if faults := faults_of(cases, ward, check=leaving.leaks):
         pytest.fail("\n".join(faults), pytrace=False)
 
 

@@ -154,5 +154,12 @@ def dues(user: User, day: date) -> list[Due]:
 def _dates(source: TaskSource) -> list[Due]:
     if not (source.is_on() and source.is_in_calendar()):
         return []
-    found = _kept(source, "dates", lambda: [due for item in source.calendar_items() for due in source.dates(item)])
-    return [replace(due, is_legal=True) for due in found] if source.is_legal else found
+    return _kept(source, "dates", partial(_read_dates, source))
+
+
+def _read_dates(source: TaskSource) -> list[Due]:
+    return [
+        replace(due, is_legal=source.is_legal, outside_title=source.notice_name(item, due.title))
+        for item in source.calendar_items()
+        for due in source.dates(item)
+    ]

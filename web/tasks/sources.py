@@ -61,6 +61,7 @@ class Due:
     is_event: bool = False
     part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
     is_legal: bool = False  # as its source is
+    outside_title: str = ""  # for a calendar file; `queries.dues` sets it
 
     @property
     def department(self) -> str:
@@ -190,8 +191,12 @@ class TaskSource:
         return [WEEK]
 
     def notice_name(self, item: Any, title: str) -> str:
-        """What a reminder calls the task; it leaves by mail, and outlives the case."""
-        return title
+        """`title` as it leaves by mail or in a calendar file: with the row's `outside_name`, where it has one."""
+        row = row_of(item)
+        if not (outside := str(getattr(row, "outside_name", ""))):
+            return title
+        before, name, after = title.rpartition(self.name.format(row=row) or title)
+        return f"{before}{outside}{after}" if name else outside
 
     # For the declarations to call.
 

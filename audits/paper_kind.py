@@ -16,6 +16,7 @@ from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from organization.models import User
 from organization.municipality import organ_name
+from organization.paper_approvals import entered_on
 
 
 class AuditPapers(PaperKind):
@@ -64,7 +65,7 @@ class AuditPapers(PaperKind):
 
     def case_began_on(self, row: AuditPaper) -> date:
         held = Audit.objects.in_fiscal_year(row.fiscal_year).exclude(held_on=None).values_list("held_on", flat=True)
-        return min([super().case_began_on(row), *filter(None, held)])
+        return min([entered_on(row), *filter(None, held)]) if held else date.min
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
         """Those of a year whose audits were all dropped."""

@@ -11,6 +11,7 @@ from common.validators import reason_text
 from dispatches.models import Dispatch, Way
 from dispatches.services.issues import Particulars
 from web.forms import ECHO, ReasonForm, StepForm, area
+from web.paper_approvals import confirmation_field
 
 LATER = "later"
 
@@ -31,7 +32,8 @@ def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
 def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.Field]:
     """Of a decision that was made elsewhere."""
     approver = forms.CharField(label="決裁者", max_length=100, required=required, help_text="職名を入力します。")
-    return {"approved_on": _day("決裁日", required=required, help_text=help_text), "approver": approver}
+    day = _day("決裁日", required=required, help_text=help_text)
+    return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
 def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Field]:
@@ -57,6 +59,7 @@ def take_particulars(given: dict[str, Any]) -> Particulars:
         tracking_number=given.pop("tracking_number", ""),
         approved_on=given.pop("approved_on", None),
         approver=given.pop("approver", ""),
+        is_day_confirmed=given.pop("is_day_confirmed", False),
     )
 
 

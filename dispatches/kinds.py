@@ -12,7 +12,6 @@ from history.casekeys import CaseKey
 from history.facts import ChangedFact, Fact, changes
 from history.writing import Actor
 from organization.models import User
-from organization.paper_approvals import entered_on
 from printing import sheets
 
 if TYPE_CHECKING:
@@ -139,8 +138,8 @@ class PaperKind:
         return ""
 
     def case_began_on(self, row: Any) -> date:
-        """No approval of it can be older. A kind whose cases are entered after the event names the event's day."""
-        return entered_on(row)
+        """No approval of it can be older. It is the day of an event, never that on which a row was typed."""
+        return date.min
 
     def may_go_first(self, row: Any) -> bool:
         """Whether it may be approved after its issue."""

@@ -145,6 +145,8 @@ class Dispatch(DepartmentScoped, SealableRow):
     )
     digest = models.CharField("決裁の対象のハッシュ値", max_length=128, blank=True)
     approved_on = models.DateField("決裁日", null=True, blank=True)
+    # Of a recorded approval that was typed on a later day than its own.
+    approval_typed_on = models.DateField("決裁を事後入力した日", null=True, blank=True, editable=False)
     approved_by = models.CharField("決裁者", max_length=300, blank=True)
     recorded_approver = SealableCharField("決裁者（記録）", max_length=100, blank=True)
     comment = SealableTextField("決裁者のコメント", blank=True, validators=[reason_text])

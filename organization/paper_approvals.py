@@ -1,32 +1,39 @@
-"""紙の決裁: where the only officer takes a head's step, they name the day and the approver of a decision on paper."""
+"""紙の決裁: which days an approval on paper can have; and that which the only officer names for a head's step."""
 
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
 
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common import municipality
-from common.wareki import format_date
+from common.wareki import format_date, parse
 from history.models import TrackedModel
 from history.writing import Actor
 from organization.models import Role, User
 
 SKIPPED = "担当者が1人のため、別の職員の確認を省略"
+AFTERWARDS = "に事後入力"
+LONG_AGO = timedelta(days=30)
+UNCONFIRMED = "unconfirmed_day"  # the code of the question about a day that is long past
 
 
 @dataclass(frozen=True)
 class PaperApproval:
     day: date
     approver: str
+    is_day_confirmed: bool = False
+    typed_on: date = date.min
 
     def __str__(self) -> str:
-        return f"{format_date(self.day)} {self.approver}決裁（{SKIPPED}）"
+        afterwards = f"。{format_date(self.typed_on)}{AFTERWARDS}" if self.day < self.typed_on else ""
+        return f"{format_date(self.day)} {self.approver}決裁（{SKIPPED}）{afterwards}"
 
 
 class PaperApprovalMissing(Exception):
     """No DomainError, which a form would show: `web.paper_approvals` asks for it and sends the request again.
 
-    `problem`: why the day that was given cannot be that of the approval.
+    `problem`: the question about the day that was given.
     """
 
     def __init__(self, action: str, problem: str = "") -> None:
@@ -35,14 +42,30 @@ class PaperApprovalMissing(Exception):
 
 
 def entered_on(row: TrackedModel) -> date:
-    """The day of its first entry in the trail."""
-    first = row.history.order_by("history_id").values_list("history_date", flat=True).first()
-    return timezone.localdate(first) if first else date.min
+    """The day of its first entry in the trail; today for a row that has none yet."""
+    return timezone.localdate(row.history.order_by("history_id").values_list("history_date", flat=True).first())
 
 
-def too_early(first: date) -> str:
-    """The refusal of an approval that is older than what it approves."""
-    return f"決裁日は、決裁の対象が生じた日（{format_date(first)}）以後の日にしてください。"
+def day_fault(
+    day: date, subject: TrackedModel, *, on: date, is_confirmed: bool, first: date = date.min
+) -> ValidationError | None:
+    """Paper may come before the typing, so only a day before the event `first` is refused.
+
+    One that is long past, and older than the row, may be a slip of the month or the era: it is asked about.
+    """
+    if day < first:
+        return ValidationError(f"決裁日は、決裁の対象が生じた日（{format_date(first)}）以後の日にしてください。")
+    if not is_confirmed and day < on - LONG_AGO and day < entered_on(subject):
+        question = f"決裁日（{format_date(day)}）は、本日の{(on - day).days:,}日前です。"
+        return ValidationError(
+            f"{question}日付を修正するか、正しいときは、確認の欄にチェックを入れてください。", UNCONFIRMED
+        )
+    return None
+
+
+def day_in(note: str) -> date | None:
+    """The 決裁日 of what `note_of` gave; None for any other reason in the trail."""
+    return parse(note.partition(" ")[0]).start if SKIPPED in note else None
 
 
 def works_alone(user: User) -> bool:
@@ -51,12 +74,13 @@ def works_alone(user: User) -> bool:
 
 
 def given_by(actor: User, action: str, subject: TrackedModel) -> PaperApproval:
-    """What came with the request, unless it is older than `subject`. Raises PaperApprovalMissing."""
-    if not isinstance(actor.paper_approval, PaperApproval):
+    """What came with the request. Raises PaperApprovalMissing."""
+    given, today = actor.paper_approval, timezone.localdate()
+    if not isinstance(given, PaperApproval):
         raise PaperApprovalMissing(action)
-    if actor.paper_approval.day < (first := entered_on(subject)):
-        raise PaperApprovalMissing(action, too_early(first))
-    return actor.paper_approval
+    if fault := day_fault(given.day, subject, on=today, is_confirmed=given.is_day_confirmed):
+        raise PaperApprovalMissing(action, fault.message)
+    return replace(given, typed_on=today)
 
 
 def required_of(actor: Actor, action: str, subject: TrackedModel) -> PaperApproval | None:

@@ -19,7 +19,7 @@ from exchange.models import ImportRun, RunState
 from file_register.models import PersonalFileVersion
 from history.models import TrackedModel, TrackedWrites
 from organization.models import AccessChange, AccessChangeStatus, Assignment, Role
-from organization.paper_approvals import SKIPPED
+from organization.paper_approvals import AFTERWARDS, SKIPPED
 from records.proposals.self_approvals import OWN_FILINGS
 from records.sheets.kinds import KINDS
 from registry.models import ActivityVersion
@@ -43,7 +43,10 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
     asked_and_approved = Q(action__regex="^(approve|register)_", actor=_last_actor(_ASKING))
     asked_and_approved &= Q(actor=_last_actor(f"{_ASKING}|approve_"))
     own_access = Q(user=F("actor"), status=AccessChangeStatus.DONE)
+    typed_later = (issued | Q(action="record_approval")) & Q(approval_typed_on__isnull=False)
     kinds = {
+        "紙の決裁（事後入力）": Q(reason__contains=SKIPPED, reason__endswith=AFTERWARDS)
+        | _wrote(Dispatch, typed_later),
         "紙の決裁": Q(reason__contains=SKIPPED) | _wrote(Dispatch, issued & Q(approval=Approval.RECORDED)),
         "自ら起案して提出": Q(action__in=OWN_FILINGS) | _head_filed(ActivityVersion) | _head_filed(PersonalFileVersion),
         "自己承認": asked_and_approved

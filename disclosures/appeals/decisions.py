@@ -162,6 +162,13 @@ def drafted_on(appeal: Appeal) -> date | None:
     return localdate(min(at for day, at in days if not day)) if days and not days[-1][0] else None
 
 
+def latest_day_of(appeal: Appeal) -> date:
+    """The latest day that the decision after its ruling has had, as a draft or by a 決裁; date.min if it was typed."""
+    if (drafted := drafted_on(appeal)) is None:
+        return date.min
+    return max([drafted, *filter(None, Appeal.history.filter(id=appeal.pk).values_list("new_decided_on", flat=True))])
+
+
 def notice_of(appeal: Appeal) -> Letter | None:
     """The last letter that was issued about the decision after this ruling, and not cancelled."""
     return next(reversed(_notices_of(appeal)), None)

@@ -4,7 +4,7 @@ from datetime import date
 from typing import NamedTuple
 
 from common.regime import Regime
-from disclosures.appeals.decisions import decision_after
+from disclosures.appeals.decisions import decision_after, latest_day_of
 from disclosures.appeals.rules import (
     CHANGE_TOLD,
     CONCLUSION_TOLD,
@@ -29,6 +29,12 @@ class Wait(NamedTuple):
 
     since: date
     follows_decision: bool = False
+    not_before: date = date.min
+
+    @property
+    def runs_from(self) -> date:
+        """A 決裁 on paper may date the decision back, but never shortens the two weeks."""
+        return max(self.since, self.not_before)
 
     @property
     def article(self) -> str:
@@ -48,7 +54,7 @@ def wait_of(party: AppealParty) -> Wait | None:
     if _objects(party) and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
         decision = decision_after(appeal)
         if decision.decided_on and decision.kind in SHOWING:
-            return Wait(decision.decided_on, follows_decision=True)
+            return Wait(decision.decided_on, follows_decision=True, not_before=latest_day_of(appeal))
     return None
 
 

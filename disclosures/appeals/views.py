@@ -72,7 +72,7 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     for row in case.appeals.standing().select_related("outcome", "organ"):
         theirs = parties_of(row)
         wait = max(filter(None, map(wait_of, theirs)), default=None)
-        earliest = (execution_earliest(policy_of(case), wait.since), wait.article) if wait else None
+        earliest = (execution_earliest(policy_of(case), wait.runs_from), wait.article) if wait else None
         shown = [_party(party, reads=reads) for party in theirs]
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
         events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]

@@ -4,6 +4,7 @@
 """
 
 from collections.abc import Mapping
+from datetime import date
 
 from common.regime import Regime
 from disclosures.cases import related_rows
@@ -104,3 +105,9 @@ def require_no_revision(case: DisclosureRequest) -> None:
     if earlier := under_revision(case):
         name = earlier.get_awaits_display()
         raise DomainError(f"通知済みの決定について、{name}の手続中です。先に決定をするか、見直しを取りやめてください。")
+
+
+def wait_runs_from(outcome: Outcome) -> date:
+    """Of a third party's two weeks. A 決裁 on paper may date a decision back, but never shortens them."""
+    had = Outcome.history.filter(id=outcome.pk).values_list("decided_on", flat=True) if outcome.follows_approval else []
+    return max([outcome.decided_on, *had])

@@ -8,7 +8,7 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
-from disclosures.appeals.decisions import drafted_on
+from disclosures.decisions.services.deciding import first_decidable_day
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.orphans import orphans_among
@@ -98,12 +98,12 @@ class Letters(PaperKind):
     def cautions(self, row: Any) -> Iterable[str]:
         return cautions.warnings_of(row, services.words_of(row))
 
-    def case_began_on(self, row: Any) -> date:
+    def case_began_on(self, row: Letter) -> date:
         if row.appeal:
-            return max(row.appeal.filed_on, (row.follows_ruling and drafted_on(row.appeal)) or date.min)
-        # The 決裁 dates the decision, so one before its draft would shorten a third party's wait.
-        drafts = Outcome.history.filter(id=row.outcome_id, is_draft=True)
-        return max(row.case.received_on, min(drafts.values_list("decided_on", flat=True), default=date.min))
+            return max(row.appeal.filed_on, (row.follows_ruling and row.appeal.ruled_on) or date.min)
+        if row.kind == LetterKind.DECISION and row.outcome and row.outcome.follows_approval:
+            return first_decidable_day(row.outcome)
+        return row.case.received_on
 
     def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         if before and dispatch.is_returned:

@@ -9,6 +9,7 @@ from disclosures.appeals.notices import wait_of
 from disclosures.appeals.rules import parties_of
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest, open_day
+from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.services.executing import earliest
 from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
@@ -43,6 +44,10 @@ def execution_day(letter: Letter, decided_on: date | None) -> date | None:
     """The day that a third party is told: the first open one after the wait, and not before the letter's own."""
     if decided_on is None:
         return None
+    if letter.appeal is None and letter.outcome:
+        decided_on = max(decided_on, wait_runs_from(letter.outcome))
+    elif letter.party and (wait := wait_of(letter.party)):
+        decided_on = max(decided_on, wait.runs_from)
     policy = policy_of(letter.case)
     return open_day(policy, max(execution_earliest(policy, decided_on), letter.paper_day))
 

@@ -29,7 +29,7 @@ from organization import rules
 from organization.charge_holders import holders
 from organization.models import Assignment, Department, Role, User
 from organization.municipality import organ_name
-from organization.paper_approvals import too_early
+from organization.paper_approvals import LONG_AGO, day_fault
 from printing.prose.filling import letters
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
@@ -340,31 +340,46 @@ def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
 def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:
     """Unsaved; the trail keeps what was."""
     dispatch.approval = dispatch.approved_by = dispatch.recorded_approver = dispatch.comment = ""
-    dispatch.approved_on, dispatch.digest = None, dispatch.digest if keeps_digest else ""
+    dispatch.approved_on = dispatch.approval_typed_on = None
+    dispatch.digest = dispatch.digest if keeps_digest else ""
 
 
 @transaction.atomic
-def record_approval(dispatch: Dispatch, *, approved_on: date, approver: str, on: date, actor: Actor) -> Dispatch:
+def record_approval(
+    dispatch: Dispatch, *, approved_on: date, approver: str, on: date, actor: Actor, is_day_confirmed: bool = False
+) -> Dispatch:
     """Of a 速報 that went first; or a recorded approval is corrected. Raises OtherStage, ValidationError."""
     dispatch, row = locked(dispatch, actor, "record_approval")
     if dispatch.approval not in (Approval.OWED, Approval.RECORDED):
         raise OtherStage("この書類には、記録する決裁がありません。")
-    mark_recorded(dispatch, row, approved_on, approver, on, actor)
+    mark_recorded(dispatch, row, approved_on, approver, on, actor, is_day_confirmed=is_day_confirmed)
     require_sent_after_approval(dispatch, row, "approved_on")
     dispatch.paper_kind.follow_approval(row, dispatch, on, actor)
     return save(dispatch, actor, "record_approval")
 
 
-def mark_recorded(dispatch: Dispatch, row: Any, day: date | None, approver: str, on: date, actor: Actor) -> None:
+def mark_recorded(
+    dispatch: Dispatch,
+    row: Any,
+    day: date | None,
+    approver: str,
+    on: date,
+    actor: Actor,
+    *,
+    is_day_confirmed: bool = False,
+) -> None:
     """Unsaved. Raises ValidationError."""
-    faults, kind = {}, dispatch.paper_kind
+    faults: dict[str, str | ValidationError] = {}
+    kind, is_same_day = dispatch.paper_kind, dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
     first = max(kind.case_began_on(row), (dispatch.replaces and dispatch.replaces.issued_on) or date.min)
+    # An old day is no surprise on a paper that is as old.
+    is_expected = is_same_day or (day or on) >= (dispatch.issued_on or on) - LONG_AGO
     if day is None:
         faults["approved_on"] = "決裁を受けた日を入力してください。決裁の前には、発出できません。"
     elif day > on:
         faults["approved_on"] = f"決裁日は、本日（{format_date(on)}）までの日にしてください。"
-    elif day < first:
-        faults["approved_on"] = too_early(first)
+    elif fault := day_fault(day, row, on=on, is_confirmed=is_day_confirmed or is_expected, first=first):
+        faults["approved_on"] = fault
     drafters = User.objects.filter(pk__in={actor.pk, *kind.drafters(row)} - {None}).values_list("name", flat=True)
     if not letters(approver):
         faults["approver"] = "決裁者の職名を入力してください。"
@@ -374,7 +389,9 @@ def mark_recorded(dispatch: Dispatch, row: Any, day: date | None, approver: str,
         faults["approver"] = why
     if faults:
         raise ValidationError(faults)
+    typed_on = dispatch.approval_typed_on if is_same_day else on if day and day < on else None
     reset(dispatch)
+    dispatch.approval_typed_on = typed_on
     dispatch.approval, dispatch.approved_on, dispatch.recorded_approver = Approval.RECORDED, day, approver.strip()
 
 

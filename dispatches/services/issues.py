@@ -31,6 +31,7 @@ class Particulars:
     approved_on: date | None = None
     approver: str = ""
     tracking_number: str = ""
+    is_day_confirmed: bool = False  # the answer to the question about an `approved_on` that is long past
 
 
 NO_PARTICULARS = Particulars()
@@ -71,6 +72,7 @@ def issue(
     require_unchanged(standing.changes)
     if dispatch.replaces_id is not None:
         approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
+    dispatch.issued_on = issued_on  # a recorded approval is compared with it
     _settle_approval(standing, particulars, on, actor)
     if paper_kind.is_dated_at_issue and (day := _day_at_issue(standing, particulars, on)):
         paper_kind.set_day(row, day)
@@ -121,7 +123,15 @@ def _settle_approval(standing: Standing, given: Particulars, on: date, actor: Ac
     if standing.mode == Mode.NONE:
         approvals.reset(dispatch)
     elif standing.may_record and (is_recorded or (standing.mode == Mode.RECORDED and not standing.may_go_first)):
-        approvals.mark_recorded(dispatch, standing.row, given.approved_on, given.approver, on, actor)
+        approvals.mark_recorded(
+            dispatch,
+            standing.row,
+            given.approved_on,
+            given.approver,
+            on,
+            actor,
+            is_day_confirmed=given.is_day_confirmed,
+        )
     elif not standing.may_go_first:
         void = f"{approvals.CHANGED}改めて「決裁依頼」をしてください。"
         raise NotApproved(void if standing.is_void else _WHY_NOT[standing.approval])

@@ -5,6 +5,8 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db.models import Model
+from django.forms import BaseForm
+from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
@@ -22,6 +24,7 @@ from history.facts import summary
 from organization import rules
 from web.editing import ActionView, ServiceFormView
 from web.forms import ReasonForm
+from web.paper_approvals import show_confirmation
 
 DISPATCHES = Dispatch.objects.select_related("key", "requested_by", "replaces__key")
 
@@ -115,6 +118,10 @@ class RecordApprovalView(DispatchFormView):
     form_class = RecordApprovalForm
     service = approvals.record_approval
     heading = "決裁の記録"
+
+    def form_invalid(self, form: BaseForm) -> HttpResponse:
+        show_confirmation(form, "approved_on")
+        return super().form_invalid(form)
 
 
 class RecordSendingView(DispatchFormView):

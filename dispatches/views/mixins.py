@@ -22,6 +22,7 @@ from dispatches.steps import AS_OFFERED, SUBMIT
 from history.errors import StalePage
 from web import page_versions
 from web.editing import ServiceFormView
+from web.paper_approvals import show_confirmation
 from web.refusals import refusals_as_message, refusals_in
 
 _SUBMITTED = "決裁を依頼しました。決裁されると、お知らせが届きます。"
@@ -135,6 +136,7 @@ class IssueMixin(ServiceFormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
         self._question_number(context["form"])
+        show_confirmation(context["form"], "approved_on")
         return context | {"standing": self.standing, "twin": self.twin}
 
 

@@ -92,7 +92,7 @@ class HandOnView(FilingView):
         except PaperApprovalMissing as missing:
             if not (self.paper and missing.problem):
                 raise
-            self.paper.add_error("paper_approved_on", missing.problem)
+            self.paper.ask(missing.problem)
             return self.form_invalid(form)
 
     def perform(self, form: BaseForm) -> Version:

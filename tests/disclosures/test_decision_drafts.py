@@ -11,6 +11,7 @@ from django.utils import timezone
 from lxml import html
 
 from common import fiscal_year
+from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services.course import file_appeal
 from disclosures.cases.services.receiving import edit_request
@@ -18,7 +19,7 @@ from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.desk.services import remember_settings
 from disclosures.execution.services.executing import NotExecutable
-from disclosures.execution.services.third_parties import answer_third_party
+from disclosures.execution.services.third_parties import answer_third_party, tell_third_party
 from disclosures.letters import services as letters
 from disclosures.letters import waiting
 from disclosures.letters.paper_kind import LETTERS
@@ -56,7 +57,7 @@ from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
 from tests.wards import shared
-from tests.writes import nothing_written
+from tests.writes import nothing_written, rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -157,9 +158,9 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
         executed(outcome, on=approved_on + timedelta(14))
 
 
-def test_a_paper_approval_and_its_correction_date_the_decision_but_never_before_its_draft(desk, monkeypatch):
+def test_a_paper_approval_and_its_correction_date_the_decision_but_never_before_the_request(desk, monkeypatch):
     choose(Mode.RECORDED)
-    case, early = documented(received(TODAY - timedelta(3)), Found(TITLE, 3)), TODAY - timedelta(1)
+    case, early = documented(received(TODAY - timedelta(3)), Found(TITLE, 3)), TODAY - timedelta(4)
     page = desk.clerk.get(case.get_absolute_url())
     press(desk.clerk, page, number="1", **BLANKS, **{named(page, "text_purpose"): "相談のため"})
     assert (press(desk.clerk, case).status_code, again(case).status) == (422, "open")
@@ -171,8 +172,57 @@ def test_a_paper_approval_and_its_correction_date_the_decision_but_never_before_
     corrected = {"approver": "課長", "on": day, "actor": SYSTEM}
     with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
         record_approval(dispatch_of(case.letters.get()), approved_on=early, **corrected)
-    record_approval(dispatch_of(case.letters.get()), approved_on=TODAY, **corrected)
-    assert case.outcomes.get().decided_on == TODAY
+    record_approval(dispatch_of(case.letters.get()), approved_on=case.received_on, **corrected)
+    assert case.outcomes.get().decided_on == case.received_on
+
+
+def test_an_approval_before_the_typing_dates_the_decision_and_leaves_a_third_party_its_two_weeks(desk):
+    choose(Mode.RECORDED)
+    asked_on, approved_on = TODAY - timedelta(12), TODAY - timedelta(10)
+    case = documented(received(asked_on), Found(TITLE, 3))
+    given = {"answered_on": asked_on, "opposes": True, "opinion": "", "on": TODAY, "actor": SYSTEM}
+    answer_third_party(heard(case, answers=False, on=asked_on), **given)
+    page = desk.clerk.get(case.get_absolute_url())
+    offered = {"blank_1": str(TODAY + timedelta(30)), "blank_2": str(TODAY + timedelta(60)), "number": "1"}
+    assert press(desk.clerk, page, **BLANKS | offered | {named(page, "text_purpose"): "相談のため"}).status_code == 303
+    first = waiting.first_day(case.letters.get())
+    assert press(desk.clerk, case, approved_on=approved_on, approver="情報公開課長").status_code == 303
+    outcome = case.outcomes.get()
+    assert (outcome.decided_on, waiting.first_day(case.letters.get())) == (approved_on, first)
+    about = next(one.key for one in subjects_of(again(case)) if one.kind == LetterKind.THIRD_PARTY_TOLD)
+    assert text(letters.draft_letter(case, about=about, paper_day=TODAY, actor=SYSTEM), "execute_on") == format_date(
+        first
+    )
+    tell_third_party(case.third_parties.get(), told_on=approved_on, on=TODAY, actor=SYSTEM)
+    with pytest.raises(NotExecutable, match="第三者が反対"):
+        executed(outcome, on=TODAY + timedelta(14))
+
+
+def test_a_letter_that_was_approved_and_sent_before_its_typing_keeps_both_days(desk):
+    choose(Mode.RECORDED)
+    case, day = documented(received(TODAY - timedelta(9)), Found(TITLE, 3)), TODAY - timedelta(3)
+    page = desk.clerk.get(case.get_absolute_url())
+    press(desk.clerk, page, number="1", **BLANKS, **{named(page, "text_purpose"): "相談のため"})
+    edited(case.letters.get(), paper_day=day)
+    assert press(desk.clerk, case, approved_on=day, approver="情報公開課長", sent_on=day).status_code == 303
+    assert (case.outcomes.get().decided_on, case.outcomes.get().notified_on) == (day, day)
+
+
+def test_no_corrected_approval_dates_a_disclosure_before_its_mandatory_hearing_has_ended(desk):
+    choose(Mode.RECORDED)
+    case = documented(received(TODAY - timedelta(9)), Found(TITLE, 3))
+    party = heard(case, answers=False, on=case.received_on)
+    party = answer_third_party(
+        party, answered_on=TODAY - timedelta(2), opposes=False, opinion="", on=TODAY, actor=SYSTEM
+    )
+    page = desk.clerk.get(case.get_absolute_url())
+    press(desk.clerk, page, number="1", **BLANKS, **{named(page, "text_purpose"): "相談のため"})
+    assert press(desk.clerk, case, approved_on=TODAY, approver="情報公開課長").status_code == 303
+    party.basis = "exception"
+    party.save_as(SYSTEM, action="ask_third_party")
+    corrected = {"approved_on": TODAY - timedelta(3), "approver": "課長", "on": TODAY, "actor": SYSTEM}
+    with pytest.raises(ValidationError, match=format_date(party.answered_on)):
+        record_approval(dispatch_of(case.letters.get()), **corrected)
 
 
 def test_a_return_after_the_approval_leads_back_and_a_stored_decision_is_reopened_by_a_button(desk):
@@ -226,9 +276,14 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     if mode == Mode.IN_APPLICATION:
         papers.approved(changed, desk.people, on=day)
     else:
-        early = Particulars(approved_on=TODAY - timedelta(1), approver="課長")
+        early = Particulars(approved_on=ON - timedelta(1), approver="課長")
         with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
             letters.issue_letter(changed, lock=changed.lock, particulars=early, **given)
+        with rolled_back():
+            before_draft = Particulars(approved_on=TODAY - timedelta(3), approver="課長")
+            letters.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
+            assert case.appeals.get().new_decided_on == before_draft.approved_on
+            assert waiting.first_day(case.letters.get()) == before
         given["particulars"] = Particulars(approved_on=day, approver="課長")
     sent = letters.issue_letter(changed, lock=case.letters.get().lock, **given)
     decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())

@@ -1,19 +1,17 @@
 """A draft ends with its subject, and the desk offers the paper that was issued."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
-from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from audits.services.planning import drop_audit
-from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.meetings import cancel_meeting
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.letters.services import drop_letter, issue_letter
 from disclosures.models import OutcomeKind
 from dispatches.errors import OtherStage
-from dispatches.models import Dispatch, Mode
+from dispatches.models import Dispatch
 from dispatches.services import orphans, upgrade
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
 from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
@@ -135,16 +133,3 @@ def test_every_preview_of_a_draft_says_so_and_that_of_the_issued_letter_does_not
     assert mark in browser(desk.head).get(reverse("approve_dispatch", args=[approval.pk])).text
     issued_unsent(letter, desk)
     assert [mark in browser(desk.clerk).get(url).text for url in urls] == [False, False]
-
-
-def test_no_recorded_approval_is_older_than_its_subject(desk):
-    choose(Mode.RECORDED)
-    early = Particulars(approved_on=date(1990, 4, 1), approver="課長")
-    meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室")
-    prompt = statements.complete(statements.drafted(kind=StatementKind.PROMPT, law="act"))
-    for issue in (
-        lambda: convene_meeting(meeting, actor=SYSTEM, particulars=early),
-        lambda: statements.issued(prompt, particulars=early),
-    ):
-        with refused(ValidationError, "決裁の対象が生じた日"):
-            issue()

@@ -110,11 +110,11 @@ def test_the_only_officer_corrects_the_day_of_the_approval_on_the_same_page(depa
     choose_one_officer()
     draft, today = activity_draft(department), timezone.localdate()
     officer = sign_in(person(Role.OFFICE))
-    paper = {"paper_approved_on": today - timedelta(days=1), "paper_approver": "総務課長", "number": "0007-01"}
+    paper = {"paper_approved_on": today - timedelta(days=400), "paper_approver": "総務課長", "number": "0007-01"}
     refused = send(officer, open_page(officer, "submit_activity", draft), **paper)
-    assert (refused.status_code, "回答の確認" in refused.text, "以後の日に" in refused.text) == (422, True, True)
+    assert (refused.status_code, "回答の確認" in refused.text, "400日前です" in refused.text) == (422, True, True)
     assert refused.context["lead"].status == "draft"
-    send(officer, refused, paper_approved_on=today)
+    send(officer, refused, paper_approved_on=today - timedelta(days=3))
     assert ActivityVersion.objects.as_of(today).get().activity.number == "0007-01"
 
 

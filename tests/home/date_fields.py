@@ -112,7 +112,7 @@ PAST = {
     "disclosures.RequestCorrection": "asked_on corrected_on",
     "disclosures.SeenProof": "made_on seen_on",
     "disclosures.ThirdParty": "answered_on asked_on told_on",
-    "dispatches.Dispatch": "approved_on cancelled_on issued_on paper_day sent_on",
+    "dispatches.Dispatch": "approval_typed_on approved_on cancelled_on issued_on paper_day sent_on",
     "disposal.Disposal": "decided_on drawn_up_on",
     "disposal.DisposalItem": "confirmed_on finished_on",
     "exchange.ImportRun": "applied_at applying_since checked_on uploaded_at",

@@ -137,10 +137,18 @@ def test_the_office_enters_the_answer_of_a_school_with_the_day_on_which_it_came_
     assert enter(row).answered_on == LATER
 
 
-@pytest.mark.parametrize("day", [TODAY - timedelta(days=1), LATER + timedelta(days=1)])
-def test_no_answer_comes_before_the_question_or_on_a_day_to_come(school, day):
+@pytest.mark.parametrize("day", [date(1990, 4, 1), LATER + timedelta(days=1)])
+def test_no_answer_comes_before_the_incident_or_on_a_day_to_come(school, day):
     with pytest.raises(ValidationError, match="回答日は"):
         enter(school, answered_on=day)
+
+
+def test_an_answer_may_be_older_than_the_typing_of_its_inquiry():
+    known_on = TODAY - timedelta(days=5)
+    row = spread(known(str(known_on)), on=TODAY, whom=Whom(names=["見本小学校"])).answers.get()
+    with pytest.raises(ValidationError, match="回答日は"):
+        enter(row, answered_on=known_on - timedelta(days=1))
+    assert enter(row, answered_on=known_on).answered_on == known_on
 
 
 def test_the_office_puts_the_answer_of_a_department_right(asked):

@@ -7,13 +7,18 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
+from common.wareki import format_date
 from dispatches.models import Mode, approval_mode
 from file_register.services import register_personal_file
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role, User
 from organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
+from records.proposals.services.conditions import fulfil_conditions
+from records.proposals.services.errors import ImplausibleDate
+from records.proposals.services.settling import accept_proposal, decide_proposal
 from records.proposals.services.steps import submit_proposal
+from records.states import Route
 from registry.services import register_activity
 from safeguards.services import self_checks
 from tests.dispatches.desk import choose
@@ -25,7 +30,7 @@ from tests.records.test_submit_proposal import written_by
 from tests.registry.factories import activity_draft
 from tests.safeguards.factories import plan
 from tests.seeds import seed_layouts
-from tests.writes import refused
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -59,8 +64,8 @@ def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(cli
         submit_proposal(proposal, actor=officer)
     assert client.post(url, typed).context["fields"] == list(typed.items())
     assert "本日までの日" in client.post(url, typed | on_paper(days=1)).text
-    early = client.post(url, typed | on_paper(days=-1))
-    assert ("決裁の対象が生じた日" in early.text, early.context["fields"]) == (True, list(typed.items()))
+    early = client.post(url, typed | on_paper(days=-31))
+    assert ("31日前です" in early.text, early.context["fields"]) == (True, list(typed.items()))
     assert "自分以外" in client.post(url, typed | on_paper(officer.name)).text
     assert client.post(url, typed | on_paper()).headers["Location"] == reverse("accept_proposal", args=[proposal.pk])
     entry = proposal.history.latest()
@@ -106,6 +111,38 @@ def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_pa
     assert client.post(register, typed | on_paper()).status_code == 303
     entry = version.history.latest()
     assert (entry.status, entry.history_change_reason.endswith(f"総務課長決裁（{SKIPPED}）")) == ("registered", True)
+
+
+@pytest.mark.parametrize(("draft", "name"), [(activity_draft, "activity"), (file_draft, "personal_file")])
+def test_a_day_before_the_typing_is_taken_and_marked_and_one_long_past_is_asked_about(client, officer, draft, name):
+    """W1."""
+    seed_layouts(SYSTEM)
+    version, today = draft(section("住民課")), timezone.localdate()
+    url = client.post(reverse(f"submit_{name}", args=[version.pk])).headers["Location"]
+    typed = typed_into(client, url) | {"on": today, "paper_approver": "総務課長"}
+    box, long_ago = '<input type="checkbox" name="is_day_confirmed"', {"paper_approved_on": "平成2年4月1日"}
+    assert [box in client.post(url, typed | day).text for day in (on_paper(days=1), long_ago)] == [False, True]
+    for given, day in [
+        (on_paper(days=-3), today - timedelta(3)),
+        (long_ago | {"is_day_confirmed": "on"}, date(1990, 4, 1)),
+    ]:
+        with rolled_back():
+            assert client.post(url, typed | given).status_code == 303
+            note = f"{format_date(day)} 総務課長決裁（{SKIPPED}）。{format_date(today)}に事後入力"
+            assert version.history.latest().history_change_reason.endswith(note)
+
+
+def test_the_council_may_have_met_between_the_approval_on_paper_and_its_typing(officer):
+    seed_layouts(SYSTEM)
+    day = date(2022, 1, 15)  # under the ordinance, by which the council was consulted
+    officer.paper_approval = PaperApproval(day, "総務課長", is_day_confirmed=True)
+    proposal = submit_proposal(written_by(officer, section("住民課")), actor=officer, on=day + timedelta(9))
+    accept_proposal(proposal, actor=officer, routes=dict.fromkeys(proposal.records(), Route.CONSULTATION))
+    given = {"consultation_number": "1", "conditions": "再委託しないこと。", "actor": officer}
+    with refused(ImplausibleDate):
+        decide_proposal(proposal, council_date=day - timedelta(1), **given)
+    decide_proposal(proposal, council_date=day + timedelta(2), **given)
+    assert fulfil_conditions(proposal, met_on=day + timedelta(3), report="対応済み。", actor=officer).conditions_met_on
 
 
 def typed_into(client, url):

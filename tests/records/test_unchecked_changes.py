@@ -134,6 +134,20 @@ def test_a_paper_that_nobody_approved_in_the_application_is_listed_once(mode, ki
     assert listed() == [(kind, "dispatch", Dispatch.objects.get().pk)]
 
 
+def test_an_approval_that_was_typed_on_a_later_day_is_listed_apart():
+    choose_one_officer()
+    officer, today = person(Role.OFFICE, department := made.section("総務課")), timezone.localdate()
+    officer.paper_approval = PaperApproval(today - timedelta(3), "総務課長")
+    proposal = steps.submit_proposal(written_by(officer, department), actor=officer)
+    choose(Mode.RECORDED)
+    given = Particulars(approved_on=today - timedelta(3), approver="総務部長")
+    convene_meeting(
+        meeting_of(TermFactory(), held_on=today + timedelta(20)), actor=person(Role.SECRETARIAT), particulars=given
+    )
+    kind = "紙の決裁（事後入力）"
+    assert listed() == [(kind, "dispatch", Dispatch.objects.get().pk), (kind, "proposal", proposal.pk)]
+
+
 def test_a_role_that_the_only_administrator_gives_themselves_is_listed():
     admin, department = person(Role.ADMIN), made.section("総務課")
     for user in (person(Role.CLERK), admin):

@@ -17,7 +17,7 @@ from disclosures.appeals.views import appeals_shown
 from disclosures.cases import related_rows
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import execution_earliest
-from disclosures.decisions.outcomes import words_of
+from disclosures.decisions.outcomes import wait_runs_from, words_of
 from disclosures.execution.handovers import document_names
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
@@ -180,5 +180,5 @@ def _earliest(
 ) -> date | None:
     """実施できる最初の日, where a third party's objection keeps a decision back (法第86条第3項)."""
     opposed = [one.row for one in heard if one.row.opposes]
-    decided = [one.row.decided_on for one in outcomes if any(concerns(row, one.row) for row in opposed)]
+    decided = [wait_runs_from(one.row) for one in outcomes if any(concerns(row, one.row) for row in opposed)]
     return execution_earliest(policy_of(case), max(decided)) if decided else None

@@ -392,13 +392,23 @@ def _check_basis(
         raise ValidationError({"basis": message})
 
 
+def first_decidable_day(outcome: Outcome) -> date:
+    """Of a decision that is made: no corrected 決裁 can date it earlier."""
+    days = _hearing_ends(outcome.case, outcome.kind, list(outcome.documents.standing()))
+    if earlier := outcome.earlier:
+        days.append(earlier.notified_on or earlier.decided_on)
+    return max([outcome.conferred_on or outcome.case.received_on, *days])
+
+
+def _hearing_ends(case: DisclosureRequest, kind: str, documents: Sequence[Document]) -> list[date]:
+    heard = related_rows.standing(case, "third_parties") if kind in SHOWING else []
+    hearings = [row for row in heard if row.basis and row.document in (None, *documents)]
+    return [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
+
+
 def _check_hearings(case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], day: date) -> None:
     """法第86条第2項: a disclosure is dated after the 意見書 or the time given for it. Raises ValidationError."""
-    if kind not in SHOWING:
-        return
-    heard = related_rows.standing(case, "third_parties")
-    hearings = [row for row in heard if row.basis and row.document in (None, *documents)]
-    ends = [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
+    ends = _hearing_ends(case, kind, documents)
     if ends and day < max(ends):
         message = (
             "開示の決定は、第三者の意見書が届いた後、またはその提出期限の後に行います（法第86条第2項）。"

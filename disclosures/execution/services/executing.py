@@ -15,6 +15,7 @@ from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import application_deadline, execution_earliest
+from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.handovers import disclosed_by, parts_key
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.days import announced_days
@@ -107,9 +108,9 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
 
 def earliest(outcome: Outcome) -> date | None:
     """実施できる最初の日 where a third party objects (法第86条第3項, 第107条第1項); None where nobody does."""
-    days = [wait.since for _, wait in _overruled(outcome)]
+    days = [wait.runs_from for _, wait in _overruled(outcome)]
     if opponents(outcome):
-        days.append(outcome.decided_on)
+        days.append(wait_runs_from(outcome))
     return execution_earliest(policy_of(outcome.case), max(days)) if days else None
 
 
@@ -172,7 +173,7 @@ def _check_overruled(decision: Decision, executed_on: date) -> None:
         )
     for party, wait in _overruled(outcome):
         if wait.since <= executed_on:
-            _require_wait(outcome, wait.since, executed_on, wait.article)
+            _require_wait(outcome, wait, executed_on)
             if not wait.since <= (party.disclosure_told_on or date.max) <= executed_on:
                 raise NotExecutable(f"裁決により開示する旨を、第三者に通知していません（{wait.article}）。")
 
@@ -184,14 +185,15 @@ def _check_objectors(outcome: Outcome, executed_on: date) -> None:
         return
     if not all(is_told(row, outcome) for row in objectors):
         raise NotExecutable("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
-    _require_wait(outcome, outcome.decided_on, executed_on, "法第86条第3項")
+    _require_wait(outcome, Wait(outcome.decided_on, True, wait_runs_from(outcome)), executed_on)
     if executed_on < (told_on := max(row.told_on for row in objectors)):
         message = f"実施した日が、反対した第三者に通知した日（{format_date(told_on)}）より前です（法第86条第3項）。"
         raise ValidationError({"executed_on": message})
 
 
-def _require_wait(outcome: Outcome, since: date, executed_on: date, article: str) -> None:
-    first = max([execution_earliest(policy_of(outcome.case), since), *announced_days(outcome, since, executed_on)])
+def _require_wait(outcome: Outcome, wait: Wait, executed_on: date) -> None:
+    announced, article = announced_days(outcome, wait.since, executed_on), wait.article
+    first = max([execution_earliest(policy_of(outcome.case), wait.runs_from), *announced])
     if executed_on < first:
         raise NotExecutable(f"第三者が反対しているため、実施は{format_date(first, 'weekday')}からです（{article}）。")
 

@@ -6,10 +6,12 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadReply
+from incidents.statements.checks import known_day
 from organization import rules
 
 
@@ -53,8 +55,10 @@ def enter_spread_answer(
     """
     answer = _locked(answer, actor, "enter_spread_answer")
     day = (answered_on or on) if reply else None
-    if day is not None and not answer.spread.opened_on <= day <= on:
-        raise ValidationError({"answered_on": "回答日は、照会日から本日までの日にしてください。"})
+    # The inquiry may have gone out on paper before it was typed, but not before the incident was known.
+    first = min(answer.spread.opened_on, known_day(answer.spread.incident).start or date.max)
+    if day is not None and not first <= day <= on:
+        raise ValidationError({"answered_on": f"回答日は、{format_date(first)}から本日までの日にしてください。"})
     return _write(answer, reply, note, day, lock, actor, "enter_spread_answer")
 
 

@@ -11,6 +11,7 @@ from history.writing import Actor
 from organization.locks import locked
 from organization.models import Role
 from records.models import Proposal, RecordVersion
+from records.proposals.services.steps import handed_in_on
 from records.proposals.services.telling import tell_department, tell_roles
 from records.sheets.kinds import kind_of
 from records.states import Route
@@ -68,7 +69,7 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
         raise NothingToFulfil
     if not report.strip():
         raise ValidationError({"report": "対応の内容を入力してください。"})
-    if not (proposal.form_date or met_on) <= met_on <= timezone.localdate():
+    if not handed_in_on(proposal) <= met_on <= timezone.localdate():
         raise ValidationError({"met_on": "対応した日は、案件の提出日から本日までの日にしてください。"})
     proposal.conditions_met_on, proposal.conditions_report = met_on, report
     return _save(proposal, "について、審議会の条件への対応が報告されました。", actor, "fulfil_conditions")

@@ -24,7 +24,7 @@ from records.proposals.services.errors import (
     RouteDoesNotFit,
 )
 from records.proposals.services.routes import offered_routes
-from records.proposals.services.steps import move
+from records.proposals.services.steps import handed_in_on, move
 from records.proposals.services.telling import tell_department
 from records.register.services.validity import put_into_force
 from records.review.services.completeness import require_complete
@@ -173,9 +173,9 @@ def _require_plausible(council_day: date, proposal: Proposal, actor: Actor) -> N
         return
     if council_day > timezone.localdate():
         raise ImplausibleDate("審議会の日付が、本日より後の日になっています。開催後に登録してください。")
-    if council_day < proposal.form_date:
+    if council_day < (first := handed_in_on(proposal)):
         raise ImplausibleDate(
-            f"審議会の日付が、提出日（{format_date(proposal.form_date)}）より前になっています。日付を確認してください。"
+            f"審議会の日付が、提出日（{format_date(first)}）より前になっています。日付を確認してください。"
         )
 
 

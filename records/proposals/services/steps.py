@@ -78,6 +78,13 @@ def submit_proposal(proposal: Proposal, *, actor: Actor, on: date | None = None,
     return _submit(proposal, actor=actor, action="submit_proposal", on=on, late_reason=late_reason)
 
 
+def handed_in_on(proposal: Proposal) -> date:
+    """The first day on which the council can have had it: its submission, or the 決裁 on paper that was typed then."""
+    steps = proposal.history.filter(action__in=["submit_proposal", "approve_proposal"]).order_by("-history_id")
+    on_paper = paper_approvals.day_in(steps.values_list("history_change_reason", flat=True).first() or "")
+    return min(filter(None, [on_paper, proposal.form_date]), default=date.min)
+
+
 def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str) -> Proposal:
     proposal.late_reason = late_reason.strip() or proposal.late_reason
     day = on or timezone.localdate()

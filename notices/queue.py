@@ -93,9 +93,15 @@ def try_later(entry: DBTaskResult) -> None:
     if pause := _pause(entry):
         put_back(entry, timezone.now() + pause)
         if entry.exception_class_path == _UNAVAILABLE:
-            # One try stands for all: each may take a timeout, and many failed sign-ins lock the account.
-            waiting = DBTaskResult.objects.filter(status=TaskResultStatus.READY, exception_class_path=_UNAVAILABLE)
-            waiting.filter(run_after__lte=timezone.now()).update(run_after=entry.run_after)
+            _postpone_mails(entry.run_after)
+
+
+@transaction.atomic
+def _postpone_mails(until: datetime) -> None:
+    """One retry stands for all: each may take a timeout, and many failed sign-ins lock the account."""
+    waiting = DBTaskResult.objects.filter(status=TaskResultStatus.READY, exception_class_path=_UNAVAILABLE)
+    for entry in waiting.filter(run_after__lte=timezone.now()).select_for_update(skip_locked=True):
+        put_back(entry, until)
 
 
 def recover(now: datetime) -> None:

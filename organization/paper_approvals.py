@@ -79,7 +79,7 @@ def given_by(actor: User, action: str, subject: TrackedModel) -> PaperApproval:
     if not isinstance(given, PaperApproval):
         raise PaperApprovalMissing(action)
     if fault := day_fault(given.day, subject, on=today, is_confirmed=given.is_day_confirmed):
-        raise PaperApprovalMissing(action, fault.message)
+        raise PaperApprovalMissing(action, str(fault.message))
     return replace(given, typed_on=today)
 
 

@@ -4,6 +4,7 @@ import gc
 import os
 import socket
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 
 import hypothesis
@@ -11,10 +12,11 @@ import pytest
 from django.conf import settings
 from django.db import connection
 from django.test import TransactionTestCase
+from django.utils import timezone
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
 
 from common import municipality
-from tests import migrated
+from tests import clock, migrated
 from tests.e2e.profiles import Profiles
 
 hypothesis.settings.register_profile(
@@ -130,6 +132,20 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> None:
 def _no_municipality() -> None:
     """The process remembers the words of a municipality that an earlier test has rolled back."""
     municipality.remember(municipality.Municipality())
+
+
+@pytest.fixture(autouse=True)
+def _no_sign_of_an_import(_own_folders: None) -> None:
+    """An import that an earlier test killed has left its file, and the next import gets the same number."""
+    for sign in Path(settings.JOBS_DIR).rglob("import-*"):
+        sign.unlink()
+
+
+@pytest.fixture
+def true_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The machine's time, also in new processes: for a test that compares with a file's time and asks for no date."""
+    monkeypatch.setattr(timezone, "now", lambda: datetime.now(UTC))
+    monkeypatch.setenv(clock.VARIABLE, "0")
 
 
 THIS_MACHINE = {"127.0.0.1", "::1", "localhost", "", None}

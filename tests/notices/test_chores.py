@@ -150,7 +150,7 @@ def test_a_bad_row_is_raised_after_the_others_and_a_store_that_is_away_is_not_as
 
 
 @pytest.mark.django_db
-def test_the_sweeps_of_the_store_go_past_what_they_cannot_read(settings, tmp_path):
+def test_the_sweeps_of_the_store_go_past_what_they_cannot_read(true_clock, settings, tmp_path):
     on_disk = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": tmp_path}}
     settings.STORAGES = {**settings.STORAGES, "files": on_disk}
     owner, later = person(Role.OFFICE), timezone.now() + timedelta(hours=3)

@@ -66,7 +66,7 @@ def test_a_page_that_the_database_ended_is_counted(client, figure, monkeypatch):
     assert figure("ward_database_errors_total") == before + 1
 
 
-def test_it_tells_what_waits_and_when_backup_and_verification_were(figure, client, settings, tmp_path):
+def test_it_tells_what_waits_and_when_backup_and_verification_were(figure, client, true_clock, settings, tmp_path):
     settings.LAST_BACKUP = tmp_path / "last-backup"
     # Not absent: else nobody would hear of a ward that was never backed up.
     assert figure("ward_last_backup_timestamp_seconds") == figure("ward_last_trail_check_timestamp_seconds") == 0

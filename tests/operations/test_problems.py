@@ -41,7 +41,7 @@ GIGABYTE = 2**30
 
 
 @pytest.fixture(autouse=True)
-def _healthy(db, settings, tmp_path, monkeypatch):
+def _healthy(db, true_clock, settings, tmp_path, monkeypatch):
     """A ward that was set up and backed up just now, on a disk with room."""
     settings.WATCH_OPERATION, settings.LAST_BACKUP = True, tmp_path / "last-backup"
     archives.note_made()

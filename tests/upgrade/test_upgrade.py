@@ -12,20 +12,16 @@ import pytest
 from django.conf import settings
 
 from printing.seeds import read_seeds
-from tests import clock, migrated
+from tests import migrated
 from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table
 from tests.upgrade.restoring import contents_file, losses
 
+pytestmark = pytest.mark.usefixtures("true_clock")  # a backup of this morning would lie ahead of the tests' clock
+
 HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"
-
-
-@pytest.fixture(autouse=True)
-def _true_clock(monkeypatch):
-    """A backup of this morning would lie ahead of the tests' clock."""
-    monkeypatch.setenv(clock.VARIABLE, "0")
 
 
 def recorded(backup):

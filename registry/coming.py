@@ -9,11 +9,13 @@ from dataclasses import dataclass
 from datetime import date
 
 from common.wareki import format_date
+from history import side_effects
 from history.versions import too_early
 from history.writing import Actor
 from registry import collecting
 from registry.models import ActivityStatus, ActivityTransfer, ActivityVersion
 from registry.moving import ACTION, OWN_FIELDS
+from registry.version_names import version_name
 
 # What a coming version takes over from a change: all but what it has for itself, and its own end.
 CARRIED = [
@@ -107,4 +109,5 @@ def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, 
         version.store_as(actor, action=ACTION, reason=reason, replaces=before, activity=change.activity)
         collecting.take_out_forms(version, actor=actor, reason=reason)
         collecting.copy_forms(change, version, actor=actor)
+        side_effects.report(version_name(version))
         before = version

@@ -24,6 +24,7 @@ from web.base import PageMixin
 from web.forms import StepForm
 from web.new_sections import NewSections
 from web.refusals import refusals_as_message, refusals_in
+from web.side_effects import side_effects_as_message
 
 
 class ServiceView(PageMixin, generic.View):
@@ -134,7 +135,7 @@ class ActionView(ServiceView):
         """Call the service."""
         with refusals_as_message(request):
             try:
-                with page_versions.guard(request, self.get_shown_rows):
+                with side_effects_as_message(request), page_versions.guard(request, self.get_shown_rows):
                     result = self.perform()
             except StalePage as stale:
                 return self.respond_stale(stale)
@@ -209,7 +210,10 @@ class ServiceFormView(ServiceView, generic.FormView):
         """Call the service."""
         with refusals_in(form):
             try:
-                with page_versions.guard(self.request, self.get_shown_rows, self.route):
+                with (
+                    side_effects_as_message(self.request),
+                    page_versions.guard(self.request, self.get_shown_rows, self.route),
+                ):
                     result = self.perform(form)
                 return self.succeed(result)
             except StalePage as stale:

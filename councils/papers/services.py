@@ -17,6 +17,7 @@ from councils.papers.packet_contents import contents_digest
 from councils.papers.readiness import distribution_obstacles, outdated_contents
 from files import services as files
 from files.models import StoredFile
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -167,6 +168,8 @@ def remove_attachment(attachment: MeetingAttachment, *, actor: Actor) -> Meeting
     for row in [attachment, *attachment.repeated.filter(is_removed=False)]:
         row.is_removed = True
         row.save_as(actor, action="remove_paper_attachment")
+        if row is not attachment:
+            side_effects.report(f"{row.paper.label}の添付「{row}」（削除）")
     return attachment
 
 

@@ -109,10 +109,6 @@ def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
     form.fields = {name: field for name, field in form.fields.items() if name in names}
 
 
-def label_of(version: Version) -> str:
-    return f"{kind_of(version).short}「{version.name}」"
-
-
 def activity_field(user: User) -> forms.ModelChoiceField:
     """The 業務 for which `user` may file a file, also those that are not registered yet."""
     own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")

@@ -8,9 +8,10 @@ from django.db import transaction
 
 from file_register import services as files
 from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
-from file_register.interview.steps import is_new, kind_of, questions
+from file_register.interview.steps import is_new, kind_of, label_of, questions
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
+from history import side_effects
 from history.writing import Actor
 from organization import rules
 from organization.models import Department
@@ -86,6 +87,7 @@ def _carry(
             if is_changed_file and lead and lead.replaces_id and lead.persons and lead.persons == values.get("persons"):
                 del values["persons"]  # it waits as the file's `coming_count`
             drafts.append(draft := _change(follower, values, reason, lead, actor))
+            side_effects.report(label_of(draft))
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
     for file in (one for one in [source, *drafts] if isinstance(one, PersonalFileVersion)):
@@ -139,6 +141,7 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     if is_searchable is False:
         for file in own:
             files.withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
+            side_effects.report(f"{label_of(file)}（取下げ）")
     elif is_searchable and not used:
         name = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
         values = {"name": f"{name}ファイル", "keeping": keeping, "held_from": activity.started_on}
@@ -147,3 +150,4 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
         )
     elif is_searchable and own and keeping_of(own[0]) != keeping:
         _save(own[0], {"keeping": keeping}, own[0].lock, actor)
+        side_effects.report(label_of(own[0]))

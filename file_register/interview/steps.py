@@ -54,6 +54,10 @@ def url_for(verb: str, version: Version, *args: str) -> str:
     return reverse(f"{verb}_{kind_of(version).code}", args=[version.pk, *args])
 
 
+def label_of(version: Version) -> str:
+    return f"{kind_of(version).short}「{version.name}」"
+
+
 def is_new(version: Version) -> bool:
     """Whether it is a first draft."""
     return version.status != ActivityStatus.REGISTERED and not version.replaces_id

@@ -1,6 +1,5 @@
 """The pages of questions, and of a change."""
 
-from collections.abc import Iterable
 from copy import copy
 from typing import Any
 
@@ -19,7 +18,7 @@ from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm, Pe
 from file_register.impact import of_file
 from file_register.interview import forms, services
 from file_register.interview.facts import Version, is_same, related_to
-from file_register.interview.steps import ACTIVITY, FILE, Kind, Step, check_url, resume_url, steps_of, url_for
+from file_register.interview.steps import ACTIVITY, FILE, Kind, Step, check_url, label_of, resume_url, steps_of, url_for
 from file_register.models import PersonalFileVersion
 from file_register.services import create_personal_file
 from organization import modules, rules
@@ -56,10 +55,6 @@ class QuestionsView(ServiceFormView):
     @property
     def is_strict(self) -> bool:
         return not self.is_released and self.request.POST.get("then") not in ("back", "pause")
-
-    def tell_followers(self, followers: Iterable[Version]) -> None:
-        if names := "、".join(map(forms.label_of, followers)):
-            messages.info(self.request, f"同じ内容だった{names}も、併せて変更しました。")
 
 
 class CreateActivityView(QuestionsView):
@@ -150,7 +145,7 @@ class AnswerView(QuestionsView):
         return form
 
     def perform(self, form: BaseForm) -> None:
-        self.tell_followers(self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"]))
+        self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"])
         menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
@@ -216,7 +211,7 @@ class ChangeView(QuestionsView):
         asked = [one for page in self.kind.pages for one in page.questions if one.key != "entry_name"]
         self.blocks = forms.ask(form, self.object, [] if self.is_released else asked)
         forms.narrow(form, self.blocks)
-        choices = [(url_for("edit", one), forms.label_of(one)) for one, is_open in self.related.items() if is_open]
+        choices = [(url_for("edit", one), label_of(one)) for one, is_open in self.related.items() if is_open]
         if choices:
             form.fields["followers"] = MultipleChoiceField(
                 label="併せて変更するもの",
@@ -236,10 +231,9 @@ class ChangeView(QuestionsView):
         values = {name: given[name] for name in names if not is_same(given[name], before[name])}
         followers = [one for one in self.related if url_for("edit", one) in given.get("followers", [])]
         draft, followed = self.call_service(values=values, followers=followers, reason=given["reason"])
-        self.tell_followers(followed)
         drafts = [one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT] or [draft]
         together = filings.parts_of(drafts[0])
-        if apart := "、".join(forms.label_of(one) for one in drafts if one not in together):
+        if apart := "、".join(label_of(one) for one in drafts if one not in together):
             messages.warning(self.request, f"{apart}の変更は、別の手続です。ホームの要対応から提出してください。")
         return drafts[0]
 
@@ -258,6 +252,6 @@ class ChangeView(QuestionsView):
             touched = of_activity(version.activity, version.name)
         else:
             touched = of_file(version.file, version.name, self.today)
-        closed = [forms.label_of(one) for one, is_open in self.related.items() if not is_open]
+        closed = [label_of(one) for one, is_open in self.related.items() if not is_open]
         ending = next((one for one in self.kind.ending if rules.may_on(self.user, one, version)), "")
         return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "ending": ending}

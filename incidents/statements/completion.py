@@ -11,6 +11,7 @@ from django.db import transaction
 
 from common.formfields import WholeDateField
 from common.wareki import BLANK, PartialDate, format_date
+from history import side_effects
 from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
@@ -158,6 +159,7 @@ def rewrite_statement(
             for line in added:
                 edit_measures(row.incident, values={"text": line}, on=on, actor=actor)
             row = redraft_section(row, key=key, actor=actor)
+            side_effects.report(f"事故「{row.incident}」")
     return row
 
 
@@ -202,6 +204,8 @@ def store_facts(
             edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
     for key in facts:
         row = redraft_section(row, key=key, actor=actor)
+    if facts or columns:
+        side_effects.report(f"事故「{incident}」")
     return row
 
 

@@ -11,13 +11,14 @@ from history.writing import Actor
 from organization.locks import locked
 from records.interview import stored
 from records.interview.script import Question, pages_of, questions_of
-from records.interview.steps import follows
+from records.interview.steps import followers
 from records.models import PaperSection, Proposal, RecordVersion
 from records.planning.procedures import Plan
 from records.planning.services.planning import start_proposal
 from records.proposals.services import drafting
 from records.proposals.services.locks import lock_proposal
 from records.review.checks.procedures import called_for
+from records.sheets import sharing
 from records.sheets.carrying import carried_values, said_on
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import RecordKind, kind_of
@@ -65,25 +66,28 @@ def answer_questions(
     answers: Answers,
     lock: int,
     actor: Actor,
+    alone: bool = False,
 ) -> list[str]:
-    """Save fields and choices, also on the later sheets that share a question. Raises what `edit_record` does.
+    """Save fields and choices and, unless `alone`, the later sheets that share a question. Raises as `edit_record`.
 
     Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
     """
     answers = {question: question.coded(answer) for question, answer in answers.items()}
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
-    later = [one for one in records if one.position > before.position]
-    sharing = [(one, [question for question in questions if follows(one, before, question)]) for one in later]
+    following = {} if alone else followers(before, questions, records)
     saved = _save(before, values, answers, lock, actor)
-    for other, shared in (pair for pair in sharing if pair[1]):
+    for other, shared in following.items():
+        if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
+            continue  # this very page has set them apart
         names = [name for one in shared for name in one.names(other)]
         if type(other) is type(before):  # a text that was equal stays equal when it is reworded
             texts = filter(None, (one.target(other) for one in shared))
             names += [name for name in texts if getattr(other, name) == getattr(before, name)]
         carried = {name: said_on(saved, other, name) for name in names}
         chosen = {one: answers[one] for one in shared if one in answers}
-        _save(other, {name: value for name, value in carried.items() if value is not None}, chosen, other.lock, actor)
+        carried = {name: value for name, value in carried.items() if value is not None}
+        sharing.report_change(other, _save(other, carried, chosen, other.lock, actor), records)
     return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
 
 

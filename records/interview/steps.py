@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from django.db.models import TextField
 from django.urls import reverse
 
 from organization.models import User
@@ -15,6 +16,7 @@ from records.register.services.revisions import is_untouched
 from records.review.checks import RULES
 from records.review.checks.reading import Reading
 from records.review.services.completeness import missing_fields
+from records.sheets import sharing
 from records.sheets.carrying import said_on
 from records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
@@ -46,9 +48,20 @@ def _lacks(record: RecordVersion, question: Question) -> bool:
     return not {*question.names(record)}.isdisjoint(missing_fields(record))
 
 
+def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """Of one kind, only the sheets of two activities with one counterpart share answers."""
+    target = question.target(record)
+    # A choice replaces the whole of a one-line field, where a long text keeps its other lines.
+    replaced = [target] if target and not isinstance(record._meta.get_field(target), TextField) else []
+    names = [*kind_of(record).counterpart, *replaced]
+    return sharing.are_of_two_activities(record, earlier) and not sharing.differing(record, earlier, names)
+
+
 def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
     """Whether one answer serves both sheets: both are asked it, about one partner, and say the same so far."""
     if not all(question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)):
+        return False
+    if type(record) is type(earlier) and not _is_alike(record, earlier, question):
         return False
     if _lacks(record, question) and not _lacks(earlier, question):  # an outsourcing needs an end, a linkage none
         return False
@@ -58,6 +71,15 @@ def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -
     said = [(getattr(record, name), said_on(earlier, record, name)) for name in question.names(record)]
     is_same = all(own == other or (is_empty(own) and is_empty(other)) for own, other in said)
     return is_same and question.answer(record) == question.answer(earlier)
+
+
+def followers(
+    record: RecordVersion, questions: Sequence[Question], records: Sequence[RecordVersion]
+) -> dict[RecordVersion, list[Question]]:
+    """The later sheets of `records` for which `record` answers some of `questions`, each with these."""
+    later = [one for one in records if one.position > record.position]
+    shared = {one: [question for question in questions if follows(one, record, question)] for one in later}
+    return {one: its for one, its in shared.items() if its}
 
 
 @dataclass(frozen=True)

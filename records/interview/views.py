@@ -19,7 +19,7 @@ from organization.http import SignedInRequest
 from records.interview import services
 from records.interview.forms import NEW_ACTIVITY, BusinessForm, IntentionForm, PageForm, options
 from records.interview.script import Page, pages_of
-from records.interview.steps import Step, applies, resume_url, steps_of
+from records.interview.steps import Step, applies, followers, resume_url, steps_of
 from records.models import Partner, Proposal, RecordVersion
 from records.planning.forms import INTENTIONS, OwnActivityField
 from records.planning.services.planning import similar_drafts, started_with
@@ -29,6 +29,7 @@ from records.proposals.services.copying import files_to_copy
 from records.proposals.views.base import PROPOSALS, records_of
 from records.review.comparing import text_of
 from records.review.examples import examples
+from records.sheets import sharing
 from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
@@ -37,6 +38,7 @@ from web import menu_counts
 from web.interview import paused
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
+from web.side_effects import side_effects_as_message
 
 STARTED = "started"  # in the query of the second page; the draft's token follows from it, so Back creates no second one
 _EARLIER = 3
@@ -122,7 +124,8 @@ def answer_questions(
     form, then = sections.form(lambda: asked.form), request.POST.get("then", "")
     if asked.is_valid(is_strict=then not in ("back", "pause")):
         try:
-            _save(request, asked)
+            with side_effects_as_message(request):
+                _save(request, asked)
         except StaleEdit as refusal:
             differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
             conflicts.refuse(form, refusal)
@@ -133,6 +136,7 @@ def answer_questions(
             return go_to(request, paused(request) or _next_url(request, record, page, then))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
     similar = examples(request.user, record, names) if names else {}
+    following = followers(record, questions, records)
     context = {
         "proposal": record.proposal,
         "kind": kind,
@@ -142,6 +146,8 @@ def answer_questions(
         "steps": steps,
         "current": current,
         "differences": differences,
+        "followers": [sharing.describe(one, records.index(one) + 1) for one in following],
+        "keeps_counterpart": kind.counterpart[0] in asked.names and kind in map(kind_of, following),
         "activity": activity,
         "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
         "last_time": _last_time(asked),
@@ -164,6 +170,7 @@ def _save(request: SignedInRequest, asked: PageForm) -> None:
         answers=asked.answers,
         lock=asked.form.cleaned_data["lock"],
         actor=request.user,
+        alone="alone" in request.POST,
     )
     for label in remaining:
         messages.warning(

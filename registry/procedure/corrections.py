@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.wareki import format_date
+from history import side_effects
 from history.errors import DomainError
 from history.versions import too_early
 from history.writing import Write
@@ -17,6 +18,7 @@ from registry.procedure import effects
 from registry.procedure.effects import Effect
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status, empty_fields, rewrite, store
+from registry.version_names import version_name
 
 _PARTS = "parts"
 _BY_MOVE = "この版は、組織改正または移管によるものです。その前の版を訂正するか、移管を取り消してください。"
@@ -56,6 +58,7 @@ def correct(
             if wrong := [name for name in wrong if said[name] == before[name]]:
                 copy.lock += 1
                 _say(register, copy, {name: right[name] for name in wrong}, write)
+                side_effects.report(version_name(copy))
     if "name" in right:  # other departments know it by its name
         words = f"の誤記が訂正されました。訂正前の名称は「{before['name']}」です。"
         register.notify(version, words, write.actor, register.concerned(version, date.max))

@@ -4,10 +4,12 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from registry.models import UNDECIDED, CollectingForm
+from registry.version_names import version_name
 
 ACTION = "edit_purpose_notice"
 
@@ -32,4 +34,6 @@ def edit_purpose_notice(
         row.purpose_notice, row.notice_exception = purpose_notice.strip(), notice_exception
         row.lock += row is not form
         row.store_as(actor, action=ACTION)
+    for copy in copies:
+        side_effects.report(f"{version_name(copy.version)}の帳票「{copy}」")
     return form

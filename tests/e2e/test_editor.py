@@ -151,10 +151,13 @@ def test_one_saving_writes_the_same_into_the_three_sheets(ward):
     first = collection_draft()
     page = ward.window("shuno-tanto")
     page.goto(f"/records/linkage/{first.pk}/edit/")
-    expect(page.get_by_label("3枚とも同じ内容に")).to_be_checked()
+    same = page.get_by_label("他の電算結合記録票（2枚）も同じ内容にする")
+    expect(same).to_be_in_viewport()
+    expect(same).not_to_be_checked()
+    same.check()
     field(page, "電算結合の目的").fill(FILLED["purpose"])
     page.get_by_role("link", name=BUSINESS).click()  # leaving for another sheet saves this one
-    expect(page.locator(".messages")).to_contain_text("保存しました")
+    expect(page.locator(".messages")).to_contain_text("保存に伴い、つぎの内容も変更しました：2枚目の電算結合記録票")
     expect(field(page, "電算結合の目的")).to_have_value(FILLED["purpose"])
     expect(field(page, "業務の名称")).to_have_value(BUSINESS)
 

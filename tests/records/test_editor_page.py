@@ -157,18 +157,6 @@ def test_a_sheet_beside_saved_by_somebody_else_is_shown_and_not_overwritten(clie
     assert client.post(address("edit_record", record), typed | same_for_all(sibling)).status_code == 303
 
 
-def test_the_sheets_are_made_alike_only_while_they_are_alike(client, record):
-    proposal = record.proposal
-    sibling = add_sheet(proposal, LINKAGE, activity_name="軽自動車税に関する業務")
-    clerk = person(Role.CLERK, proposal.department)
-    client.force_login(clerk)
-    assert client.get(address("edit_record", record)).context["form"]["same_for_all"].value() is True
-    drafting.edit_record(sibling, values={"purpose": "別の目的"}, lock=sibling.lock, actor=clerk)
-    answer = client.get(address("edit_record", record))
-    assert answer.context["form"]["same_for_all"].value() is False
-    assert "上書きします：2「軽自動車税に関する業務」" in answer.text
-
-
 def test_a_text_too_long_is_refused_in_words_and_stays_in_the_form(client, clerk, record):
     answer = client.post(address("edit_record", record), TYPED | {"purpose": "長" * 10_001})
     assert answer.status_code == 422

@@ -28,6 +28,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import Answer, Body, Consultation, Meeting, MeetingStatus, Outcome, Term
 from councils.models.meetings import WRITTEN
+from history import side_effects
 from history.errors import DomainError
 from history.once import sent_before
 from history.writing import Actor
@@ -355,8 +356,9 @@ def _renumber_consultations(meeting: Meeting, actor: Actor) -> None:
     series = series_of(rule_of(meeting.body, meeting.held_on).consultation_restart, meeting.held_on, meeting.term)
     for row in Consultation.objects.filter(items__meeting=meeting, items__is_removed=False).exclude(series=series):
         if not row.items.exclude(meeting=meeting).exists():
-            number = next_consultation_number(meeting.body, series)
+            former, number = str(row), next_consultation_number(meeting.body, series)
             row.store_as(actor, action="edit_meeting", series=series, number=number)
+            side_effects.report(f"{former}の番号（{row}に変更）")
 
 
 def _require_before_close(meeting: Meeting) -> None:

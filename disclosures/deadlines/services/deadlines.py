@@ -9,6 +9,7 @@ from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice,
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
+from history import side_effects
 from history.writing import SYSTEM, Actor, current_write
 
 
@@ -55,7 +56,10 @@ def recount_all(sender: Any, rows: Sequence[TermPolicy], **kwargs: Any) -> None:
     write = current_write()
     for policy in rows:
         for case in received_under(policy):
+            before = case.due_on
             save_recounted(case, write.actor if write else SYSTEM, "edit_reference", f"{policy}の変更")
+            if case.due_on != before:
+                side_effects.report(f"開示等請求（{case.number}）の期限")
 
 
 def recount_rolling(sender: Any, **kwargs: Any) -> None:

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from common.municipality import localize
 from common.text import name_key
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization import rules
@@ -19,7 +20,7 @@ from records.planning.registrations import Unlinked, unlinked
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.locks import lock_proposal
 from records.register.services.amending import correct_record
-from records.sheets.kinds import KINDS, kind_of
+from records.sheets.kinds import KINDS, kind_of, sheet_name
 from records.states import Status
 from registry.models import Activity, ActivityVersion
 from registry.services import create_activity
@@ -98,6 +99,7 @@ def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
             setattr(sheet, box, activity.number)
             sheet.lock += 1
             sheet.save_as(write.actor, action="number_activity")
+            side_effects.report(f"{sheet_name(sheet)}の業務登録番号")
 
 
 def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:

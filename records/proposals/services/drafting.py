@@ -1,6 +1,7 @@
 """起案: a department writes a proposal and its records."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
 from typing import Any
 from uuid import UUID, uuid5
 
@@ -17,6 +18,7 @@ from records.models import Proposal, RecordVersion
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import locked_record
+from records.sheets import sharing
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
 from registry.models import ActivityVersion
@@ -142,7 +144,7 @@ def edit_record(
     sibling_locks: Mapping[int, int] | None = None,
     answers: Mapping[str, Sequence[str]] | None = None,
 ) -> RecordVersion:
-    """記録票の編集: save what was typed; `same_for_all` writes the shared fields into the sheets beside it too.
+    """記録票の編集: save what was typed; `same_for_all` writes what they may share into the sheets beside it too.
 
     `sibling_locks` are the locks of those sheets (by pk) as the person saw them; None overwrites whatever they hold.
     A sheet that would stay as it is is not written. Raises StaleEdit when somebody saved one of the sheets in between,
@@ -160,9 +162,11 @@ def edit_record(
             raise StaleEdit(sibling)
     own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
     _write(record, own if answers is None else own | {"answers": answers}, actor)
-    shared = {name: values[name] for name in kind.shared_fields if name in values}
+    records = record.proposal.records() if siblings else []
     for sibling in siblings:
-        _write(sibling, shared, actor)
+        before = copy(sibling)
+        _write(sibling, {name: values[name] for name in sharing.fields_for(record, sibling) if name in values}, actor)
+        sharing.report_change(before, sibling, records)
     if record.activity_id != linked:
         follow_link(record, actor)
     return record

@@ -11,11 +11,12 @@ from typing import Any
 
 from django.db.models import Q
 
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor, Write
 from records.models import Paper, PaperSection, RecordVersion
 from records.papers.services.papers import keep_rows
-from records.sheets.kinds import kind_of
+from records.sheets.kinds import kind_of, sheet_name
 from records.states import FINAL, UNDECIDED
 
 CARRY = "carry_correction"
@@ -107,6 +108,7 @@ def carry_into_change(
         draft.route = route
     draft.lock += 1
     draft.store_as(actor, action=CARRY, reason=reason)
+    side_effects.report(f"手続中の案件「{draft.proposal}」の{sheet_name(draft)}")
 
 
 def carry_into_copies(
@@ -126,6 +128,7 @@ def carry_into_copies(
             keep_rows(copy, write=Write(actor, CARRY, reason))
             copy.lock += 1
             copy.store_as(actor, action=CARRY, reason=reason)
+            side_effects.report(f"手続中の案件「{copy.proposal}」の資料「{copy}」")
         if not all(carried):
             left.append(copy)
     return left

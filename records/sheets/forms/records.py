@@ -12,6 +12,7 @@ from common.rows import RowsWidget
 from common.validators import reason_text
 from records.models import RecordVersion
 from records.proposals.wording import reworded
+from records.sheets import sharing
 from records.sheets.data_categories import unprinted
 from records.sheets.forms.data_categories import ask_for_categories
 from records.sheets.forms.folding import Fold
@@ -77,18 +78,25 @@ class RecordForm(WardModelForm):
             self._offer_same_for_all(siblings)
 
     def _offer_same_for_all(self, siblings: Mapping[int, RecordVersion]) -> None:
-        """The box that writes into the sheets beside, ticked only while they are equal, and their locks.
+        """The box that writes into the sheets beside, and their locks. `siblings` by their number in the file.
 
-        `siblings` by their number in the file.
+        It comes first and is never ticked beforehand, so that no sheet is overwritten unasked.
         """
-        differing = {number: one for number, one in siblings.items() if _differ(self.instance, one)}
-        names = "、".join(f"{number}「{sibling}」" for number, sibling in differing.items())
+        record, kind = self.instance, kind_of(self.instance)
+        overwritten = [
+            sharing.describe(one, number, names)
+            for number, one in siblings.items()
+            if (names := sharing.differing(record, one, sharing.fields_for(record, one)))
+        ]
+        counterpart = "相手方" if "partner_name" in kind.counterpart else "提供する課やその業務"
         self.fields["same_for_all"] = forms.BooleanField(
-            label=f"{len(siblings) + 1}枚とも同じ内容にする（業務の欄を除く）",
+            label=f"他の{kind.label}（{len(siblings)}枚）も同じ内容にする",
             required=False,
-            initial=not differing,
-            help_text=f"内容の異なる記録票があります。選択して保存すると、上書きします：{names}" if differing else "",
+            help_text=f"業務の名称と番号は変更しません。{counterpart}が異なる記録票では、"
+            "それに関する欄と個人情報の項目も変更しません。"
+            + (f"内容の異なるつぎの欄は、上書きします：{'、'.join(overwritten)}" if overwritten else ""),
         )
+        self.order_fields(["same_for_all"])
         self.fields["sibling_locks"] = forms.CharField(
             label="他の記録票の保存回数",
             widget=forms.HiddenInput,
@@ -151,11 +159,6 @@ class RecordForm(WardModelForm):
 def locks_text(records: Iterable[RecordVersion]) -> str:
     """The locks of several sheets as the hidden field carries them: "pk:lock,pk:lock"."""
     return ",".join(f"{record.pk}:{record.lock}" for record in records)
-
-
-def _differ(one: RecordVersion, other: RecordVersion) -> bool:
-    """Whether a field that the sheets of a file share is not the same on both."""
-    return any(getattr(one, name) != getattr(other, name) for name in kind_of(one).shared_fields)
 
 
 def checked_number(text: str) -> str:

@@ -41,6 +41,10 @@ class RecordKind:
     editable: tuple[str, ...]
     # What differs between the sheets that one file carries for several businesses; the rest is shared.
     own_fields: frozenset[str]
+    # What tells two sheets of one business apart: the partner, or the business whose data is used.
+    counterpart: tuple[str, ...]
+    # What holds for that counterpart alone, and so is never written into the sheet of another (records.sheets.sharing).
+    counterpart_details: tuple[str, ...]
     required: tuple[str, ...]
     derive: Callable[[RecordVersion], None]
     # From the dates on the paper.
@@ -76,7 +80,7 @@ class RecordKind:
 
     @property
     def shared_fields(self) -> tuple[str, ...]:
-        """The fields that are the same on all sheets of a file (収納課: three sheets, one text)."""
+        """The fields that a further sheet starts with, and that sheets may share (収納課: three sheets, one text)."""
         return tuple(name for name in self.editable if name not in self.own_fields)
 
     @property
@@ -96,6 +100,7 @@ class RecordKind:
 
 
 OWN = frozenset({"activity", "activity_number", "activity_name"})
+PARTNER_DETAILS = ("partner_address", "onward_partners", "flow_steps", "volume", "sensitive_data", "number_data")
 
 
 # What names the business and the department; the register knows it anyway.

@@ -4,7 +4,16 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from records.models import Linkage, LinkageVersion
-from records.sheets.kinds.base import NAMES, OWN, Period, RecordKind, own_activity, partner_named, same_partner
+from records.sheets.kinds.base import (
+    NAMES,
+    OWN,
+    PARTNER_DETAILS,
+    Period,
+    RecordKind,
+    own_activity,
+    partner_named,
+    same_partner,
+)
 
 
 def _derive(record: LinkageVersion) -> None:
@@ -70,6 +79,8 @@ LINKAGE = RecordKind(
         "provided_items": "提供する保有個人情報",
     },
     own_fields=OWN,
+    counterpart=("partner_name",),
+    counterpart_details=(*PARTNER_DETAILS, "over_outsourcing", "provided_items", "received_items"),
     required=(
         "department_name",
         "activity_name",

@@ -121,6 +121,10 @@ OUT_OF_PURPOSE = RecordKind(
         "use_forms": "目的外利用の形態",
     },
     own_fields=OWN,
+    counterpart=("providing_department", "providing_number", "providing_activity_name"),
+    counterpart_details=(
+        "providing_activity", "providing_department_name", "kinds", "kinds_other", "sensitive_data", "number_data",
+    ),
     required=(
         "department_name",
         "activity_name",

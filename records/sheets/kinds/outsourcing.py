@@ -9,6 +9,7 @@ from records.models import Outsourcing, OutsourcingVersion
 from records.sheets.kinds.base import (
     NAMES,
     OWN,
+    PARTNER_DETAILS,
     Period,
     RecordKind,
     missing_period,
@@ -106,6 +107,11 @@ OUTSOURCING = RecordKind(
         "period_to": "委託期間の末日",
     },
     own_fields=OWN,
+    counterpart=("partner_name",),
+    counterpart_details=(
+        *PARTNER_DETAILS, "items", "subcontracts", "contract_number", "contract_from", "contract_to",
+        "contract_renewal", "contract_method", "clauses_signed_on", "return_certificate_on",
+    ),
     required=(
         "department_name",
         "activity_name",

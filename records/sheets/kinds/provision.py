@@ -8,6 +8,7 @@ from records.models.grounds import MEDICAL_PROVISION, AssemblyGround, NumberGrou
 from records.sheets.kinds.base import (
     NAMES,
     OWN,
+    PARTNER_DETAILS,
     Period,
     RecordKind,
     applied_outside,
@@ -100,6 +101,10 @@ PROVISION = RecordKind(
         "use_forms": "外部提供の形態",
     },
     own_fields=OWN,
+    counterpart=("partner_name",),
+    counterpart_details=(
+        *PARTNER_DETAILS, "items", "kinds", "kinds_other", "foreign_country", "foreign_basis", "foreign_information",
+    ),
     required=(
         "department_name",
         "activity_name",

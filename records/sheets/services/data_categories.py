@@ -7,6 +7,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from common.wareki import format_date
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -14,7 +16,7 @@ from records.models import RecordVersion
 from records.proposals.services.locks import locked_record
 from records.register.services.errata import carry_into_change, columns_of
 from records.sheets.data_categories import FIELDS
-from records.sheets.kinds import kind_of
+from records.sheets.kinds import kind_of, sheet_name
 
 ACTION = "confirm_data_categories"
 _PRINTED = "特定個人情報を含むかどうかは、根拠に関わり、記録票に記載されます。変更の案件または正誤で修正してください。"
@@ -55,4 +57,5 @@ def _carry_into_coming(record: Any, names: list[str], before: Mapping[str, Any],
         return record  # type: ignore[no-any-return]
     coming.lock += 1
     coming.save_as(actor, action=ACTION)
+    side_effects.report(f"{format_date(coming.valid_from)}からの{sheet_name(coming)}")
     return _carry_into_coming(coming, same, before, actor)

@@ -39,6 +39,7 @@ from records.sheets.previewing import Preview, preview, typed_texts
 from records.sheets.stale import refuse
 from records.sheets.views.closing import answer_closed
 from web.new_sections import NewSections, adds_sections
+from web.side_effects import side_effects_as_message
 
 CLOSED = "この記録票は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 
@@ -91,7 +92,10 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion, 
     if form.is_valid():
         answers, given = take_answers(form), form.cleaned_data
         try:
-            with answering_comments(record.proposal, answers=answers, actor=request.user):
+            with (
+                side_effects_as_message(request),
+                answering_comments(record.proposal, answers=answers, actor=request.user),
+            ):
                 saved = drafting.edit_record(
                     record,
                     values=form.values(),
@@ -133,7 +137,7 @@ def _problems(record: RecordVersion) -> str:
 def _beside(record: RecordVersion, records: list[RecordVersion]) -> dict[int, RecordVersion]:
     """The sheets of the same kind beside `record`, by their number in the file."""
     numbered = enumerate(records, start=1)
-    return {number: one for number, one in numbered if type(one) is type(record) and one.pk != record.pk}
+    return {number: one for number, one in numbered if type(one) is type(record) and one != record and not one.is_end}
 
 
 def _closed(request: HttpRequest, kind: RecordKind, pk: int, refusal: rules.NotPermitted) -> HttpResponse:

@@ -1,0 +1,46 @@
+"""What the sheets of one kind in a proposal may share. Their activities or their counterparts tell them apart."""
+
+from collections.abc import Iterable, Sequence
+
+from history import side_effects
+from records.models import RecordVersion
+from records.sheets.kinds import kind_of, sheet_name
+from records.sheets.kinds.base import is_empty
+
+
+def differing(one: RecordVersion, other: RecordVersion, names: Iterable[str]) -> list[str]:
+    """Those of the fields in which two sheets say different things."""
+    return [name for name in names if one.serializable_value(name) != other.serializable_value(name)]
+
+
+def are_of_two_activities(one: RecordVersion, other: RecordVersion) -> bool:
+    """Whether both name an activity, and not the same."""
+    both = one.activity_name and other.activity_name
+    return bool(both and differing(one, other, ["activity_number", "activity_name"]))
+
+
+def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
+    """Whether `other` has the counterpart of `source`, or is for another activity and has none yet."""
+    names = kind_of(source).counterpart
+    is_open = all(is_empty(other.serializable_value(name)) for name in names)
+    return not differing(source, other, names) or (is_open and are_of_two_activities(source, other))
+
+
+def fields_for(source: RecordVersion, other: RecordVersion) -> list[str]:
+    """The fields that `source` may write into `other`. A counterpart is filled in, but never replaced."""
+    kind = kind_of(source)
+    kept = () if shares_counterpart(source, other) else (*kind.counterpart, *kind.counterpart_details)
+    return [name for name in kind.shared_fields if name not in kept]
+
+
+def describe(record: RecordVersion, number: int, names: Sequence[str] = ()) -> str:
+    """「2枚目の外部委託記録票「収納に関する業務」（委託理由）」."""
+    labels = "・".join(map(kind_of(record).label_of, names))
+    return f"{number}枚目の{sheet_name(record)}" + (f"（{labels}）" if labels else "")
+
+
+def report_change(before: RecordVersion, after: RecordVersion, records: Sequence[RecordVersion]) -> None:
+    """Name a sheet that was saved along with another, unless it stayed as it was. `records`: of the proposal."""
+    if after.lock != before.lock:
+        changed = differing(before, after, kind_of(after).editable)
+        side_effects.report(describe(after, records.index(after) + 1, changed))

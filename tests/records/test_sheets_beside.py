@@ -1,0 +1,163 @@
+"""Saving one sheet changes no other unasked, and names those that it changes."""
+
+import pytest
+from django.contrib.messages import get_messages
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from organization.models import Role
+from records.interview.steps import steps_of
+from records.proposals.services import drafting, steps
+from records.register.services.amending import revise_record
+from records.register.services.errata import columns_of
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
+from tests.organization.factories import person
+from tests.records.factories import (
+    UNDER_THE_ACT,
+    add_sheet,
+    decided,
+    draft,
+    edited,
+    section,
+    the_record,
+    token,
+)
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+OTHER_ACTIVITY = "見本の別の業務"
+CHANGED = "保存に伴い、つぎの内容も変更しました："
+
+
+def sign_in(client, record):
+    client.force_login(person(Role.CLERK, record.proposal.department))
+
+
+def editor(record):
+    return reverse("edit_record", args=[kind_of(record), record.pk])
+
+
+def question_page(record, slug):
+    return reverse("answer_questions", args=[kind_of(record), record.pk, slug])
+
+
+def send(client, url, **typed):
+    """The page as it opens, with `typed`; returns the messages of the next one."""
+    form = client.get(url).context["form"]
+    opened = {field.name: field.value() for field in form if field.value() not in (None, False) or field.name == "lock"}
+    response = client.post(url, opened | typed)
+    assert response.status_code == 303, response.context["form"].errors
+    return "".join(map(str, get_messages(response.wsgi_request)))
+
+
+def stored(record):
+    return type(record).objects.get(pk=record.pk)
+
+
+def two_uses():
+    """A 目的外利用 with a second sheet that is still a copy of the first."""
+    values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {"providing_number": "1303-02"}
+    proposal = draft(OUT_OF_PURPOSE, **values)
+    return the_record(proposal), add_sheet(proposal, OUT_OF_PURPOSE, **values)
+
+
+def second_provider():
+    return {
+        "providing_department": section("税務課").pk,
+        "providing_number": "1309-14",
+        "providing_activity_name": "見本の課税業務",
+        "kinds": ["other"],
+        "kinds_other": "所得、滞納の有無",
+    }
+
+
+@pytest.mark.parametrize("tick", [{}, {"same_for_all": "on"}], ids=["as it opens", "ticked"])
+def test_a_second_providing_department_leaves_the_first_sheet_alone(client, tick):
+    first, second = two_uses()
+    sign_in(client, first)
+    said = send(client, editor(second), **second_provider(), **tick)
+    assert (columns_of(stored(first)), stored(first).lock) == (columns_of(first), first.lock)
+    assert (stored(second).providing_department.name, CHANGED in said) == ("税務課", False)
+
+
+def test_an_item_that_one_of_two_providers_declines_is_dropped_from_its_sheet_alone(client):
+    first, second = two_uses()
+    sign_in(client, first)
+    send(client, editor(second), **second_provider())
+    steps.approve_proposal(steps.request_approval(first.proposal, actor=SYSTEM), actor=SYSTEM)
+    steps.confirm_provision(first, actor=SYSTEM)
+    provider = person(Role.HEAD, stored(second).providing_department)
+    steps.object_to_provision(second, reason="滞納の有無は提供できません。", actor=provider)
+    steps.return_proposal(first.proposal, reason="項目を減らしてください。", actor=person(Role.OFFICE))
+    send(client, editor(second), kinds_other="所得")
+    assert [(one.kinds, one.kinds_other) for one in first.proposal.records()] == [
+        (["family_register"], ""),
+        (["other"], "所得"),
+    ]
+
+
+def test_a_differing_value_is_overwritten_only_after_a_tick_and_the_sheet_is_named(client):
+    first = the_record(draft())
+    second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
+    sign_in(client, first)
+    name = f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」（電算結合の目的）"
+    assert CHANGED not in send(client, editor(first), purpose="新しい目的")
+    assert stored(second).purpose == second.purpose
+    assert f"上書きします：{name}" in client.get(editor(first)).text
+    assert CHANGED + name in send(client, editor(first), same_for_all="on")
+    assert stored(second).purpose == "新しい目的"
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_a_counterpart_is_never_replaced_nor_what_belongs_to_it(code):
+    kind = KINDS[code]
+    assert {*kind.counterpart, *kind.counterpart_details} <= {*kind.shared_fields}
+    first = the_record(draft(kind))
+    second = add_sheet(first.proposal, kind, activity_name=OTHER_ACTIVITY)
+    values = {kind.counterpart[-1]: "見本の別の相手", "sensitive_data": "yes", "purpose": "共通の目的"}
+    drafting.edit_record(first, values=values, lock=first.lock, actor=SYSTEM, same_for_all=True)
+    assert columns_of(stored(second)) == columns_of(second) | {"purpose": "共通の目的"}
+    form = FORMS[code](instance=first, siblings={2: second})
+    assert (form.visible_fields()[0].name, bool(form["same_for_all"].value())) == ("same_for_all", False)
+
+
+def test_the_interview_asks_a_second_sheet_of_one_activity_for_itself(client):
+    first, second = two_uses()
+    sign_in(client, first)
+    asked = [one.key for step in steps_of([first, second]) if step.record == second for one in step.questions]
+    assert {"provider", "use_kinds", "use_grounds"} <= {*asked}
+    send(client, question_page(first, "purpose"), providing_department=section("税務課").pk, activity_name="見本")
+    send(client, question_page(first, "items"), kinds=["other"], kinds_other="所得", then="pause")
+    assert stored(second).lock == second.lock
+
+
+def test_the_interview_names_the_sheets_that_follow_and_can_leave_them_alone(client):
+    first = the_record(draft())
+    second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
+    sign_in(client, first)
+    url, name = question_page(first, "purpose"), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
+    assert f"{name}にも反映します" in client.get(url).text
+    assert f"{CHANGED}{name}（電算結合の目的）" in send(client, url, purpose="共通の目的")
+    assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="on")
+    assert (stored(second).purpose, stored(second).activity_name) == ("共通の目的", OTHER_ACTIVITY)
+    send(client, question_page(first, "partner"), partner_name="見本の別の会社", linked_on="令和4年7月")
+    assert (stored(second).partner_name, stored(second).linked_on) == (second.partner_name, second.linked_on)
+
+
+def test_a_choice_does_not_replace_what_was_typed_on_another_sheet(client):
+    first = the_record(draft(OUTSOURCING))
+    second = edited(add_sheet(first.proposal, OUTSOURCING, activity_name=OTHER_ACTIVITY), contract_method="見本の方法")
+    sign_in(client, first)
+    choices = client.get(question_page(first, "partner")).context["form"].fields["method"].choices
+    send(client, question_page(first, "partner"), method=choices[0][0], then="pause")
+    assert stored(first).contract_method
+    assert stored(second).contract_method == "見本の方法"
+
+
+def test_a_correction_names_the_change_under_way_that_it_is_carried_into(client):
+    record = the_record(decided())
+    revise_record(record, title="見本の変更", reason="見本", token=token(), actor=SYSTEM)
+    client.force_login(person(Role.OFFICE))
+    url = reverse("correct_record", args=[LINKAGE, record.pk])
+    said = send(client, url, partner_address="見本市1-2-3", reason="誤記のため")
+    assert f"{CHANGED}手続中の案件「見本の変更」の電算結合記録票" in said

@@ -24,7 +24,7 @@ from complaints.models import (
 from complaints.names import refuse_name
 from history.casekeys import CaseKey
 from history.errors import DomainError, ReasonRequired
-from history.once import AlreadySent, sent_before
+from history.once import once, sent_before
 from history.sealed import STAND_IN
 from history.writing import Actor
 from incidents.cases.services.reporting import report_incident
@@ -37,7 +37,7 @@ from records.surveys.services.campaigns import tell_department
 FACTS = ("received_on", "channel", "topic", "department")
 
 
-@transaction.atomic
+@once()
 def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> Complaint:
     """苦情の受付: `values` by FACTS, PERSON and `text`. Raises AlreadySent, ValidationError."""
     rules.require_action(actor, "receive_complaint")
@@ -46,8 +46,6 @@ def receive_complaint(*, values: Mapping[str, Any], token: UUID, on: date, actor
     texts = {name: values.get(name, "").strip() for name in (*PERSON, "text")}
     there: Complaint | None = sent_before(Complaint, token, facts)
     if there is not None:
-        if any(there.opened(name) != text for name, text in texts.items()):
-            raise AlreadySent(there)
         return there
     _require_past(on, received_on=values["received_on"])
     year = fiscal_year.of(values["received_on"])

@@ -14,9 +14,10 @@ from history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActo
 from history.keyed_texts import KeyedTextField
 from history.links import Link
 from history.signals import rows_written
+from history.submissions import Submission
 from history.writing import Actor, Write, current_write, writing
 
-__all__ = ["CaseKey", "Link", "TrackedModel", "TrackedQuerySet", "TrackedWrites", "Trail", "trail"]
+__all__ = ["CaseKey", "Link", "Submission", "TrackedModel", "TrackedQuerySet", "TrackedWrites", "Trail", "trail"]
 
 
 class TrailQuerySet(HistoricalQuerySet):

@@ -13,6 +13,7 @@ from common import business_number, persons
 from common.wareki import format_date
 from history import actions
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
@@ -64,7 +65,7 @@ class AlreadyAbolished(DomainError):
     default_message = "この業務は、既に廃止されています。"
 
 
-@transaction.atomic
+@once()
 def create_activity(
     *, department: Department, values: dict[str, Any], token: UUID, actor: Actor, source_note: str = ""
 ) -> ActivityVersion:

@@ -18,6 +18,7 @@ from common.views import answer_form, go_to
 from common.wareki import format_date
 from history import conflicts
 from history.errors import DomainError, StaleEdit, StalePage
+from history.once import AlreadySent
 from organization.permissions import RULES
 from web import page_versions
 from web.base import PageMixin
@@ -222,7 +223,7 @@ class ServiceFormView(ServiceView, generic.FormView):
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
                 field = next(name for kind, name in self.error_fields.items() if isinstance(refusal, kind))
-                if not field:
+                if not field or isinstance(refusal, AlreadySent):  # which needs a new token
                     raise
                 form.add_error(field, str(refusal))
         return self.form_invalid(form)

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
+from django.db import transaction
 
 from assessments.models import AssessedWork, WorkDepartment, WorkFile
 from assessments.points import PUBLISHED_YEARS, years_after
@@ -15,7 +15,7 @@ from common.wareki import BLANK, format_date
 from exchange.departments import DepartmentBook
 from file_register.models import PersonalFile
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from incidents.cases.tying import tied
 from organization import rules
@@ -40,7 +40,7 @@ class HasAssessments(DomainError):
     )
 
 
-@transaction.atomic
+@once()
 def register_assessed_work(
     *,
     department: Department,
@@ -58,11 +58,7 @@ def register_assessed_work(
         return there
     work = AssessedWork(token=token, **values)
     work.full_clean()
-    try:
-        with transaction.atomic():
-            work.save_as(actor, action="register_assessed_work")
-    except IntegrityError:  # two clicks at the same moment
-        return AssessedWork.objects.get(token=token)
+    work.save_as(actor, action="register_assessed_work")
     share = WorkDepartment(work=work, department=department, name=department.name)
     share.store_as(actor, action="register_assessed_work")
     _require_free_number(work)

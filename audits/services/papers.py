@@ -3,7 +3,7 @@
 from datetime import date
 from uuid import UUID, uuid4
 
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils import timezone
 
 from audits import drafting
@@ -19,7 +19,7 @@ from files import services as files
 from history.anchors import Anchor
 from history.errors import DomainError
 from history.facts import Fact, Snapshot
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor, SystemActor
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
@@ -46,7 +46,7 @@ class PaperIsOut(errors.NoLongerDraft):
         super().__init__(paper)
 
 
-@transaction.atomic
+@once()
 def draft_audit_paper(*, fiscal_year: int, paper_day: date, token: UUID, actor: Actor) -> AuditPaper:
     """監査の資料の下書き, in the layout of `paper_day`; the same `token` again gives the first one back.
 
@@ -64,11 +64,7 @@ def draft_audit_paper(*, fiscal_year: int, paper_day: date, token: UUID, actor: 
     for fact in facts_of(paper):
         setattr(paper, fact.name, fact.value)
     paper.full_clean()
-    try:
-        with transaction.atomic():
-            paper.save_as(actor, action="draft_audit_paper")
-    except IntegrityError:  # two clicks at the same moment
-        return AuditPaper.objects.get(token=token)
+    paper.save_as(actor, action="draft_audit_paper")
     approvals.note_facts(paper.PAPER_KIND, paper, actor=actor, action="draft_audit_paper")
     return paper
 

@@ -3,13 +3,13 @@
 from datetime import date
 from uuid import UUID
 
-from django.db import IntegrityError, transaction
+from django.db import transaction
 
 from audits.independence import departments_of, require_other_department
 from audits.models import Audit, Auditor, AuditStatus
 from audits.services.rows import locked
 from history.errors import DomainError, ReasonRequired
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.models import Department, User
@@ -28,7 +28,7 @@ class GoneAuditor(DomainError):
     default_message = "この監査員は、他の利用者が取り消しました。"
 
 
-@transaction.atomic
+@once()
 def plan_audit(
     *,
     fiscal_year: int,
@@ -49,11 +49,7 @@ def plan_audit(
         return there
     audit = Audit(**given, with_security=with_security, name=department.full_name, token=token)
     audit.full_clean()
-    try:
-        with transaction.atomic():
-            return audit.save_as(actor, action="plan_audit")
-    except IntegrityError:  # two clicks at the same moment
-        return Audit.objects.get(token=token)
+    return audit.save_as(actor, action="plan_audit")
 
 
 @transaction.atomic

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
+from django.db import transaction
 
 from audits.keeping import MATERIAL
 from audits.models import Training
@@ -14,7 +14,7 @@ from common.wareki import format_date
 from files import services as files
 from files.forms import Upload
 from history.errors import DomainError, ReasonRequired
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import locks, rules
 
@@ -27,7 +27,7 @@ class TrainingCancelled(DomainError):
     default_message = "この研修の記録は、取り消されています。"
 
 
-@transaction.atomic
+@once()
 def record_training(
     *, values: Mapping[str, Any], material: Upload | None, token: UUID, actor: Actor, on: date
 ) -> Training:
@@ -40,11 +40,7 @@ def record_training(
     if (there := sent_before(Training, token, values)) is not None:
         return there
     row = Training(**values, token=token)
-    try:
-        with transaction.atomic():
-            return _write(row, material, actor, "record_training", on)
-    except IntegrityError:  # two clicks at the same moment
-        return Training.objects.get(token=token)
+    return _write(row, material, actor, "record_training", on)
 
 
 @transaction.atomic

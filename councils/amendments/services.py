@@ -6,13 +6,13 @@ from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils import timezone
 
 from councils.amendments.comparing import align
 from councils.models import Amendment, AmendmentStage, Body, ComparedProvision
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -28,7 +28,7 @@ class NothingChanges(DomainError):
     default_message = "現行と改正案が同じです。改正する条文を確認してください。"
 
 
-@transaction.atomic
+@once()
 def create_amendment(
     body: Body, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, token: UUID, actor: Actor,
     source_note: str = "",
@@ -41,10 +41,7 @@ def create_amendment(
     if (there := sent_before(Amendment, token, {"body": body, "shortens": shorten, **values})) is not None:
         return there
     row = Amendment(body=body, token=token, source_note=source_note, shortens=shorten, **values)
-    try:
-        row.store_as(actor, action="create_amendment")
-    except IntegrityError:  # two clicks at the same moment
-        return Amendment.objects.get(token=token)
+    row.store_as(actor, action="create_amendment")
     _compare(row, old, new, actor, "create_amendment")
     return row
 

@@ -3,14 +3,14 @@
 from datetime import date
 from uuid import UUID
 
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import format_date
 from councils.meetings import notifications
 from councils.models import AgendaItem, FollowUp, FollowUpStatus, Meeting, Utterance
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -40,7 +40,7 @@ class ToldTooEarly(DomainError):
         super().__init__(f"報告した会議は、この事項が提起された会議（{day}）より後の会議を選択してください。")
 
 
-@transaction.atomic
+@once()
 def create_followup(
     meeting: Meeting,
     *,
@@ -76,10 +76,7 @@ def create_followup(
         token=token,
         source_note=source_note,
     )
-    try:
-        row.store_as(actor, action="create_followup")
-    except IntegrityError:  # two clicks at the same moment
-        return FollowUp.objects.get(token=token)
+    row.store_as(actor, action="create_followup")
     notifications.request_answer(row, actor)
     return row
 

@@ -19,6 +19,7 @@ from files import services as files
 from files.models import StoredFile
 from history import side_effects
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -40,7 +41,7 @@ class NotDistributable(DomainError):
         super().__init__(f"配布できません。{''.join(reasons)}")
 
 
-@transaction.atomic
+@once()
 def add_paper(
     item: AgendaItem,
     *,

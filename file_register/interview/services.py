@@ -12,6 +12,7 @@ from file_register.interview.steps import is_new, kind_of, label_of, questions
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
 from history import side_effects
+from history.once import once
 from history.writing import Actor
 from organization import rules
 from organization.models import Department
@@ -27,7 +28,7 @@ def may_change(actor: Actor, version: Version) -> bool:
     return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
 
 
-@transaction.atomic
+@once()
 def start_file(
     *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], token: UUID, actor: Actor
 ) -> PersonalFileVersion:

@@ -13,6 +13,7 @@ from file_register.defaults import starting_values
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from file_register.services.published_copies import keep_published_words
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
@@ -30,7 +31,7 @@ EDITABLE = [
 ]  # fmt: skip
 
 
-@transaction.atomic
+@once()
 def create_personal_file(
     *,
     department: Department,

@@ -12,6 +12,7 @@ from django.db import transaction
 from common.formfields import WholeDateField
 from common.wareki import BLANK, PartialDate, format_date
 from history import side_effects
+from history.once import once
 from history.writing import Actor
 from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
@@ -133,7 +134,7 @@ def complete_statement(
     return refresh_statement(row, on=on, actor=actor)
 
 
-@transaction.atomic
+@once()
 def write_statement(unsaved: Statement, *, token: UUID, on: date, actor: Actor, **typed: object) -> Statement:
     """`draft_statement` and `complete_statement` as one: a refusal leaves no draft."""
     row = draft_statement(unsaved.incident, kind=unsaved.kind, law=unsaved.law, paper_day=on, token=token, actor=actor)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.db.models import Model
 
 from common.wareki import format_date
@@ -21,7 +21,7 @@ from files import services as files
 from history import facts as stored_facts
 from history.errors import DomainError
 from history.facts import ChangedFact, changes
-from history.once import AlreadySent, sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from incidents.cases.services.receipts import receipt_number_of
 from incidents.models import (
@@ -109,7 +109,7 @@ def compose_statement(
     return row
 
 
-@transaction.atomic
+@once()
 def draft_statement(
     incident: Incident,
     *,
@@ -131,8 +131,6 @@ def draft_statement(
     given = {"incident": incident, "kind": kind, "law": law, "paper_day": paper_day}
     incidents = list(dict.fromkeys([incident, *others]))
     if (there := sent_before(Statement, token, given)) is not None:
-        if incidents_of(there) != incidents:
-            raise AlreadySent(there)
         return there
     is_voluntary = require_owed(incident, kind, law, is_voluntary=is_voluntary)
     require_joinable(kind, incidents[1:])
@@ -146,11 +144,7 @@ def draft_statement(
         row.receipt_number = receipt_number_of(incident, actor, "draft_statement")
     give_key(row)
     row.full_clean()
-    try:
-        with transaction.atomic():
-            row.save_as(actor, action="draft_statement")
-    except IntegrityError:  # two clicks at the same moment
-        return Statement.objects.get(token=token)
+    row.save_as(actor, action="draft_statement")
     for other in incidents[1:]:
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
     for place, one in enumerate(drafted_from(facts, row, wording)):

@@ -7,6 +7,7 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import TextField
 
+from history.once import once
 from history.writing import Actor
 from organization.locks import locked
 from records.interview import stored
@@ -26,7 +27,7 @@ from records.sheets.kinds import RecordKind, kind_of
 Answers = Mapping[Question, list[str]]
 
 
-@transaction.atomic
+@once()
 def start_interview(plan: Plan, *, title: str, purpose: str, token: UUID, actor: Actor) -> Proposal:
     """The draft, with the answers of its first page. The same `token` again gives it back as it is."""
     proposal = start_proposal(plan, title=title, token=token, actor=actor)
@@ -36,7 +37,7 @@ def start_interview(plan: Plan, *, title: str, purpose: str, token: UUID, actor:
     return proposal
 
 
-@transaction.atomic
+@once()
 def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, actor: Actor) -> RecordVersion:
     """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
     records = [one for one in locked(proposal, actor, "add_record").records() if not one.is_end]

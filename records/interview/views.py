@@ -69,18 +69,18 @@ def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], section
     if NEW_ACTIVITY in request.GET.getlist("kind"):
         form.initial["activity"] = OwnActivityField.NEW
     if form.is_valid():
-        token = uuid5(UUID(int=request.user.pk), request.GET.urlencode())
+        # The form has a token of its own only once it has asked whether other answers are a second proposal.
+        token = uuid5(UUID(int=request.user.pk), request.GET.urlencode() + request.POST.get("token", ""))
         plan, given = form.plan(), form.cleaned_data
         with refusals_in(form):
-            if proposal := started_with(token, request.user):
+            is_repeated, drafts = started_with(token, request.user), list(similar_drafts(plan))
+            proposal = services.start_interview(
+                plan, title=given["title"] or plan.title, purpose=given["purpose"], token=token, actor=request.user
+            )
+            if is_repeated:
                 messages.warning(request, "案件は作成済みです。回答は、「業務と目的」の画面で修正してください。")
-            else:
-                if drafts := similar_drafts(plan):
-                    messages.warning(request, f"同じ業務の下書き「{drafts[0]}」が、ほかにあります。")
-                title = given["title"] or plan.title
-                proposal = services.start_interview(
-                    plan, title=title, purpose=given["purpose"], token=token, actor=request.user
-                )
+            elif drafts:
+                messages.warning(request, f"同じ業務の下書き「{drafts[0]}」が、ほかにあります。")
             return go_to(request, paused(request) or resume_url(request.user, proposal))
     steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])
     context = {"form": form, "steps": steps, "current": steps[0], "kinds": kinds, "ticked": request.GET.getlist("kind")}

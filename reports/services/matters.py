@@ -9,14 +9,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
 from reports.models import CommissionMatter
 
 
-@transaction.atomic
+@once()
 def record_matter(*, values: Mapping[str, Any], token: UUID, on: date, actor: Actor) -> CommissionMatter:
     """対応の登録 on the day `on`; the same `token` again gives the first one back. Raises ValidationError."""
     rules.require_action(actor, "record_matter")

@@ -11,7 +11,7 @@ from django.db import transaction
 from common.municipality import localize
 from common.text import name_key
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, IncidentStatus
@@ -23,7 +23,7 @@ FIELDS = ("first_day", "last_day", "reviewed_on", "reviewer", "method", "anomali
 _NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常なし", "異常無し", "特になし", "問題なし", "-")}
 
 
-@transaction.atomic
+@once()
 def record_log_review(
     system: LoggedSystem, *, values: Mapping[str, Any], token: UUID, actor: Actor, on: date
 ) -> LogReview:

@@ -1,6 +1,8 @@
 """請求の受付のページ: the paper beside the screen; what is refused stays in the boxes and is kept nowhere else."""
 
+import json
 from datetime import date, timedelta
+from pathlib import Path
 
 import pytest
 from django.contrib.sessions.models import Session
@@ -71,6 +73,25 @@ def test_a_request_at_the_counter_is_received_and_opened(office):
     page = text_of(office.get(case.get_absolute_url()))
     assert SUBJECT in page
     assert not [text for text in PERSON.values() if text in page]
+
+
+def test_the_same_page_with_another_request_asks_and_then_receives_both(office):
+    given = json.loads((Path(__file__).parent / "inputs" / "same-page-twice.json").read_text(encoding="utf-8"))
+    page = typed(office)
+    first, second = (
+        page | {name: given[one][name] for name in ("name", "address", "subject")} for one in ("first", "second")
+    )
+    assert office.post(given["page"], first)["Location"] == office.post(given["page"], first)["Location"]
+    for other in (second, first | {"name": second["name"]}):
+        asked = office.post(given["page"], other)
+        assert (asked.status_code, DisclosureRequest.objects.count()) == (422, 1)
+        assert all(words in asked.text for words in ("この画面からは、既に", other["name"], other["subject"]))
+    assert office.post(given["page"], second | {"token": asked.context["form"]["token"].value()}).status_code == 303
+    cases = DisclosureRequest.objects.order_by("serial")
+    assert [(one.opened("subject"), bool(one.due_on)) for one in cases] == [
+        ("一件目の記録", True),
+        ("二件目の記録", True),
+    ]
 
 
 def test_what_is_refused_stays_in_the_boxes_and_nowhere_else(office):

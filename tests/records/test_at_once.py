@@ -7,6 +7,7 @@ import pytest
 from django.db import connection, connections
 
 from history.errors import StaleEdit
+from history.once import AlreadySent
 from history.writing import SYSTEM
 from organization.models import Role, User
 from organization.rules import NotPermitted
@@ -142,3 +143,10 @@ def test_of_sixteen_files_about_one_business_and_one_partner_one_is_decided():
     results = all_at_once(decide)
     assert sorted(type(result).__name__ for result in results) == ["Proposal"] + ["SamePairInForce"] * (WRITERS - 1)
     assert OutsourcingVersion.objects.filter(valid_from__isnull=False).count() == 1
+
+
+def test_of_one_page_sent_at_once_with_other_words_each_but_the_first_is_asked():
+    same = {"department": section("収納課"), "token": token(), "actor": SYSTEM}
+    results = all_at_once(lambda number: create_activity(values={"name": f"見本{number}"}, **same))
+    assert sum(isinstance(one, AlreadySent) for one in results) == WRITERS - 1
+    assert ActivityVersion.objects.get() in results

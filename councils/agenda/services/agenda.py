@@ -27,6 +27,7 @@ from councils.models import (
     Subject,
 )
 from history.errors import DomainError, ReasonRequired, StaleEdit
+from history.once import once
 from history.writing import Actor
 from incidents.models import Incident
 from organization import rules
@@ -132,7 +133,7 @@ def remove_block(block: AgendaBlock, *, actor: Actor) -> AgendaBlock:
     return block.save_as(actor, action="edit_agenda_block")
 
 
-@transaction.atomic
+@once()
 def add_item(
     block: AgendaBlock,
     *,

@@ -30,7 +30,7 @@ from councils.models import Answer, Body, Consultation, Meeting, MeetingStatus, 
 from councils.models.meetings import WRITTEN
 from history import side_effects
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 
@@ -115,7 +115,7 @@ class FormIsFixed(DomainError):
     )
 
 
-@transaction.atomic
+@once()
 def create_meeting(
     *,
     body: Body,
@@ -163,9 +163,7 @@ def create_meeting(
     try:
         return meeting.store_as(actor, action="create_meeting")
     except IntegrityError as refusal:
-        # Two clicks, or two secretaries, at the same moment: the first has written.
-        if (existing := Meeting.objects.filter(token=token).first()) is not None:
-            return existing
+        # Two secretaries at the same moment: the first has written.
         raise ValidationError({"number": "この回の会議は既にあります。別の回にしてください。"}) from refusal
 
 

@@ -11,6 +11,7 @@ from councils.minutes.services.minutes import edit_minutes, locked
 from councils.minutes.services.utterances import edit_utterance, remove_utterance, write_utterance
 from councils.minutes.transcript import Speech
 from councils.models import AgendaItem, Minutes, Utterance
+from history.once import once
 from history.writing import Actor
 from organization import rules
 
@@ -30,24 +31,26 @@ def save_minutes(
     """All of it or nothing; returns the utterances that were added. The rows carry the locks that they were read with.
 
     `pasted` goes behind `after`, else each speech to its item. The same `token` again adds nothing.
-    Raises StaleEdit, MemberNamed, ValidationError.
+    Raises StaleEdit, AlreadySent, MemberNamed, ValidationError.
     """
     rules.require(actor, "save_minutes", locked(minutes))
     if headings is not None:
         edit_minutes(minutes, values=headings, lock=minutes.lock, actor=actor)
     for row, values in (edited or {}).items():
         edit_utterance(row, lock=row.lock, actor=actor, **values)
+    is_repeated = bool(pasted and token) and Utterance.objects.filter(token=token).exists()
     added = _insert(minutes, pasted, after, token, actor) if pasted else []
     for row in Utterance.objects.filter(minutes=minutes, pk__in=[one.pk for one in removed]):
         remove_utterance(row, actor=actor)
-    return added
+    return [] if is_repeated else added
 
 
+@once()
 def _insert(
     minutes: Minutes, pasted: Sequence[Speech], after: Utterance | None, token: UUID | None, actor: Actor
 ) -> list[Utterance]:
-    if token is not None and Utterance.objects.filter(token=token).exists():
-        return []
+    if token is not None and (first := Utterance.objects.filter(token=token).first()):
+        return [first]
     rows = list(minutes.utterances.filter(is_removed=False))
     added = [Utterance(minutes=minutes, **vars(speech)) for speech in pasted]
     added[0].token = token

@@ -9,7 +9,7 @@ from common.text import name_key
 from councils.minutes.services.minutes import locked
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 
@@ -37,7 +37,7 @@ class SpeakerCheck:
         return label not in self.titles and any(name_key(surname) in name_key(label) for surname in surnames)
 
 
-@transaction.atomic
+@once()
 def add_utterance(
     minutes: Minutes,
     *,

@@ -1,6 +1,7 @@
 """請求の受付: a request gets its number, its key and its deadline; what is personal in it is encrypted at once."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -28,6 +29,7 @@ from disclosures.requesters.services.people import NotProven, Proof, unproven, w
 from disclosures.strike_outs import REQUEST
 from history.casekeys import CaseKey, CaseKeyErased
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from organization import rules
 from organization.strike_outs import strike_out
@@ -65,14 +67,14 @@ class Received:
     information: str = ""  # of a 訂正 or 利用停止: which disclosed data it is about
 
 
-@transaction.atomic
+@once()
 def receive_request(
     received: Received, *, token: UUID, on: date, actor: Actor, is_late_checked: bool = False
 ) -> DisclosureRequest:
     """請求の受付 with the next number of its year. The same `token` again gives the first one back.
 
     `on`: today; `is_late_checked`: somebody knows that too many days have passed since the disclosure. Raises
-    ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
+    AlreadySent, ValidationError, NoTermPolicy, TooLongAfterDisclosure, NotProven.
     """
     rules.require_action(actor, "receive_request")
     if (there := DisclosureRequest.objects.filter(token=token).first()) is not None:
@@ -86,8 +88,7 @@ def receive_request(
     _check_facts(case, on, is_late_checked=is_late_checked)
     case.seal(subject=received.subject, information=received.information)
     recount(case)
-    if not _numbered(case, actor):
-        return DisclosureRequest.objects.get(token=token)
+    _save_numbered(case, actor)
     write_person(case, received.person, actor, "receive_request")
     # The request was saved before there was a name to look for.
     refuse_names(case, **{name: getattr(case, name) for name in clear_columns(DisclosureRequest)})
@@ -261,17 +262,12 @@ def _check_disclosure(case: DisclosureRequest) -> None:
         raise ValidationError({"disclosed_on": f"{case.disclosure.number}の開示を実施した日は、{shown}です。"})
 
 
-def _numbered(case: DisclosureRequest, actor: Actor) -> bool:
-    """Save the request under the next number of its year; False where another click of the same page was first."""
+def _save_numbered(case: DisclosureRequest, actor: Actor) -> None:
+    """Save the request under the next number of its year."""
     for attempt in range(TRIES):
         _give_number(case)
         case.full_clean(validate_constraints=attempt == 0)
-        try:
-            with transaction.atomic():
-                case.save_as(actor, action="receive_request")
-        except IntegrityError:
-            if DisclosureRequest.objects.filter(token=case.token).exists():
-                return False
-        else:
-            return True
+        with suppress(IntegrityError), transaction.atomic():
+            case.save_as(actor, action="receive_request")
+            return
     raise NumberTaken

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from common import fiscal_year
 from common.wareki import format_date
@@ -11,6 +12,8 @@ from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.letters.naming import key_of
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from history.errors import DomainError
+from history.once import once
+from history.writing import Actor
 
 
 class PerhapsSame(DomainError):
@@ -23,17 +26,21 @@ class PerhapsSame(DomainError):
         )
 
 
-def receive_asking(received: Received, *, is_same: bool | None, **given: Any) -> DisclosureRequest:
+@once()
+def receive_asking(
+    received: Received, *, is_same: bool | None, token: UUID, on: date, actor: Actor, **given: Any
+) -> DisclosureRequest:
     """請求の受付 by a person: `is_same` None lets them say whether it is the same one who asked before.
 
     Raises PerhapsSame, and as `receive_request`.
     """
-    if received.same_as is None and is_same is not False:
+    is_repeated = DisclosureRequest.objects.filter(token=token).exists()  # it would be taken for an earlier request
+    if received.same_as is None and is_same is not False and not is_repeated:
         earlier = same_person(received.person, received.values["received_on"])
         if earlier is not None and is_same is None:
             raise PerhapsSame(earlier)
         received = replace(received, same_as=earlier)
-    return receive_request(received, **given)
+    return receive_request(received, token=token, on=on, actor=actor, **given)
 
 
 def same_person(person: Mapping[str, str], day: date) -> DisclosureRequest | None:

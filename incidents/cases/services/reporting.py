@@ -6,22 +6,22 @@ from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import BLANK, PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
-from history.once import AlreadySent, sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from incidents import occurrence
-from incidents.cases.figures import Figure, of
+from incidents.cases.figures import Figure
 from incidents.cases.links import contract_of
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
 from incidents.cases.sharing import Shared
 from incidents.duties.standing import duties_of
-from incidents.models import Counted, Incident, IncidentStatus, Quantity, SpreadStatus
+from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
 from incidents.publication.publishing import PUBLISHING, public_words
 from incidents.publication.services.publishing import is_published, require_public_words
 from notices.services import tell
@@ -62,7 +62,7 @@ class PublishedWords(DomainError):
         )
 
 
-@transaction.atomic
+@once()
 def report_incident(
     *,
     department: Department,
@@ -87,14 +87,9 @@ def report_incident(
     _fill_in(incident)
     given = {"department": department, **{name: getattr(incident, name) for name in values}}
     if (there := sent_before(Incident, token, given)) is not None:
-        _require_same_figures(there, figures, handled)
         return there
     _check(incident, on)
-    try:
-        with transaction.atomic():
-            incident.save_as(actor, action="report_incident")
-    except IntegrityError:  # two clicks at the same moment
-        return Incident.objects.get(token=token)
+    incident.save_as(actor, action="report_incident")
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
     count(incident, figures, Counted.AFFECTED, actor, "report_incident")
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
@@ -250,11 +245,3 @@ def _check(incident: Incident, on: date) -> None:
         today = format_date(on)
         raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
     incident.full_clean()
-
-
-def _require_same_figures(incident: Incident, figures: Sequence[Figure], handled: Sequence[Figure]) -> None:
-    """Raise AlreadySent where the case was reported with other figures."""
-    first = Quantity.history.filter(incident=incident.pk, action="report_incident", history_type="+")
-    for counted, given in ((Counted.AFFECTED, figures), (Counted.HANDLED, handled)):
-        if [of(row) for row in first.filter(counted=counted).order_by("position")] != list(given):
-            raise AlreadySent(incident)

@@ -7,7 +7,7 @@ from django.db import transaction
 
 from common.wareki import format_date
 from history.errors import DomainError
-from history.once import AlreadySent, sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from incidents.cases.services.rows import locked
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadStatus
@@ -24,7 +24,7 @@ class NobodyAsked(DomainError):
     default_message = "照会先がありません。課、相手方を選択するか、照会先の名称を入力してください。"
 
 
-@transaction.atomic
+@once()
 def open_spread(
     incident: Incident, *, title: str, text: str, due_on: date, whom: Whom, token: UUID, actor: Actor, on: date
 ) -> Spread:
@@ -37,8 +37,6 @@ def open_spread(
     asked = addressees(whom, incident, on)
     given = {"incident": incident, "title": title, "text": text, "due_on": due_on}
     if (there := sent_before(Spread, token, given)) is not None:
-        if {row.name for row in there.answers.all()} != {one.name for one in asked}:
-            raise AlreadySent(there)
         return there
     require_due(due_on, on)
     if not asked:

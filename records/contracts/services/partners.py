@@ -10,7 +10,7 @@ from django.db import transaction
 
 from common.wareki import format_date
 from history.bulk import create_all_as, save_all_as
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -27,7 +27,7 @@ PARTNER = StrikeOut(
 )
 
 
-@transaction.atomic
+@once()
 def create_partner(*, values: Mapping[str, Any], token: UUID, actor: Actor, source_note: str = "") -> Partner:
     """相手方の登録. The same `token` again gives the first one back.
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from files.forms import Upload
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization.locks import locked
 from records.contracts.services.supervision_files import attach_supervision_file
@@ -50,7 +50,7 @@ def is_supervised(record: RecordVersion) -> bool:
     return kind_of(record) in SUPERVISED
 
 
-@transaction.atomic
+@once()
 def add_supervision(
     record: RecordVersion, *, values: Mapping[str, Any], token: UUID, actor: Actor, upload: Upload | None = None
 ) -> SupervisionEntry:

@@ -13,7 +13,6 @@ from common import fiscal_year
 from common.paging import ListPage
 from history import changes
 from history.errors import DomainError
-from history.once import AlreadySent
 from organization import rules
 from organization.lineage import Lineage
 from records.contracts.contractor_checks import check_items
@@ -88,7 +87,7 @@ class AddSupervisionView(RecordFormView):
     service = services.add_supervision
     template_name = "records/supervision_form.html"
     success_message = "監督の記録を追加しました。"
-    error_fields = {AlreadySent: "", DomainError: "on"}
+    error_fields = {DomainError: "on"}
 
     def get_object(self) -> Any:
         return self.find(_records(self.kwargs["kind"]))

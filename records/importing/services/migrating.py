@@ -23,7 +23,7 @@ from django.utils import timezone
 from common.wareki import BLANK, PartialDate
 from history.bulk import create_all_as, save_all_as
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.services import one_at_a_time
@@ -230,7 +230,7 @@ def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
         record.criterion, record.criterion_article = found[key]
 
 
-@transaction.atomic
+@once()
 def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], token: uuid.UUID, actor: Actor) -> Any:
     """Register one record of the former register. The same `token` again gives the first one back.
 

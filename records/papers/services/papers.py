@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from history.errors import DomainError, StaleEdit
+from history.once import once
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
@@ -42,7 +43,7 @@ class PaperEntry:
     categories: Mapping[int, str] = field(default_factory=dict)
 
 
-@transaction.atomic
+@once()
 def create_paper(
     proposal: Proposal,
     *,

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from notices.services import tell
 from organization import rules
@@ -67,7 +68,7 @@ def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
     return proposal
 
 
-@transaction.atomic
+@once()
 def supplement_paper(
     proposal: Proposal, *, layout: SheetLayout, token: UUID, actor: Actor, copy_of: Paper | None = None
 ) -> Paper:

@@ -11,6 +11,7 @@ from common.municipality import localize
 from common.text import name_key
 from history import side_effects
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
@@ -43,7 +44,7 @@ class NeedsCorrection(DomainError):
         super().__init__(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
 
 
-@transaction.atomic
+@once()
 def start_registration(
     proposal: Proposal, *, department: Department, values: dict[str, Any], token: UUID, actor: Actor
 ) -> ActivityVersion:

@@ -3,10 +3,10 @@
 from typing import Any
 from uuid import UUID, uuid5
 
-from django.db import transaction
 from django.utils import timezone
 
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from organization.models import User
 from records.contracts.services.partners import create_partner
@@ -48,7 +48,7 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
     )
 
 
-@transaction.atomic
+@once(ignoring=["registers_partner"])
 def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registers_partner: bool = False) -> Proposal:
     """One draft with a sheet of each kind, filled in with what the answers and the registers say.
 

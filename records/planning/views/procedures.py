@@ -46,10 +46,11 @@ def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
     form = StartProposalForm(data, initial=initial, has_new_partner=planning.has_new_partner(plan))
     if form.is_valid():
         with refusals_in(form):
-            if made := planning.started_with(form.cleaned_data["token"], cast(User, request.user)):
-                messages.warning(request, "この回答の案件は作成済みです。作成済みの案件を表示しています。")
-                return go_to(request, "view_proposal", pk=made.pk)
+            is_repeated = planning.started_with(form.cleaned_data["token"], cast(User, request.user))
             proposal = planning.start_proposal(plan, actor=cast(User, request.user), **form.cleaned_data)
+            if is_repeated:
+                messages.warning(request, "この回答の案件は作成済みです。作成済みの案件を表示しています。")
+                return go_to(request, "view_proposal", pk=proposal.pk)
             messages.success(request, "案件を作成しました。続けて質問に答えてください。")
             return go_to(request, "resume_proposal", pk=proposal.pk)
     answers = request.GET.copy()

@@ -12,13 +12,12 @@ from datetime import date
 from typing import Any
 from uuid import UUID, uuid5
 
-from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.fields import PartialDateField
 from history.errors import DomainError
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor, Write
 from organization import rules
 from organization.models import Department, User
@@ -49,7 +48,7 @@ def files_to_copy(user: User) -> QuerySet:
     return rules.permitted(seen, user, ACTION).select_related("department__parent").order_by("-pk")
 
 
-@transaction.atomic
+@once()
 def copy_proposal(
     proposal: Proposal,
     *,

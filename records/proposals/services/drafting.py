@@ -8,7 +8,7 @@ from uuid import UUID, uuid5
 from django.db import IntegrityError, transaction
 
 from history.errors import DomainError, StaleEdit, in_words
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -32,7 +32,7 @@ class AlreadyRemoved(DomainError):
     )
 
 
-@transaction.atomic
+@once()
 def create_proposal(
     *, title: str, department: Department, token: UUID, actor: Actor, source_note: str = ""
 ) -> Proposal:
@@ -43,6 +43,7 @@ def create_proposal(
     )
 
 
+@once()
 def begin_file(
     *,
     title: str,

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import BLANK, PartialDate
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from organization.models.departments import heir_for
 from records.importing.services.migrating import require_essentials
@@ -29,7 +29,7 @@ from records.sheets.kinds import kind_of
 from records.states import UNDECIDED
 
 
-@transaction.atomic
+@once()
 def revise_record(
     record: RecordVersion,
     *,

@@ -15,7 +15,7 @@ from django.utils import timezone
 from common import municipality
 from history import actions
 from history.errors import StaleEdit
-from history.once import sent_before
+from history.once import once, sent_before
 from history.writing import Actor
 from notices.services import tell
 from organization import rules
@@ -59,7 +59,7 @@ def _answers_for_records(actor: Actor) -> bool:
     return rules.may(actor, "end_record")
 
 
-@transaction.atomic
+@once()
 def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str, token: UUID, actor: Actor) -> Proposal:
     """記録の終了の起案: a new file with the end of one record; `ends_on` is its last day in force.
 
@@ -76,7 +76,7 @@ def end_record(record: RecordVersion, *, title: str, ends_on: date, reason: str,
     return proposal
 
 
-@transaction.atomic
+@once()
 def end_activity_records(
     activity: ActivityVersion,
     *,

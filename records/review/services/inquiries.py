@@ -12,6 +12,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from notices.services import tell
 from organization import rules
@@ -95,7 +96,7 @@ def _speaks_for(actor: User, own: set[int], proposal: Proposal, one: Participant
     return department in own
 
 
-@transaction.atomic
+@once()
 def ask_inquiry(
     proposal: Proposal,
     *,
@@ -140,7 +141,7 @@ def ask_inquiry(
     return inquiry
 
 
-@transaction.atomic
+@once()
 def answer_inquiry(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inquiry:
     """照会への回答: by the side that was asked. The same `token` again writes nothing more."""
     inquiry = _lock(inquiry)
@@ -153,7 +154,7 @@ def answer_inquiry(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> 
     return inquiry
 
 
-@transaction.atomic
+@once()
 def ask_again(inquiry: Inquiry, *, text: str, token: UUID, actor: User) -> Inquiry:
     """再度の照会: a further question in the same thread. Raises NotTheAsker, InquiryClosed."""
     inquiry = _lock(inquiry)

@@ -10,6 +10,7 @@ from django.db import IntegrityError, transaction
 from common import fiscal_year
 from common.wareki import format_date
 from history.errors import DomainError
+from history.once import once
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -40,7 +41,7 @@ class NothingToAsk(DomainError):
         )
 
 
-@transaction.atomic
+@once()
 def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date, source_note: str = "") -> Survey:
     """状況調査の開始: a sheet for each department with a record in force in the year, told to its people.
 
@@ -54,8 +55,11 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
     if fiscal_year.first_day(year) > on:
         raise YearNotBegun(year)
     survey = Survey(fiscal_year=year, opened_on=on, due_on=due_on, token=token, source_note=source_note)
-    if (existing := _write_once(survey, actor)) is not None:
-        return existing
+    try:
+        survey.store_as(actor, action="open_survey")
+    except IntegrityError as refusal:  # somebody else at the same moment
+        words = "この年度の状況調査は、既にあります。一覧から開いてください。"
+        raise ValidationError({"fiscal_year": words}) from refusal
     found = surveys.due_records(year)
     if not found:
         raise NothingToAsk(year)
@@ -65,22 +69,6 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
         _add_rows(sheet, due, actor, "open_survey")
         tell_department(sheet, f"{survey}が始まりました。回答期限は{format_date(due_on)}です。", on, actor)
     return survey
-
-
-def _write_once(survey: Survey, actor: Actor) -> Survey | None:
-    """Write the survey; None, or the one of the same token that the first of two clicks wrote meanwhile."""
-    try:
-        survey.store_as(actor, action="open_survey")
-    except (ValidationError, IntegrityError) as refusal:
-        existing = Survey.objects.filter(token=survey.token).first()
-        if existing is None and isinstance(refusal, IntegrityError):
-            raise ValidationError(
-                {"fiscal_year": "この年度の状況調査は、既にあります。一覧から開いてください。"}
-            ) from refusal
-        if existing is None:
-            raise
-        return existing
-    return None
 
 
 @transaction.atomic

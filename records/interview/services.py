@@ -37,7 +37,7 @@ def start_interview(plan: Plan, *, title: str, purpose: str, token: UUID, actor:
     return proposal
 
 
-@once()
+@transaction.atomic
 def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, actor: Actor) -> RecordVersion:
     """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
     records = [one for one in locked(proposal, actor, "add_record").records() if not one.is_end]

@@ -77,7 +77,7 @@ def test_sixteen_clicks_with_one_token_register_one_business():
     department, key = section("収納課"), token()
 
     def click(number):
-        return create_activity(department=department, values={"name": f"{number}回目"}, token=key, actor=SYSTEM)
+        return create_activity(department=department, values={"name": "見本の業務"}, token=key, actor=SYSTEM)
 
     results = all_at_once(click)
     assert Activity.objects.count() == 1
@@ -116,12 +116,12 @@ def test_the_shared_text_of_a_file_is_saved_whole_even_when_two_sheets_are_saved
 
     def save(number):
         record = records[number % 3]
-        values = {"purpose": f"目的{number}", "partner_name": f"相手方{number}"}
+        values = {"purpose": f"目的{number}", "provided_items": f"項目{number}"}
         return edit_record(record, values=values, lock=record.lock, actor=SYSTEM, same_for_all=True)
 
     results = all_at_once(save)
     assert {type(result) for result in results} == {LinkageVersion, StaleEdit}
-    texts = {(record.purpose, record.partner_name) for record in Proposal.objects.get(pk=proposal.pk).records()}
+    texts = {(record.purpose, record.provided_items) for record in Proposal.objects.get(pk=proposal.pk).records()}
     assert len(texts) == 1
 
 

@@ -27,6 +27,7 @@ from tests.writes import nothing_written, refused, rolled_back
 _ADDS = "other values are stored too, and who is entered already is counted as such"
 # The functions that take a token and are not decorated with `once`, with the reason.
 NOT_ONCE = {
+    "add_missing_sheet": "takes no words, and adds a sheet of another kind through `add_records`",
     "add_records": "each sheet has a token of its own, so another activity is added too",
     "begin_record": "a part of `add_records` and `start_proposal`",
     "build": "saves nothing",

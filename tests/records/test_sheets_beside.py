@@ -56,7 +56,10 @@ def stored(record):
 
 def two_uses():
     """A 目的外利用 with a second sheet that is still a copy of the first."""
-    values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {"providing_number": "1303-02"}
+    values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {
+        "providing_number": "1303-02",
+        "providing_department": section("戸籍住民課"),
+    }
     proposal = draft(OUT_OF_PURPOSE, **values)
     return the_record(proposal), add_sheet(proposal, OUT_OF_PURPOSE, **values)
 

@@ -4,6 +4,7 @@ Django finds `JapaneseRenderer` by the setting FORM_RENDERER, so that Django's o
 get the same look; the messages with the field's own name need `WardForm` or `WardModelForm`.
 """
 
+from copy import copy
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +21,7 @@ from django.utils.functional import cached_property
 from common.fields import PartialDateFormField
 from common.limits import limit_texts
 from common.markup import first_tag
-from common.text import control_fault
+from common.text import as_seen, control_fault
 from common.values.dates import Side
 
 # Inputs that the browser draws itself; all others get the frame of the class "in".
@@ -74,8 +75,7 @@ class WardBoundField(BoundField):
     def build_widget_attrs(self, attrs: dict[str, Any], widget: forms.Widget | None = None) -> dict[str, Any]:
         """Django's attributes, the frame, and a reference to the echo so that it is read out with the field."""
         widget = widget or self.field.widget
-        if isinstance(self.form, WardFormMixin):
-            widget.attrs.pop("maxlength", None)  # the browser would cut what is pasted, and say nothing
+        widget.attrs.pop("maxlength", None)  # the browser would cut what is pasted, and say nothing
         attrs = super().build_widget_attrs(attrs, widget)
         if not widget.is_hidden and not isinstance(widget, _UNFRAMED):
             attrs["class"] = f"in {widget.attrs.get('class', '')}".strip()
@@ -136,6 +136,7 @@ class WardFormMixin:
             _speak_japanese(field, str(field.label or name))
             _take_texts_only(field, str(field.label or name))
         limit_texts(self)
+        take_texts_as_seen(self)  # type: ignore[arg-type]  # the form that this is mixed into
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into
         self._refuse_markup()
 
@@ -153,6 +154,30 @@ class WardForm(WardFormMixin, forms.Form):
 
 class WardModelForm(WardFormMixin, forms.ModelForm):
     """A form drawn from a model."""
+
+
+def take_texts_as_seen(form: forms.BaseForm) -> None:
+    """Before validation. A text that looks like the stored one is the stored one, so leaving it alone changes nothing.
+
+    In a field of one line, a line break is a blank.
+    """
+    texts = {}
+    for name, field in form.fields.items():
+        sent = form.data.get(key := form.add_prefix(name))
+        if not isinstance(sent, str) or not isinstance(field.widget, forms.TextInput | forms.Textarea):
+            continue
+        text, stored = as_seen(sent), form.get_initial_for_field(field, name)
+        if isinstance(field.widget, forms.TextInput):
+            text = text.replace("\n", " ")
+        if text.strip() and isinstance(stored, str) and text == as_seen(stored) and not control_fault(stored):
+            text = stored
+        if text != sent:
+            texts[key] = text
+    if texts:
+        data: Any = copy(form.data)
+        for key, text in texts.items():
+            data[key] = text  # `update` would add to a QueryDict's values
+        form.data = data
 
 
 def _is_plain_text(widget: forms.Widget) -> bool:

@@ -6,6 +6,8 @@ from django import forms
 from django.core.validators import MaxLengthValidator
 from django.db import models
 
+from common.text import as_seen
+
 MAX_TEXT = 10_000  # characters; the time of a print grows faster than its text
 
 
@@ -40,5 +42,4 @@ def holds_overlong_text(row: models.Model) -> bool:
 
 
 def _normalized(text: str) -> str:
-    """A browser sends two characters for a line break."""
-    return text.replace("\r\n", "\n").strip()
+    return as_seen(text).strip()

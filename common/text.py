@@ -43,8 +43,6 @@ _FOLDED = str.maketrans(
 )
 # What NFKC may change, each with the character that it may join: one bracket makes NFKC slow over a whole text.
 _UNUSUAL = re.compile("(?s).?[^ -~、。ぁ-ゖァ-ー一-鿿]+")
-# Variation selectors choose a glyph (辻󠄀), never another character.
-_SELECTORS = re.compile("[\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 
 # What turns the direction of a text. It comes along from other programs, unseen; letters that run from right to left
 # need none of it.
@@ -52,9 +50,40 @@ _TURNING = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
 _MARKS = re.compile(f"[{_TURNING}]")
 # What no text of a register holds: that, and everything that moves a printer, but for tabs and line breaks.
 _CONTROL = re.compile(f"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f{_TURNING}]")
+# What has no shape and no meaning: Unicode's default ignorable characters, without the three kinds below.
+_ZERO_WIDTH = (
+    f"{_TURNING}\u00ad\u115f\u1160\u180e\u200b\u2060-\u2064\u206a-\u206f\u3164\ufeff\uffa0\ufff9-\ufffb"
+    "\U0001d173-\U0001d17a\U000e0001"
+)
+_JOINERS, _TAGS = "\u034f\u200c\u200d", "\U000e0020-\U000e007f"
+_SELECTOR = "\ufe00-\ufe0f\U000e0100-\U000e01ef"  # chooses a glyph (辻󠄀), never another character
+_JOINING_SCRIPTS = "\u0590-\u109f\u1780-\u18af"  # Hebrew, Arabic, those of India and South-East Asia, Mongolian
+_EMOJI = "\u2190-\u2bff\ufe0f\U0001f000-\U0001faff"
+_ANY_UNSEEN = re.compile(f"[{_ZERO_WIDTH}{_JOINERS}{_TAGS}{_SELECTOR}]")
+_UNSEEN = re.compile(
+    f"(?P<needed>[{_JOINING_SCRIPTS}][{_JOINERS}]|[{_EMOJI}]\u200d(?=[\u2600-\u2bff\U0001f000-\U0001faff])"
+    f"|\U0001f3f4[{_TAGS}]+)|[{_ZERO_WIDTH}{_JOINERS}{_TAGS}]"  # tags spell a region's flag
+)
+_STRAY_SELECTORS = re.compile(rf"(?<![^\s{_SELECTOR}])[{_SELECTOR}]+")  # behind no character
+SOFT_BREAK = re.compile("[\v\f\u2028\u2029]")  # Word's line and page breaks, Unicode's separators
 _AROUND = 10  # characters shown on either side of one that cannot be seen
 
 _LONGEST_KEY = 18  # figures of the largest key that a column holds
+
+
+def as_seen(text: str) -> str:
+    """見たままの文: without invisible characters, and with one kind of line break. For all that is typed or imported.
+
+    A variation selector behind a character stays, and so does a joiner that a script or an emoji needs.
+    """
+    if _ANY_UNSEEN.search(text):
+        text = _STRAY_SELECTORS.sub("", _UNSEEN.sub(r"\g<needed>", text))
+    return SOFT_BREAK.sub("\n", text.replace("\r\n", "\n").replace("\r", "\n"))
+
+
+def looks_same(one: object, other: object) -> bool:
+    """Whether two values are equal, or are texts that differ in nothing that can be seen."""
+    return one == other or (isinstance(one, str) and isinstance(other, str) and as_seen(one) == as_seen(other))
 
 
 def without_marks(text: str) -> str:
@@ -99,10 +128,10 @@ def search_key(text: str) -> str:
     """検索キー: texts that a person takes for the same have the same key; folding a key changes nothing.
 
     NFKC and casefold (０１０２ = 0102, ㈱ = (株), half-width kana), hiragana to katakana, variants of kanji to the
-    usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), no variation selectors, one dash, one tilde, one blank.
+    usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), nothing invisible, one dash, one tilde, one blank.
     Small kana stay distinct from large ones. Only for comparing: never shown, never printed.
     """
-    key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _SELECTORS.sub("", without_radicals(text)))
+    key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _ANY_UNSEEN.sub("", without_radicals(text)))
     key = unicodedata.normalize("NFKC", key.casefold())
     return " ".join(unicodedata.normalize("NFKC", key.translate(_FOLDED)).split())
 

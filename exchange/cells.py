@@ -17,7 +17,7 @@ from import_export.widgets import Widget
 from common.fields import MAX_TYPED, refusal_of
 from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
-from common.text import name_key, search_key, without_radicals
+from common.text import as_seen, name_key, search_key, without_radicals
 from common.values import Read, T, counts, dates, listed, without_note
 from common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
 from exchange.drafts import Remark
@@ -122,7 +122,7 @@ class Name(Text):
 
 def spelling_key(name: Any) -> str:
     """A name without regard to width, spaces and line breaks; 髙 and 高 stay apart."""
-    return "".join(unicodedata.normalize("NFKC", without_radicals(plain(name))).split())
+    return "".join(unicodedata.normalize("NFKC", without_radicals(as_seen(plain(name)))).split())
 
 
 class Day(Text):

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import models
 
-from common.text import control_fault
+from common.text import control_fault, looks_same
 from history.casekeys import CaseKey
 
 STAND_IN = "（暗号化した内容）"
@@ -57,7 +57,7 @@ class HoldsSealed:
         for name, text in texts.items():
             text = text.strip()
             self._meta.get_field(name).check_text(text)  # type: ignore[attr-defined]
-            if text != self.opened(name):
+            if not looks_same(text, self.opened(name)):
                 setattr(self, name, self.case_key.encrypt(text) if text else "")
 
     def opened(self, name: str) -> str:

@@ -8,7 +8,7 @@ from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 
-from common.text import without_marks, without_radicals
+from common.text import as_seen, without_marks, without_radicals
 from history.errors import DomainError
 from home.errors import unavailable
 from organization.rules import NotPermitted
@@ -36,7 +36,7 @@ class DomainErrorMiddleware:
 
 
 class TypedTextMiddleware:
-    """入力の文字: what was typed reaches every view without marks that turn a text round (`common.text.without_marks`).
+    """入力の文字: what was typed reaches every view as it looks (`common.text.as_seen`).
 
     400 for a NUL, in names as in values: PostgreSQL's texts cannot hold one. Once, before any view: lists and the admin
     read the query themselves, and an autosave keeps what no form has checked.
@@ -54,11 +54,11 @@ class TypedTextMiddleware:
 
 
 def _readable(sent: Any) -> Any:
-    """The fields as typed, but for the marks and for radicals in place of ideographs. Raises BadRequest."""
+    """The fields as they look, with ideographs for radicals. Raises BadRequest."""
     fields = QueryDict(mutable=True)
     for name, values in sent.lists():
         if any("\0" in text for text in (name, *values)):
             raise BadRequest("NUL")
-        texts = map(without_marks, values)
-        fields.setlist(name, list(texts if "password" in name else map(without_radicals, texts)))
+        is_password = "password" in name  # it must match the hash of what was typed before
+        fields.setlist(name, [without_marks(one) if is_password else without_radicals(as_seen(one)) for one in values])
     return fields

@@ -14,6 +14,7 @@ from django.http import HttpRequest
 from django.utils.text import smart_split
 
 from common.formfields import WholeDateField
+from common.forms import take_texts_as_seen
 from common.limits import limit_texts
 from common.text import spellings
 from history import changes
@@ -43,6 +44,7 @@ class _WithLimits(forms.ModelForm):
 
     def full_clean(self) -> None:
         limit_texts(self)
+        take_texts_as_seen(self)
         super().full_clean()
 
 

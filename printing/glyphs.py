@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Literal, NamedTuple
 
+from common.text import SOFT_BREAK, as_seen
+
 FAMILIES = ("BIZ UDMincho", "Noto Serif CJK JP")
 NAME_FAMILY, NAME_PACKAGE = "IPAmjMincho", "fonts-ipamj-mincho"  # the 漢字 of 戸籍; papers print without it too
 OTHER_FAMILIES = ("BIZ UDGothic", "DejaVu Sans")  # for marked changes; for ☑
@@ -107,14 +109,29 @@ def missing(text: str) -> list[Missing]:
 
 
 def blocking(items: Iterable[Missing]) -> list[Missing]:
-    """Those that stop a print until someone allows 〓; a missing variant only warns, its base form is printed."""
-    return [item for item in items if item.kind != "variant"]
+    """Those that stop a print until someone allows 〓. A missing variant only warns, and the invisible is left out."""
+    return [item for item in items if item.kind == "absent"]
 
 
 def substitute(text: str) -> str:
     """`text` with 〓 for every character without a shape; invisible ones are dropped."""
     for item in blocking(missing(text)):
-        text = text.replace(item.char, "" if item.kind == "invisible" else GETA)
+        text = text.replace(item.char, GETA)
+    return without_invisible(text)
+
+
+def with_line_breaks(html: str) -> str:
+    """`html` with a break for each of Word's and Unicode's, which an earlier release may have stored."""
+    pieces = _MARKUP.split(html)
+    pieces[::2] = [SOFT_BREAK.sub("<br>", text) for text in pieces[::2]]
+    return "".join(pieces)
+
+
+def without_invisible(text: str) -> str:
+    """`text` without the characters that print nothing."""
+    for char in set(text):
+        if _is_invisible(char):
+            text = text.replace(char, "")
     return text
 
 
@@ -177,7 +194,13 @@ def _kind(char: str) -> Kind | None:
     """None for a character that prints; cached, since a ward's texts use a few thousand different ones."""
     if char in "\t\n\r" or char in CHECK_MARKS:
         return None
-    # Cf holds the direction marks too, with which a text could be shown in another order than it is stored.
-    if unicodedata.category(char) in {"Cc", "Cf", "Cs", "Zl", "Zp"}:
+    if _is_invisible(char):
         return "invisible"
     return None if _family_of(char) else "absent"
+
+
+@cache
+def _is_invisible(char: str) -> bool:
+    # Cf holds the direction marks too, with which a text could be shown in another order than it is stored.
+    is_control = unicodedata.category(char) in {"Cc", "Cf", "Cs", "Zl", "Zp"}
+    return char not in "\t\n\r" and (is_control or not as_seen(f"a{char}")[1:])

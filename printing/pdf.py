@@ -143,7 +143,7 @@ def warm_up() -> None:
 def document(fragments: Sequence[str], title: str, about: imprint.Imprint | None = None) -> str:
     """The whole HTML of finished fragments, each of which starts on a new page; without `about` a part of a PDF."""
     # U+FF5E may start a line in Pango, U+301C may not; they look alike, and only this copy for the paper changes.
-    html = titles.held_together("\n".join(fragments).replace("～", "〜"))
+    html = titles.held_together(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
     body = mark_safe(glyphs.with_variant_fonts(html))  # noqa: S308
     return render_to_string("printing/document.html", {"title": title, "about": about, "body": body})
 

@@ -9,7 +9,8 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from common.repeated_reads import read_once
-from printing import as_issued, in_use
+from common.text import SOFT_BREAK
+from printing import as_issued, glyphs, in_use
 from printing.catalog import Context, Issued, Layout, Sheet, Values, all_sheets, for_layout, get, register
 from printing.errors import NoLayout
 from printing.faults import WORDING_ERRORS
@@ -43,11 +44,12 @@ def render_fragment(
     mapping = layout if isinstance(layout, Mapping) else layout.as_mapping()
     in_use.note_shown(mapping["code"])
     try:
-        return render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
+        html = render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
     except WORDING_ERRORS as error:
         if refusal := in_use.refusal_of(mapping):
             raise refusal from error
         raise
+    return SafeString(glyphs.with_line_breaks(html)) if SOFT_BREAK.search(html) else html
 
 
 class Layouts:

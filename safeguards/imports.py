@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 
 from common.plausibility.kinds import Kind, normalised
 from common.plausibility.neighbours import is_page_mark, is_total
-from common.tables.reading import read_book
+from common.tables.reading import read_as_seen
 from common.tables.shapes import TableError
 from common.tables.sheets import Sheet, SheetRow
 from common.text import control_fault, name_key
@@ -59,7 +59,7 @@ class Lines:
 
 def read_lines(filename: str, content: bytes, headings: Headings) -> Lines:
     """Of every visible sheet that has a column of staff numbers. Raises TableError."""
-    book, found = read_book(filename, content), Lines()
+    book, found = read_as_seen(filename, content), Lines()
     sheets = [sheet for sheet in book.sheets if not sheet.is_hidden and sheet.rows]
     for sheet in sheets:
         _read_sheet(sheet, headings, f"「{sheet.name}」の" if len(sheets) > 1 else "", found)

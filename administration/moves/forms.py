@@ -14,7 +14,6 @@ from common.rows import RowsWidget
 from common.tables import limits
 from common.tables.reading import ACCEPTED
 from common.tables.shapes import TableError
-from common.text import without_marks
 from common.validators import text_up_to
 from history.writing import Actor
 from organization.moves.plans import Line, Plan
@@ -47,7 +46,7 @@ class MovesForm(StepForm):
     file = forms.FileField(
         label="異動者の名簿のファイル",
         required=False,
-        widget=forms.FileInput(attrs={"accept": ",".join(ACCEPTED)}),
+        widget=forms.FileInput(attrs={"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}),
         help_text="Excel、CSVなど。「職員番号」「氏名」「新所属」「新職名」などの見出しで列を判断します。",
         error_messages={"empty": "ファイルが空です。"},
     )
@@ -106,7 +105,7 @@ class MovesForm(StepForm):
     def _gathered(self) -> list[Row]:
         """The typed rows, and behind them those of the text and of the file."""
         data = self.cleaned_data
-        rows = [{name: without_marks(text) for name, text in row.items()} for row in data.get("rows") or []]
+        rows = list(data.get("rows") or [])
         if rows and tables.is_header(list(rows[0].values())):
             text = "\n".join("\t".join(row.values()) for row in rows)
             rows = self._read("rows", lambda: tables.read_pasted(text)) or rows

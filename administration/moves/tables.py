@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from itertools import product
 
 from common import rows
-from common.tables.reading import read_book
+from common.tables.reading import read_as_seen
 from common.tables.shapes import TableError
 from common.text import name_key
 from exchange.cells import Day
@@ -74,7 +74,7 @@ def read_pasted(text: str) -> tuple[list[Row], list[str]]:
 
 def read_file(name: str, content: bytes) -> tuple[list[Row], list[str]]:
     """The rows, and a sentence for whatever of the file is not in them. Raises TableError."""
-    book = read_book(name, content)
+    book = read_as_seen(name, content)
     if not any(sheet.rows for sheet in book.sheets):
         raise TableError("表にデータがありません。")
     found = understand([book], _READ, Options())

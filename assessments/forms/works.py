@@ -13,6 +13,7 @@ from assessments.models.choices import NetworkUse
 from assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
 from common.business_number import with_example_lazy
 from common.validators import reason_text
+from common.values import listed
 from file_register.models import PersonalFile
 from incidents.cases.forms.registered import OneActivityField, RegisteredField
 from organization import rules
@@ -113,7 +114,7 @@ class RegisterWorkForm(AssessedWorkForm):
 class EditWorkForm(AssessedWorkForm):
     """事務の編集; the office names all departments."""
 
-    departments = text_box("所管課", 2, help_text="1行に1課。連名の順に入力します。")
+    departments = text_box("所管課", 2, help_text="連名の順に、改行か「、」で区切ります。")
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("name", "departments")
 
@@ -133,7 +134,7 @@ class EditWorkForm(AssessedWorkForm):
 
     def clean_departments(self) -> list[str]:
         """The names, each once."""
-        names = [line.strip() for line in self.cleaned_data["departments"].splitlines() if line.strip()]
+        names = listed(self.cleaned_data["departments"])
         if long := next((name for name in names if len(name) > _LONGEST_NAME), None):
             raise ValidationError(f"課の名称は{_LONGEST_NAME}文字以内で入力してください（「{long[:20]}…」）。")
         return list(dict.fromkeys(names))

@@ -6,7 +6,8 @@ from enum import Flag, auto
 from functools import cache, lru_cache
 
 from common.plausibility.neighbours import PAGE_NUMBER, TOTAL
-from common.text import without_radicals
+from common.text import as_seen, without_radicals
+from common.values.counts import QUALIFIER
 
 
 class Kind(Flag):
@@ -27,7 +28,6 @@ _NAMES = _PARTIES | Kind.NAME
 _FIGURES = Kind.COUNT | Kind.DATE
 _ANY = _NAMES | _FIGURES | Kind.CHOICE | Kind.ITEMS | Kind.TEXT
 _UNUSUAL = re.compile("[※*＊†注\\[¹²³⁴-⁹₀-₉①-⑳⓫-⓾❶-➓\u00ad\u200b-\u200d\u2060\ufeff\u2e80-\u2fd5\u3099\u309a]")
-_INVISIBLE = re.compile("[\u00ad\u200b\u2060\ufeff]")
 _VOICED = re.compile(".[\u3099\u309a]")
 _RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # but for m² and powers of ten
 _RAISED_MARK = re.compile(rf"(?<=\S){_RAISED}")
@@ -46,6 +46,7 @@ _SIGN = f"(?:{_SMALL}|[⑴-⒇★☆◆◇●▲△▼▽])"
 _GARBLED = "文字化けと思われる文字があります。"
 _NOTE = "注記やページ番号と思われる部分があります。"
 _CUT_OFF = "名称が途中で切れているようです。"
+_BEFORE_COUNT = "数の前に語句があります。概数は「約100」、下限は「100人以上」のように入力します。"
 _OTHER_KIND = "この項目の値ではないようです。"
 _EXAMPLE = "記入例または伏せ字と思われます。"
 _POSTS = "[会課部局室所校園社座学院係]長|委員|教授|講師|[護計理労書]士|医師|代[表理]|理事|議員|欠員|大学|協会|会社|法人"
@@ -84,6 +85,8 @@ _DOUBTS = (
     (_PARTIES, r"(?<![一二三四五六七八九〇])([○◯〇●△×])\1", _EXAMPLE),
     (_PARTIES | Kind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
     (Kind.COUNT, r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z", _OTHER_KIND),
+    (Kind.COUNT, rf"(?:{QUALIFIER}|[a-zａ-ｚ]{{2}}\.?)[\s:：]*\d", _BEFORE_COUNT),
+    (Kind.COUNT, r"^(?!(?:合?計|延べ?|約|およそ|\s)+\d)[^\W\d]\D*[\d,，]+$", _BEFORE_COUNT),  # and no unit behind it
     (
         Kind.ORGANISATION,
         r"\A(?!未定|.*(?:[課部局室所校園館係]|センター|委員会))[^（(]*、",
@@ -101,7 +104,7 @@ def normalised(text: str, kind: Kind) -> str:
     """
     if not _UNUSUAL.search(text):
         return text
-    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), _INVISIBLE.sub("", without_radicals(text)))
+    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), as_seen(without_radicals(text)))
     text = _MARK_OF_FIGURE.sub("", text) if kind in _FIGURES else text
     is_explained = re.search(r"\n\s*[（(]?[※*＊†注⁽¹²³]", text)
     return text if is_explained else (_RAISED_MARK if kind is Kind.TEXT else _MARK).sub("", text)

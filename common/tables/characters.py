@@ -4,6 +4,8 @@ import re
 import unicodedata
 from collections.abc import Iterable, Iterator
 
+from common.text import as_seen
+
 GETA = "〓"
 # One character of Windows, another of JIS and the Mac, one byte pair: written as the one that CP932 reads back.
 _TWINS = str.maketrans("〜−‖—¢£¬¥‾¦", "～－∥―￠￡￢￥￣￤")
@@ -13,7 +15,6 @@ _NO_CHARACTERS = re.compile("[\x80\uf8f0-\uf8f3]")
 _VOICED = re.compile(".[\u3099\u309a]", re.DOTALL)
 # A character with the selector of its glyph is one thing for a reader.
 _UNITS = re.compile(".[\ufe00-\ufe0f\U000e0100-\U000e01ef]?", re.DOTALL)
-_LINE_BREAK = re.compile("\r\n?")
 PRIVATE_USE = re.compile("[\ue000-\uf8ff\U000f0000-\U000ffffd\U00100000-\U0010fffd]")
 
 
@@ -66,7 +67,7 @@ def same_text(stored: str, cell: str, encoding: str) -> bool:
     """Whether a cell says what is stored, as far as a file in `encoding` can say it.
 
     So an export that shows 〓 for 𠮷 or ～ for 〜 does not overwrite them when it comes back, and a spreadsheet's
-    line breaks are no change.
+    line breaks and invisible characters are no change.
     """
-    before, after = _LINE_BREAK.sub("\n", stored), _LINE_BREAK.sub("\n", cell)
+    before, after = as_seen(stored), as_seen(cell)
     return before == after or (encoding == "cp932" and cp932_form(before) == after)

@@ -16,6 +16,7 @@ from common.tables.decoding import decode, decode_export
 from common.tables.guards import unguard
 from common.tables.shapes import CONDITIONS_SHEET, Table, TableError
 from common.tables.sheets import Book, SheetBuilder, SheetRow
+from common.text import as_seen
 
 CSV_SUFFIXES = (".csv", ".txt", ".tsv")
 EXCEL_SUFFIX = ".xlsx"
@@ -97,6 +98,20 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
     return Book(filename, decoded.encoding, builder.sheets)
 
 
+def read_as_seen(filename: str, content: bytes, budget: Budget | None = None) -> Book:
+    """`read_book` for an import: each cell as it looks (`common.text.as_seen`), and no row that shows nothing."""
+    book = read_book(filename, content, budget)
+    for sheet in book.sheets:
+        for row in sheet.rows:
+            row.cells = [cell and as_seen(cell) for cell in row.cells]
+            if row.unstruck:
+                row.unstruck = {at: as_seen(text) for at, text in row.unstruck.items()}
+            if row.covered:
+                row.covered = {at: one._replace(text=as_seen(one.text)) for at, one in row.covered.items()}
+        sheet.rows = [row for row in sheet.rows if any(row.cells)]
+    return book
+
+
 def _delimiter(text: str) -> str:
     """The one that stands, outside quotes, in most of the first lines: a title has none, and a text may have any."""
     lines = "".join(text[:100_000].split('"')[::2]).splitlines()[:_FIRST_LINES]
@@ -124,5 +139,6 @@ def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
             if any(cells):
                 yield SheetRow(number, [cell and unguard(cell) for cell in cells])
     except csv.Error as error:
-        what = "に長すぎる値があります" if "field limit" in str(error) else "の引用符の組が合いません"
+        too_long = f"に長すぎる値があります（1つの値は{limits.MAX_TEXT:,}文字、1行は{limits.MAX_LINE:,}文字まで）"
+        what = too_long if "field limit" in str(error) else "の引用符の組が合いません"
         raise TableError(f'{number + 1}行目{what}。引用符（"）の閉じ忘れがないか確認してください。') from error

@@ -21,6 +21,14 @@ _BAND = re.compile(
     rf"(?:(?(low)(?(to)|(?!)))(?P<high>{NUMBER})(?P<last_unit>{_UNIT}))?"
     r"(?:(?P<under>以下|以内|未満|まで)|(?P<roughly>程度|前後|ほど))?"
 )
+# Words and signs before a number that say how sure it is. Taken for what is counted, they would make it exact.
+QUALIFIER = (
+    "最[大小多少高低]で?も?|少なく[とて]も|すくなくとも|多く[とて]も?|せいぜい|推[定計]|概[算数]|概ね|おおむね|凡そ"
+    "|おおよそ|ほぼ|だいたい|大体|ざっと|たぶん|多分|おそらく|恐らく|暫定|見込み?|想定|やく"
+    r"|(?i:(?<![a-z])(?:about|abt|approx(?:imately)?|around|circa|ca|roughly|nearly|almost|over|under|above|below|some"
+    r"|maybe|est(?:imated)?|max(?:imum)?|min(?:imum)?|at ?least|at ?most|up ?to|(?:more|less|fewer) ?than)\.?)"
+    "|[<>＜＞≦≧≤≥≒≈±]=?"
+)
 _IN_BRACKETS = re.compile(r"(?P<words>[^\d（()）]*)[（(](?P<count>[^（()）]*\d[^（()）]*)[)）]")
 
 

@@ -7,7 +7,7 @@ from datetime import date
 
 from common.tables import limits
 from common.tables.budget import Budget
-from common.tables.reading import read_book
+from common.tables.reading import read_as_seen
 from common.tables.shapes import TableError
 from common.tables.sheets import Book
 from exchange.drafts import Draft
@@ -30,7 +30,7 @@ def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
         limits.check_files([len(content) for _, content in files])
         for name, content in files:
             named = f"{name}：" if len(files) > 1 else ""
-            books.append(read_book(name, content, budget))
+            books.append(read_as_seen(name, content, budget))
     except TableError as refusal:
         raise Unreadable(f"{named}{refusal}") from refusal
     return books

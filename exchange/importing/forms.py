@@ -169,6 +169,6 @@ class CorrectionForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """Without the file's value, which the trail is not to keep."""
         data = self.cleaned_data
-        text = (data.get("choice") or data["text"]).replace("\r\n", "\n")
+        text = data.get("choice") or data["text"]
         correction = self.place | {"column": self.label, "text": text, "alike": data["alike"]}
         return {"corrections": [correction], "note": f"{correction_words(correction)}を修正"}

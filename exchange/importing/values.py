@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from common.plausibility.kinds import Kind, normalised
-from common.text import without_marks
 from common.values import dates, ticks
 from common.values.ticks import TICKED, UNTICKED
 from common.wareki import format_date
@@ -84,7 +83,7 @@ class Tidier:
                     break
 
     def _resolved(self, record: Record, heading: str, column: Column) -> str:
-        text = without_marks(record.cells.get(heading, ""))
+        text = record.cells.get(heading, "")
         if text.strip() in SAME_AS_LEFT and (at := self.order.index(heading)):
             left = record.cells.get(self.order[at - 1], "")
             record.remarks.append(Remark(column.label, f"「{text.strip()}」は、左の列の「{left[:40]}」と読みました。"))

@@ -27,6 +27,7 @@ _LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
 # 予約12件, 契約3件, 誓約3件: the last letter of what is counted, no 「約」.
 _ABOUT = "(?<![予契要規誓公協条婚解特節制集])約|およそ"
 _BEFORE = re.compile(rf"(?:合?計(?=延べ?|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<about>{_ABOUT})?")
+_QUALIFIER = re.compile(rf"(?:{counts.QUALIFIER})(?=:?\Z)")
 _AFTER = re.compile(r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<about>程度|ほど|前後))?")
 # A usual unit, then what the next figure counts: 児童3名保護者2名. One letter more is another unit: 2部署3名.
 _RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|程度)?))(?P<next>.{{2,}})")
@@ -70,12 +71,20 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
     return Read([one for line in lines for one in line.value], joined(*(line.unused for line in lines)))
 
 
-def read_whole(text: str) -> list[Figure]:
-    """`read` for a form, which drops nothing: ValueError says what can be entered."""
-    with suppress(ValueError):
-        return parse(text)
-    found, unused = read(text)
-    raise ValueError(f"「{unused}」は保存できません。「{'、'.join(map(words, found))}」のように入力してください。")
+def read_whole(text: str, stored: str = "") -> list[Figure]:
+    """`read` for a form, which drops nothing: ValueError says what can be entered. A `stored` line may stay."""
+    try:
+        found = parse(text)
+    except ValueError:
+        found, unused = read(text)
+        entered = "、".join(map(words, found))
+        raise ValueError(f"「{unused}」は保存できません。「{entered}」のように入力してください。") from None
+    for one in found:
+        if (word := _QUALIFIER.search(one.of_what)) and words(one) not in stored.splitlines():
+            raise ValueError(
+                f"数の前の「{word[0]}」は読み取れません。概数は「約2名分」、下限は「2名分以上」のように入力してください。"
+            )
+    return found
 
 
 def _read_line(line: str, unit: str) -> Read[list[Figure]]:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from common.values import listed
 from incidents.models import IncidentDepartment, Part
 
 LONGEST = 80  # as IncidentDepartment.name
@@ -22,9 +23,9 @@ class Shared(NamedTuple):
 
 
 def parse(text: str) -> list[Shared]:
-    """The departments of a text, a line each. Raises ValueError in Japanese: a name too long, or with two parts."""
+    """A department for each line or comma. Raises ValueError in Japanese: a name too long, or with two parts."""
     found: dict[str, Shared] = {}
-    for line in filter(None, map(str.strip, text.splitlines())):
+    for line in listed(text):
         match = _LINE.fullmatch(line)
         one = Shared(match["name"], _PARTS[match["part"]]) if match else Shared(line)
         if len(one.name) > LONGEST:

@@ -137,7 +137,7 @@ def test_a_wrong_call_is_told_from_a_wrong_file(file, tmp_path):
 @pytest.mark.parametrize("suffix", ["csv", "xlsx"])
 @pytest.mark.parametrize("options", [(), ("--dry-run",)])
 def test_a_control_character_is_told_at_its_cell_whatever_the_file(section, file, suffix, options):
-    for character in ["\x0b", "\x07", "\x1f", "\x1a", "\x7f", "\x85"]:
+    for character in ["\x07", "\x1f", "\x1a", "\x7f", "\x85"]:
         with rolled_back(character):
             rows = [RIGHT, ("1309-15", f"指導に{character}関する業務", "収納課", "平成12年4月1日")]
             content = xlsx_bytes(HEADER, rows) if suffix == "xlsx" else table(*rows)

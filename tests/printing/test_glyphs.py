@@ -5,6 +5,7 @@ import pytest
 from printing import checks, glyphs, output, pdf
 from printing.errors import MissingGlyphs
 from tests.files.blackout.pages import drawn
+from tests.pasted import PASTED
 from tests.printing.forms import COLLECTION, PAPERS, fragment
 from tests.printing.papers import fold, fonts_of, text_of
 from tests.printing.test_standards import claims_of, sheet
@@ -53,8 +54,22 @@ def test_refuses_to_print_with_a_message_that_names_the_characters():
         output.checked(
             [fragment("linkage-record", COLLECTION | {"purpose": f"外字{GAIJI}と\u202e"})], allow_missing=False
         )
-    assert str(refusal.value) == f"外字・未対応文字があります: U+E000 {GAIJI}、U+202E"
-    assert [item.kind for item in refusal.value.missing] == ["absent", "invisible"]
+    assert str(refusal.value) == f"外字・未対応文字があります: U+E000 {GAIJI}"
+    assert [item.kind for item in refusal.value.missing] == ["absent"]
+
+
+def test_a_stored_text_prints_as_it_looks():
+    typed = PASTED["activity_purpose"] + "\ufeff\u202e\x07\u3164\v最後"
+    printed, usual = (
+        pdf.render(
+            output.checked([fragment("linkage-record", COLLECTION | {"purpose": text})], allow_missing=False),
+            title="見本",
+        )
+        for text in (typed, "申請の受付\nと審査\n最後")
+    )
+    assert text_of(printed) == text_of(usual)
+    assert "申請の受付" in text_of(printed)
+    assert glyphs.with_line_breaks('<p title="a\vb">一\u2028二</p>') == '<p title="a\vb">一<br>二</p>'
 
 
 def test_prints_geta_when_that_is_allowed():

@@ -160,7 +160,7 @@ def test_page_names_the_count_of_saves_in_japanese_when_it_is_missing_or_no_numb
 def test_page_refuses_a_control_character_as_an_import_does(ward):
     draft = ward.versions["draft"]
     client = ward.client("担当")
-    for character in ["\x0b", "\x07", "\x1f", "\x85"]:
+    for character in ["\x07", "\x1f", "\x85"]:
         with rolled_back(character):
             sent = form_data(name=f"指導に{character}関する業務", lock=draft.lock)
             answer = client.post(reverse("edit_activity", args=[draft.pk]), sent)

@@ -106,7 +106,7 @@ class ReviewForm(ConfirmImportForm):
             answers.roles |= dict.fromkeys(self._range(), Role(given["role"]))
         for value in (value for value in Value if value in self.data):
             typed = str(given[value] or "").replace(
-                "\r\n", "、" if value in (Value.ATTENDEES, Value.ABSENT, Value.OFFICIALS) else " "
+                "\n", "、" if value in (Value.ATTENDEES, Value.ABSENT, Value.OFFICIALS) else " "
             )
             if typed.split() != self.initial[value].split():
                 _correct(answers.values, value.value, typed, self.in_file[value])

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from common.limits import MAX_TEXT
 from common.tables.decoding import decode
 from common.tables.shapes import TableError
-from common.text import without_marks, without_radicals
+from common.text import as_seen, without_radicals
 from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError
 
 MOST_LINES = 20_000
@@ -17,7 +17,6 @@ _REFUSED = {
     b"%PDF-": "PDFは読めません。PDFの文字をコピーして貼り付けるか、元の文書を開いて、",
     b"{\\rtf": "リッチテキスト（.rtf）は読めません。",
 }
-_INVISIBLE = re.compile("[\u200b\ufeff\x1a]")
 _CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f]")
 
 
@@ -50,14 +49,14 @@ def read_source(content: bytes) -> Source:
 
 def split_lines(text: str) -> list[str]:
     """As an editor counts them: a page break starts no new line."""
-    return re.split(r"\r\n|[\r\n\x85\u2028\u2029]", text.replace("\f", " ").replace("\v", " "))
+    return re.split("[\n\x85]", as_seen(text.replace("\f", " ")))
 
 
 def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Source:
     """Numbered from 1, without the blank ones. Raises UnreadableFileError for too many, or one too long."""
     lines = []
     for number, text in enumerate(texts, 1):
-        line, controls = _CONTROL.subn("", _INVISIBLE.sub("", without_marks(text)))
+        line, controls = _CONTROL.subn("", as_seen(text).replace("\x1a", ""))
         if len(line) > MAX_TEXT:
             raise UnreadableFileError(f"{number}行目が{MAX_TEXT:,}文字を超えています。段落を分けてください。")
         if controls:

@@ -97,7 +97,7 @@ class EditIncidentForm(IncidentForm):
     departments = text_box(
         "所管",
         2,
-        help_text="1行に1課。連名の順に、役割は課名の後に入力します。"
+        help_text="連名の順に、改行か「、」で区切ります。役割は課名の後に入力します。"
         "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
     )
     recovery_note = text_box(

@@ -179,7 +179,7 @@ class IncidentForm(CaseForm):
 
     def _figures(self, name: str) -> list[figures.Figure]:
         try:
-            return figures.read_whole(self.cleaned_data[name])
+            return figures.read_whole(self.cleaned_data[name], self.initial.get(name, ""))
         except ValueError as refusal:
             raise forms.ValidationError(str(refusal)) from None
 

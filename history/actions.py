@@ -5,9 +5,18 @@ be written into the trail.
 """
 
 from dataclasses import dataclass
+from enum import Enum, auto
 
 from common.municipality import localize
 from history.errors import ReasonRequired
+
+
+class Effect(Enum):
+    """What the entry of an action stands for (`history.unchanged`)."""
+
+    ACT = auto()  # it counts even if no column changes
+    SAVE = auto()  # it means nothing unless something changes
+    LOOK = auto()  # always written, and no change
 
 
 @dataclass(frozen=True)
@@ -17,6 +26,7 @@ class Action:
     code: str
     label: str
     needs_reason: bool
+    effect: Effect = Effect.ACT
 
 
 class Untyped(str):
@@ -26,9 +36,14 @@ class Untyped(str):
 _ACTIONS: dict[str, Action] = {}
 
 
-def register(code: str, label: str, *, needs_reason: bool = False) -> None:
+def register(code: str, label: str, *, needs_reason: bool = False, effect: Effect = Effect.ACT) -> None:
     """Make `code` known; called while the applications start."""
-    _ACTIONS[code] = Action(code, label, needs_reason)
+    _ACTIONS[code] = Action(code, label, needs_reason, effect)
+
+
+def effect(code: str) -> Effect:
+    """As it was registered."""
+    return _ACTIONS[code].effect
 
 
 def label(code: str) -> str:

@@ -12,7 +12,7 @@ from django.db import connection, models, transaction
 from django.utils import timezone
 
 from common.batches import batched
-from history import actions
+from history import actions, unchanged
 from history.chain import await_link
 from history.signals import describe, rows_written
 from history.writing import Actor, Write, writing
@@ -59,6 +59,7 @@ def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, re
 
 def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
     """A strike-out destroys the key at once, so its reason stays in clear: nothing else says why the rows are gone."""
+    unchanged.release(write.action)
     is_keyed = kind != "-" and write.reason != actions.label(write.action)
     for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
         _copy(list(group), write, kind, is_keyed=key is not None)

@@ -1,10 +1,11 @@
-"""Gives each request an id that its history rows carry."""
+"""Gives each request an id that its history rows carry, and watches whether its saves change anything."""
 
 import uuid
 from collections.abc import Callable
 
 from django.http import HttpRequest, HttpResponse
 
+from history import unchanged
 from history.writing import request_id
 
 
@@ -17,7 +18,7 @@ class RequestIdMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         value = uuid.uuid4().hex
         request.META["REQUEST_ID"] = value  # for the log, whose line on a refusal is written after all this
-        with request_id(value):
+        with request_id(value), unchanged.watching():
             response = self.get_response(request)
         response.headers["X-Request-ID"] = value
         return response

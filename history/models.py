@@ -8,7 +8,7 @@ from django.db import models, router, transaction
 from simple_history.manager import HistoricalQuerySet, HistoryManager
 from simple_history.models import HistoricalRecords
 
-from history import actions, constraints
+from history import actions, constraints, unchanged
 from history.casekeys import CaseKey
 from history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
 from history.keyed_texts import KeyedTextField
@@ -140,11 +140,14 @@ class TrackedWrites(models.Model):
         """Write this row and its history row as `actor`, for `action` (a code of the permission table).
 
         Raises ReasonRequired when the action demands a reason and none was typed, and whatever the database refuses;
-        then neither row is there.
+        then neither row is there. A request's edit that changes nothing writes neither (`history.unchanged`).
         """
         write = Write(actor, action, actions.reason_or_label(action, reason))
+        if unchanged.holds_back(self, write):
+            return self
         self._history_user = actor if actor.pk is not None else None
         with transaction.atomic(), writing(write):
+            unchanged.release(action, self)
             self.save()
             rows_written.send(type(self), rows=[self])
         return self

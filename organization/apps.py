@@ -9,10 +9,11 @@ class OrganizationConfig(AppConfig):
 
     def ready(self) -> None:
         from history import actions
+        from organization.permissions.saves import effect_of
         from organization.rules import RULES
 
         for code, rule in RULES.items():
-            actions.register(code, rule.label, needs_reason=rule.needs_reason)
+            actions.register(code, rule.label, needs_reason=rule.needs_reason, effect=effect_of(code, rule))
 
         from organization.shares import register_shares
 

@@ -19,6 +19,7 @@ from common.wareki import format_date
 from history import conflicts
 from history.errors import DomainError, StaleEdit, StalePage
 from history.once import AlreadySent
+from history.unchanged import held_rows
 from organization.permissions import RULES
 from web import page_versions
 from web.base import PageMixin
@@ -123,7 +124,7 @@ class ServiceView(PageMixin, generic.View):
     def succeed(self, result: Any) -> HttpResponse:
         """Message and redirect."""
         if message := self.get_success_message(result):
-            messages.success(self.request, message)
+            messages.success(self.request, "変更はありません。" if held_rows() else message)
         return go_to(self.request, self.get_next_url(result))
 
 

@@ -114,8 +114,9 @@ def edit_audit_paper(
     row.title, row.issuer, row.paper_day = title, issuer, paper_day
     row.overview, row.results = overview, results
     row.full_clean()
+    row.save_as(actor, action="edit_audit_paper")
     approvals.void(row.PAPER_KIND, row, actor=actor, action="edit_audit_paper")
-    return row.save_as(actor, action="edit_audit_paper")
+    return row
 
 
 @transaction.atomic

@@ -23,6 +23,7 @@ from dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Statu
 from dispatches.services.rows import describe, locked, of_draft, save
 from history.errors import DomainError, ReasonRequired
 from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
+from history.unchanged import held_rows
 from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import rules
@@ -269,9 +270,12 @@ def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
 
 
 def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
-    """For a service that edits a draft under its lock: what was asked for or approved no longer holds."""
+    """For a service that edits a draft under its lock: what was asked for or approved no longer holds.
+
+    Called after the edit's writes, it does nothing if they changed nothing.
+    """
     dispatch = of_draft(kinds.get(kind), row)
-    if dispatch.approval:
+    if dispatch.approval and row not in held_rows():
         _notify_of_lapse(dispatch, but=actor.pk)
         reset(dispatch)
         save(dispatch, actor, action)

@@ -189,13 +189,13 @@ def edit_statement(
     if not row.receipt_number and has_letterhead(row):
         row.receipt_number = receipt_number_of(row.incident, actor, "edit_statement")
     row.store_as(actor, action="edit_statement")
-    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     for place, section in enumerate(sections_to_edit(row)):
         stored = (section.heading, section.text)
         given = words.get(section.key, stored)
         if section.pk is None or (stored, section.position) != (given, place):
             (section.heading, section.text), section.position = given, place
             section.store_as(actor, action="edit_statement")
+    approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     if is_current:  # the issuer of the new day is no changed fact
         approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row

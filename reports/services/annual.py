@@ -67,8 +67,9 @@ def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor:
     hidden = {key: text for key, text in report.texts.items() if not modules.is_on(key)}
     report.texts = hidden | {key: text for key, text in given.items() if text != usual[key]}
     report.full_clean()
+    report.save_as(actor, action="edit_annual_report")
     approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
-    return report.save_as(actor, action="edit_annual_report")
+    return report
 
 
 def _typed(text: str) -> str:

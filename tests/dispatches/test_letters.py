@@ -29,6 +29,7 @@ from tests.disclosures.steps import executed
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
+from tests.pasted import as_opened
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 from web.steps import current
@@ -99,6 +100,16 @@ def test_whatever_touches_the_draft_voids_its_approval(desk):
     submitted(edited(desk.letter), desk)
     drop_letter(desk.letter, actor=SYSTEM)
     assert not Dispatch.objects.to_approve().exists()
+
+
+def test_saving_the_draft_as_it_is_keeps_its_approval(desk):
+    choose()
+    approved(desk.letter, desk)
+    client, url = browser(desk.clerk), reverse("edit_letter", args=[desk.letter.case_id, desk.letter.pk])
+    assert client.post(url, as_opened(client, url)).status_code == 303
+    assert Dispatch.objects.get().approval == "approved"
+    assert client.post(url, as_opened(client, url) | {"number": "見本第1号"}).status_code == 303
+    assert Dispatch.objects.get().approval != "approved"
 
 
 def test_a_head_who_wrote_it_leaves_it_to_a_stand_in(desk):

@@ -155,8 +155,9 @@ def edit_letter(
     row.check_lock(lock)
     apply_edits(row, number=number, paper_day=paper_day, head=head, texts=texts)
     row.full_clean()
+    row.save_as(actor, action="edit_letter")
     approvals.void(Letter.PAPER_KIND, row, actor=actor, action="edit_letter")
-    return row.save_as(actor, action="edit_letter")
+    return row
 
 
 def apply_edits(

@@ -49,7 +49,7 @@ def parse(text: str) -> Persons:
     if highest is not None and lowest > highest:
         raise PersonsTextError("人数の範囲は、少ない方から入力してください。")
     if max(lowest, highest or 0) > MOST:
-        raise PersonsTextError("人数が大きすぎます。")
+        raise PersonsTextError(f"人数が大きすぎます。{MOST:,}人までです。")
     if band.is_about and band.lowest is not None and highest is not None:
         lowest, highest = max(0, lowest - _half_unit(lowest)), min(highest + _half_unit(highest), MOST)
     return Persons(text.strip(), lowest, highest)

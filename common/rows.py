@@ -146,7 +146,7 @@ class RowsWidget(forms.Widget):
         if not hasattr(data, "getlist"):  # a program's own data
             return list(data.get(name) or [])
         cells = [data.getlist(each) for each in self.input_names(name)]
-        rows = zip_longest(*(typed[: self.most + self.blank_rows + 1] for typed in cells), fillvalue="")
+        rows = zip_longest(*cells, fillvalue="")
         names = [column.name for column in self.columns]
         return [dict(zip(names, row, strict=True)) for row in rows if any(row)]
 

@@ -43,7 +43,7 @@ class UploadForm(WardForm):
 
     file = FilesField(
         label="取り込むファイル",
-        widget=FilesInput(attrs={"accept": ",".join(ACCEPTED)}),
+        widget=FilesInput(attrs={"accept": ",".join(ACCEPTED), "data-limit": MAX_BYTES}),
         help_text=(
             "Excel（.xlsx、.xls）、CSV、LibreOffice（.ods）、Word（.docx）の表または単票。"
             f"{MAX_FILES}個まで同時に選択できます。合計{MAX_BYTES // MEGABYTE}MBまで。"

@@ -1,9 +1,10 @@
 """What is refused when a file comes in or goes out, with a message for people."""
 
+import math
 from collections.abc import Iterable
 from typing import Any
 
-from files.kinds import MEGABYTE, FileType
+from files.kinds import MAX_PIXELS, MEGABYTE, FileType
 from history.errors import DomainError
 
 
@@ -26,9 +27,8 @@ class TooLarge(FileRefused):
     """大きすぎるファイル."""
 
     def __init__(self, name: str, size: int, limit: int) -> None:
-        super().__init__(
-            f"「{name}」は大きすぎます（{size / MEGABYTE:,.1f}MB）。{limit // MEGABYTE:,}MBまで受け付けます。"
-        )
+        shown = math.ceil(size * 10 / MEGABYTE) / 10  # rounded up, or it could read as the limit itself
+        super().__init__(f"「{name}」は大きすぎます（{shown:,.1f}MB）。{limit // MEGABYTE:,}MBまで受け付けます。")
 
 
 class WrongType(FileRefused):
@@ -63,7 +63,8 @@ class TooMuchContent(BrokenFile):
     def __init__(self, name: str) -> None:
         FileRefused.__init__(
             self,
-            f"「{name}」は、画素数または内部のデータが多すぎるため受け付けられません。"
+            f"「{name}」は、画素数または内部のデータが多すぎるため受け付けられません"
+            f"（画像は{MAX_PIXELS // 10_000:,}万画素まで、透過やプログレッシブの画像はその半分までです）。"
             "解像度を下げるか、ファイルを分割して保存し直してください。",
         )
 

@@ -24,11 +24,10 @@ from files.errors import (
     TooMuchContent,
     WrongType,
 )
-from files.kinds import MEDIA_TYPES, SUFFIXES, TABLES, TEXTS, FileType
+from files.kinds import MAX_PIXELS, MEDIA_TYPES, SUFFIXES, TABLES, TEXTS, FileType
 from files.purposes import Purpose
 
 MAX_PAGES = 2000
-MAX_PIXELS = 80_000_000  # A3 at 600 dpi has 70 million; half as many where a pixel takes twice the memory
 MAX_SCANNED = 2_000_000_000  # pixels times the passes of a progressive JPEG, which has ten or so
 MAX_READS = 500_000  # of a picture: three for each of its chunks or segments
 MAX_VALUES = 1_000_000  # in the objects of a PDF

@@ -46,3 +46,4 @@ TABLES = frozenset({FileType.XLSX, FileType.CSV})
 IMPORTS = TABLES | {FileType.XLS, FileType.ODS, FileType.DOCX}
 TEXTS = frozenset({FileType.TEXT})
 MEGABYTE = 1024 * 1024
+MAX_PIXELS = 80_000_000  # A3 at 600 dpi has 70 million; half as many where a pixel takes twice the memory

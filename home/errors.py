@@ -3,7 +3,6 @@
 import errno
 import sys
 
-from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent, TooManyFilesSent
 from django.db import DatabaseError, OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -11,17 +10,15 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.csrf import requires_csrf_token
 
+from common.sent_texts import typed_texts
 from signin.keeping import sent_fields
 
 RETRY_AFTER = 60  # seconds
-_UNSEEN = ("token", "lock", "version", "then", "buffered_as", "labels", "seen")  # how the names of hidden fields end
 
 
 @requires_csrf_token
 def bad_request(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
-    """400; 413 for a form with more in it than is taken."""
-    if isinstance(exception, RequestDataTooBig | TooManyFieldsSent | TooManyFilesSent):
-        return HttpResponse(render_to_string("413.html"), status=413)
+    """400. A form that is too large never gets here (`files.middleware`)."""
     return HttpResponse(render_to_string("400.html"), status=400)
 
 
@@ -37,7 +34,7 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
     """404, the same for what does not exist and for what one may not see; under the public pages in their look."""
     is_public = request.path.startswith(reverse("public_front"))
     sent = sent_fields(request) if request.resolver_match else []  # only a route has checked the CSRF token
-    context = {"typed": [text for name, text in sent if text.strip() and not name.endswith(_UNSEEN)]}
+    context = {"typed": typed_texts(sent)}
     return HttpResponse(render_to_string("public/not_found.html" if is_public else "404.html", context), status=404)
 
 

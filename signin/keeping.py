@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest
 
+from common.sent_texts import is_secret
 from history import casekeys
 from signin import visits
 
@@ -26,7 +27,7 @@ class KeptForm:
 
 def sent_fields(request: HttpRequest) -> list[tuple[str, str]]:
     """The fields of a form, to be sent once more; none of one with a password or another `secret_` field."""
-    if request.method != "POST" or any("password" in name or name.startswith("secret_") for name in request.POST):
+    if request.method != "POST" or any(map(is_secret, request.POST)):
         return []
     return [(name, value) for name, values in request.POST.lists() for value in values]
 

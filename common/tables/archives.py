@@ -13,11 +13,12 @@ from itertools import chain, groupby
 from typing import Any
 
 from common.tables import limits
-from common.tables.budget import TOO_LARGE, Budget, OverBudget
+from common.tables.budget import Budget, OverBudget, too_large
 from common.tables.shapes import TableError
 
 ZIP = b"PK\x03\x04"
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_TOO_MUCH_HELD = too_large(f"1つの行や表の内部の要素は{limits.MAX_HELD:,}個")
 NO_WORKBOOK = "Excelファイルとして開けません。壊れているか、別の種類のファイルです。"
 _LOCKED = "EncryptedPackage".encode("utf-16-le")
 _DOCTYPE = b"<!DOCTYPE"
@@ -79,7 +80,7 @@ class Package:
             piece, weight = pieces.popleft()
             held += weight
             if held > limits.MAX_HELD:
-                raise OverBudget(TOO_LARGE)
+                raise OverBudget(_TOO_MUCH_HELD)
             parser.feed(piece)
             if not pieces:
                 parser.close()
@@ -106,7 +107,7 @@ class Package:
     def _whole(self, part: str) -> list[bytes]:
         pieces = self._counted(part, ())
         if sum(weight for _, weight in pieces) > limits.MAX_HELD:
-            raise OverBudget(TOO_LARGE)
+            raise OverBudget(_TOO_MUCH_HELD)
         return [piece for piece, _ in pieces]
 
     def _counted(self, part: str, without: Sequence[re.Pattern[bytes]]) -> deque[tuple[bytes, int]]:
@@ -135,7 +136,7 @@ class Package:
         self._budget.spend("unpacked", entry.file_size)
         self._unpacked += entry.file_size
         if self._unpacked > max(limits.RATIO_COUNTS_FROM, self._packed * limits.MAX_RATIO):
-            raise TableError(TOO_LARGE)
+            raise TableError(too_large(f"展開後はファイルの{limits.MAX_RATIO}倍"))
         with self._archive.open(entry) as stream:
             first = stream.read(_CHUNK)
             pieces = chain([first], iter(lambda: stream.read(_CHUNK), b""))
@@ -168,7 +169,7 @@ def _drop_through(element: Any) -> None:
 def opened(content: bytes, part: str, broken: str, budget: Budget, *, cost: int = 1) -> Iterator[Package]:
     """TableError `broken` for a damaged archive, or one without `part`. `cost`: of a node to this reader."""
     if has_too_many_parts(content):
-        raise TableError(TOO_LARGE)
+        raise TableError(too_large(f"内部の部品は{limits.MAX_ENTRIES:,}個"))
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             if part not in archive.namelist():
@@ -185,7 +186,7 @@ def check(content: bytes, part: str, broken: str, *, most: int = limits.MAX_UNPA
     """Unpack `part`, of at most `most` bytes, and the sheets of Excel; whether these hold formulas."""
     with opened(content, part, broken, Budget()) as package:
         if sum(map(len, package.unpack(part))) > most:
-            raise TableError(TOO_LARGE)
+            raise TableError(too_large(f"展開後{most // limits.MEGABYTE:,}MB"))
         sheets = (name for name in package.names if name.startswith("xl/worksheets/"))
         return any(re.search(rb"<f[ >/]", b"".join(package.unpack(name))) for name in sheets)
 

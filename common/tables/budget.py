@@ -8,8 +8,18 @@ from common.tables.shapes import TableError
 
 Kind = Literal["unpacked", "nodes", "elements", "rows", "repeated", "cells", "characters", "ranges", "merged"]
 TOO_LARGE = "ファイルの中身が大きすぎます。不要なシート、書式および画像を除いて保存し直してください。"
-_MERGED = "結合されたセルが多すぎます。結合を解除するか、ファイルを分けてください。"
+
+
+def too_large(limit: str) -> str:
+    """TOO_LARGE, with the words of the `limit` that the file is over."""
+    return TOO_LARGE.replace("。", f"（{limit}まで）。", 1)
+
+
+_MERGED = "結合されたセルが多すぎます（{most:,}個まで）。結合を解除するか、ファイルを分けてください。"
 _REFUSALS: dict[Kind, str] = {
+    "unpacked": too_large("展開後{megabytes:,}MB"),
+    "nodes": too_large("内部の要素は{most:,}個"),
+    "elements": too_large("行、段落、書式などは{most:,}個"),
     "rows": limits.TOO_MANY_ROWS,
     "repeated": "同じ内容の行の繰り返しが多すぎます（{most:,}行まで）。表の下に複写された行を削除してください。",
     "cells": "セルが多すぎます（{most:,}個まで）。不要な列を削除するか、ファイルを分けてください。",
@@ -50,7 +60,7 @@ class Budget:
         self._left[kind] -= amount
         if self._left[kind] < 0:
             allowed = self._allowed[kind]
-            words = _REFUSALS.get(kind, TOO_LARGE).format(most=allowed)
+            words = _REFUSALS[kind].format(most=allowed, megabytes=allowed // limits.MEGABYTE)
             raise OverBudget(words, is_final=allowed - self._left[kind] > self._most[kind])
 
 

@@ -77,7 +77,10 @@ def check_text(length: int) -> None:
 def check_copied(count: int) -> None:
     """TableError beyond MAX_COPIED."""
     if count > MAX_COPIED:
-        raise TableError("「同上」などで繰り返される文字が多すぎます。元のセルを短くするか、ファイルを分けてください。")
+        raise TableError(
+            f"「同上」などで繰り返される文字が多すぎます（{MAX_COPIED:,}文字まで）。"
+            "元のセルを短くするか、ファイルを分けてください。"
+        )
 
 
 def check_sheets(count: int) -> None:

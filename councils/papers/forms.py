@@ -9,12 +9,15 @@ from audits.models import AuditPaper
 from common.forms import WardForm
 from common.text import row_number
 from common.validators import text_up_to
+from councils.keeping import MOST
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from files.services import content_of
 from incidents.models import Statement, StatementKind
 from web.forms import text_box, token_field
+
+_PDF = {"accept": ".pdf", "data-limit": MOST}
 
 
 def uploaded(file: Any) -> dict[str, Any]:
@@ -40,7 +43,7 @@ class PaperForm(WardForm):
     file = forms.FileField(
         label="PDFの差替え",
         required=False,
-        widget=forms.FileInput(attrs={"accept": ".pdf"}),
+        widget=forms.FileInput(attrs=_PDF),
         help_text="未選択の場合は、現在のPDFのままです。配布済みのPDFは変わりません。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
@@ -90,7 +93,7 @@ class AddPaperForm(WardForm):
     file = forms.FileField(
         label="PDF",
         required=False,
-        widget=forms.FileInput(attrs={"accept": ".pdf"}),
+        widget=forms.FileInput(attrs=_PDF),
         help_text="PDFがない場合は、つぎの画面で本文を入力します。",
     )
     on_desk = forms.BooleanField(label="机上配布", required=False)
@@ -134,7 +137,7 @@ class AttachForm(WardForm):
     """会議資料の添付: a PDF, or one that another paper of the meeting has."""
 
     name = forms.CharField(label="名称", max_length=200)
-    file = forms.FileField(label="PDF", required=False, widget=forms.FileInput(attrs={"accept": ".pdf"}))
+    file = forms.FileField(label="PDF", required=False, widget=forms.FileInput(attrs=_PDF))
     same_as = forms.ModelChoiceField(
         label="他の資料の添付と同一",
         queryset=MeetingAttachment.objects.none(),

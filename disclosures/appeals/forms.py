@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
 from disclosures.appeals.notices import owed
-from disclosures.appeals.reports import check_report
+from disclosures.appeals.reports import MAX_REPORT, check_report
 from disclosures.appeals.rules import NOTICES, results_allowed
 from disclosures.appeals.services.parties import Person
 from disclosures.cases.holders import Holders, Organ
@@ -218,7 +218,12 @@ class ReportAppealForm(CaseForm):
         choices=[("", "選択してください"), *(one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN)],
     )
     summary = text_box("答申の要旨", required=False)
-    pdf = forms.FileField(label="答申書（PDF）", required=False, help_text="暗号化して保管します。")
+    pdf = forms.FileField(
+        label="答申書（PDF）",
+        required=False,
+        widget=forms.FileInput(attrs={"data-limit": MAX_REPORT}),
+        help_text="暗号化して保管します。",
+    )
 
     def clean_pdf(self) -> bytes:
         """Its content; without a file, the one that is kept stays."""

@@ -10,11 +10,12 @@ from history.writing import Actor
 
 _CODE = "appeal-report"
 # Nobody gets one by the number of its file: the appeal's own page asks the permission and notes the look.
+MAX_REPORT = 20 * MEGABYTE
 _PURPOSE = purposes.Purpose(
     _CODE,
     "答申書（暗号化）",
     frozenset({FileType.PDF}),
-    20 * MEGABYTE,
+    MAX_REPORT,
     lambda user, stored: False,
     opens=issued.unsealed,
 )

@@ -52,7 +52,7 @@ const post = async (form) => {
     sessionEnded(form);
     return;
   }
-  if (answer.status === 409) {
+  if (answer.status === 409 || answer.status === 413) {
     say(await answer.text(), "ng");
     return;
   }

@@ -80,6 +80,7 @@ class FormBuffer {
       const answer = await this.ask({ method: "POST", body }).catch(() => ({ status: 503 }));
       if (answer.ok) return typed && this.say(savedNow(), "ok");
       if (answer.status === 401) return this.say(SESSION_ENDED, "ng");
+      if (answer.status === 413) return this.say(await answer.text(), "ng");
       if (answer.status < 500) return this.say("一時保存できません。", "ng");
       this.say(NOT_SAVED, "warn");
       this.retry = setTimeout(() => (typed ? this.save() : this.send("", opening)), RETRY_MS);

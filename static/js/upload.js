@@ -2,16 +2,20 @@
 // and the form is not sent with it. Sent, the whole request would be refused, and what was typed with it be lost.
 const MEGABYTE = 1024 * 1024;
 
+// Rounded up, or the size could read as the limit itself.
+const beyond = (size, limit) => {
+  const shown = (Math.ceil((size * 10) / MEGABYTE) / 10).toLocaleString("ja-JP");
+  return `（${shown}MB）。${Math.floor(limit / MEGABYTE)}MBまで受け付けます。`;
+};
+
 const complaint = (input) => {
   const limit = Number(input.dataset.limit);
   for (const file of input.files) {
     if (!file.size) return `「${file.name}」は空のファイルです。`;
-    if (file.size > limit) {
-      const size = (file.size / MEGABYTE).toLocaleString("ja-JP", { maximumFractionDigits: 1 });
-      return `「${file.name}」は大きすぎます（${size}MB）。${Math.floor(limit / MEGABYTE)}MBまで受け付けます。`;
-    }
+    if (file.size > limit) return `「${file.name}」は大きすぎます${beyond(file.size, limit)}`;
   }
-  return "";
+  const total = [...input.files].reduce((sum, file) => sum + file.size, 0);
+  return total > limit ? `ファイルの合計が大きすぎます${beyond(total, limit)}` : "";
 };
 
 const show = (input) => {

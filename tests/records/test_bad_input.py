@@ -239,7 +239,7 @@ def upload(client, attachment, content, name="構成図.pdf"):
         (b"<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>", "受け付けられる種類のファイルではありません"),
         (SAMPLES[FileType.XLSX], "受け付けられる種類のファイルではありません"),
         (LOCKED_OFFICE, "パスワード"),
-        (b"%PDF-1.7" + bytes(LIMIT), "大きすぎます（50.0MB）。50MBまで受け付けます"),
+        (b"%PDF-1.7" + bytes(LIMIT), "大きすぎます（50.1MB）。50MBまで受け付けます"),
     ],
     ids=["empty", "programme", "html", "svg", "office", "locked office", "large"],
 )

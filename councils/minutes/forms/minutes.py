@@ -106,7 +106,7 @@ class MinutesFileForm(WardForm):
 
     file = forms.FileField(
         label="会議要録のファイル",
-        widget=forms.FileInput(attrs={"accept": ".docx,.txt"}),
+        widget=forms.FileInput(attrs={"accept": ".docx,.txt", "data-limit": LIMIT}),
         help_text=f"Word文書（.docx）またはテキスト（.txt）。1回の会議ごとに、{LIMIT // MEGABYTE}MBまで。",
         error_messages={"empty": "ファイルが空です。"},
     )

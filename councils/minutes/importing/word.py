@@ -19,7 +19,10 @@ MOST_NODES, MOST_ELEMENTS, MOST_CHARACTERS = 1_000_000, 300_000, 2_000_000
 _LINE_BREAK = 5  # elements: as much as a paragraph with its runs
 _LONGEST_LABEL = 30
 _BROKEN = "Word文書（.docx）として開けません。Wordで開いて、Word文書（.docx）として保存し直してください。"
-_TOO_LARGE = "Word文書の中身が大きすぎます。1回の会議の本文だけを新しい文書に貼り付けて、保存し直してください。"
+_TOO_LARGE = (
+    f"Word文書の中身が大きすぎます（{MOST_CHARACTERS:,}文字、段落や書式は{MOST_ELEMENTS:,}個、"
+    f"展開後{MOST_XML // 2**20}MBまで）。1回の会議の本文だけを新しい文書に貼り付けて、保存し直してください。"
+)
 
 
 def read_word(content: bytes) -> tuple[list[str], list[Doubt]]:

@@ -8,7 +8,7 @@ from tests.organization.factories import person
 from tests.signin.conftest import PASSWORD
 
 pytestmark = pytest.mark.django_db
-TYPED = {"name": "練馬<株式会社>\r\n二行目", "kind": ["a", "b"]}
+TYPED = {"name": "練馬<株式会社>\n二行目", "kind": ["a", "b"]}
 
 
 @pytest.fixture

@@ -79,6 +79,7 @@ def test_whoever_saves_second_is_told_and_what_was_taken_out_is_gone(incident, o
     with pytest.raises(StaleEdit):
         edit_measure(measure, values=values, on=TODAY, lock=lock, actor=SYSTEM)
     office.post(reverse("remove_measure", args=[incident.pk, measure.pk]))
+    assert measure.history.latest("history_id").action == "remove_measure"
     with pytest.raises(RowGone):
         remove_measure(measure, actor=SYSTEM)
 

@@ -62,3 +62,11 @@ def test_the_head_and_then_the_providing_department_are_notified_of_what_they_mu
         head: [f"案件「{proposal.title}」の承認依頼があります。"],
         provider: [f"案件「{proposal.title}」の目的外利用について、提供課の確認を求められています。"],
     }
+
+
+def test_the_providing_department_learns_of_a_return_without_a_link_to_the_draft():
+    proposal, office = submitted(OUT_OF_PURPOSE), person(Role.OFFICE)
+    provider = person(Role.CLERK, the_record(proposal).providing_department)
+    steps.return_proposal(proposal, reason=REASON, actor=office)
+    notice = Notice.objects.get(user=provider)
+    assert ("再提出の後に改めて依頼します" in notice.text, notice.url) == (True, "")

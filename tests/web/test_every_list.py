@@ -114,6 +114,7 @@ def one_more(office, number):
     office.get(received().get_absolute_url())  # is written down as a look
 
 
+@pytest.mark.quick
 def test_a_page_of_many_rows_asks_as_much_as_a_page_of_one():
     seed_layouts(SYSTEM)
     office = Visitor(person(Role.OFFICE))

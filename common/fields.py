@@ -201,7 +201,7 @@ class PartialDateField(models.Field):
         """The column text; what dumpdata writes and loaddata reads."""
         return str(self.get_prep_value(self.value_from_object(obj)))
 
-    def validate(self, value: PartialDate, model_instance: models.Model | None) -> None:
+    def validate(self, value: Any, model_instance: models.Model | None) -> None:
         """Refuse a blank where a date is required."""
         if not self.blank and value.is_blank:
             raise ValidationError(self.error_messages["blank"], code="blank")

@@ -87,7 +87,8 @@ class _Readable(json.JSONEncoder):
     """Japanese stands in the column as it is, so that a search in the database finds it on both engines."""
 
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(**kwargs | {"ensure_ascii": False})
+        kwargs["ensure_ascii"] = False
+        super().__init__(**kwargs)
 
 
 class RowsField(models.JSONField):
@@ -113,8 +114,8 @@ class RowsField(models.JSONField):
 
     def formfield(self, **kwargs: Any) -> Any:
         """The table of input boxes."""
-        given = {"label": self.verbose_name, "help_text": self.help_text, "columns": self.columns}
-        return RowsFormField(**given | {name: kwargs[name] for name in ("label", "help_text") if name in kwargs})
+        label, help_text = kwargs.get("label", self.verbose_name), kwargs.get("help_text", self.help_text)
+        return RowsFormField(columns=self.columns, label=label, help_text=help_text)
 
     def in_words(self, value: list[Mapping[str, str]]) -> str:
         """The rows as the trail and a comparison show them."""
@@ -158,7 +159,7 @@ class RowsWidget(forms.Widget):
         """What the template draws."""
         context = super().get_context(name, value, attrs)
         filled = [row for row in value or [] if any(row.values())]
-        rows = [*filled, *({} for _ in range(self.blank_rows))]
+        rows: list[dict[str, Any]] = [*filled, *({} for _ in range(self.blank_rows))]
         base = context["widget"]["attrs"].get("id", f"id_{name}")
         context |= {"columns": self.columns, "most": self.most}
         ids = (f"{base}_{number}" for number in count())

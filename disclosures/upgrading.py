@@ -90,6 +90,7 @@ def update_reference_data() -> None:
     localize = current().localize
     seeds = read("disclosures")
     # Earlier releases had each phrase without the line that asks for the facts.
+    asking: list[tuple[Any, str, str, str]]
     asking = [(Phrase, "text", one["text"].partition("\n")[0], one["text"]) for one in seeds["phrases"]]
     for model, field, old, new in (*_CORRECTIONS, *asking):
         for row in model.objects.filter(**{f"{field}__in": [old, localize(old)]}):

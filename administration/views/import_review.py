@@ -151,8 +151,8 @@ class ViewImportView(ListView):
         if self.part is not None:
             context |= self._sheet_context(self.part)
         if may and self.editor:
-            context["editor"] = {"line": self.number("line"), "label": self.request.GET["column"]}
-            context["editor"]["form"] = self._own(CorrectionForm) or self.correction_form()
+            form = self._own(CorrectionForm) or self.correction_form()
+            context["editor"] = {"line": self.number("line"), "label": self.request.GET["column"], "form": form}
         return context
 
     def _page_url(self, link: str) -> str:

@@ -99,7 +99,7 @@ def _wording(label: str, before: Any, after: Any) -> list[Change]:
     """A change for each text of a layout that differs, under the name that the layout's editor gives it."""
     sheet = catalog.for_layout(after.code)
     new = {name: getattr(after, name) for name in ("code", *parts.PRINTED)}
-    old = new | {"wording": before.wording if before else {}}
+    old: dict[str, Any] = new | {"wording": before.wording if before else {}}
     was, now = parts.texts_of(old), parts.texts_of(new)
     found = [
         Change(f"{label}：{label_of(sheet, new if path in now else old, path)}", was.get(path, ""), now.get(path, ""))

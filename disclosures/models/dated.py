@@ -1,5 +1,7 @@
 """期間のある基礎データ: what the ward has laid down about requests, each row in force for a period."""
 
+from typing import ClassVar
+
 from django.db import models
 
 from history.models import TrackedModel
@@ -18,5 +20,5 @@ class Dated(TrackedModel):
 
     class Meta:
         abstract = True
-        ordering = ["position", "pk"]
+        ordering: ClassVar[list[str | models.OrderBy]] = ["position", "pk"]
         constraints = [period_is_not_empty("%(class)s")]

@@ -98,7 +98,8 @@ class Operation:
     @classmethod
     def of(cls, stored: dict[str, Any]) -> Self:
         """The reverse of `as_json`."""
-        return cls(**stored | {"range": Range.parse(stored.get("range", "")), "like": tuple(stored.get("like", ()))})
+        read: dict[str, Any] = {"range": Range.parse(stored.get("range", "")), "like": tuple(stored.get("like", ()))}
+        return cls(**stored | read)
 
     def as_json(self) -> dict[str, Any]:
         """An item of `Options.operations`."""

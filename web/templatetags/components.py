@@ -289,8 +289,8 @@ def link_items(links: Iterable[tuple[Any, str]]) -> SafeString:
 def headings(context: Context, columns: Iterable[Column]) -> SafeString:
     """`{% headings columns %}`: the <th>s of a list, each with the link that sorts by it."""
     facets = (context.get("list") or {}).get("facets") or {}
-    links = ((column, *facets.get("sorts", {}).get(column.name, ("", ""))) for column in columns)
-    drawn = (column.heading_cell(url, direction if facets.get("order") else None) for column, url, direction in links)
+    links = ((column, facets.get("sorts", {}).get(column.name, ("", ""))) for column in columns)
+    drawn = (column.heading_cell(url, direction if facets.get("order") else None) for column, (url, direction) in links)
     return mark_safe("".join(drawn))  # noqa: S308  a column escapes its texts
 
 

@@ -18,15 +18,22 @@ from files.blackout.copies import Compared
 from files.blackout.geometry import Box, around, turned
 from files.blackout.layout import Layout
 from files.blackout.mentions import Mentions
-from files.blackout.words import LONGEST_WORD, occurrences, readings, spoken
+from files.blackout.names import is_name_shaped
+from files.blackout.suggestions import Kind
+from files.blackout.words import LONGEST_WORD, Hit, near_matches, occurrences, readings, spoken
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
+_IN_LINE, _BESIDE = 50 * MM, 10 * MM  # from a name to its seal: along its line, and in any direction
+_SHORTEST_NEAR = 4  # characters; too many words differ from a shorter one by a letter
 LEAKS = {
     "word": "墨塗りした語句が残っています",
     "reading": "墨塗りした語句の読み仮名が残っています",
     "mention": "墨塗りした氏名の一部、または墨塗りした語句の別の表記が残っています",
+    "near": "墨塗りした語句と1文字だけ異なる箇所があります（読み誤りの可能性）",
     "character": "墨塗りから、文字の一部がはみ出しています",
 }
+INK = "ink"
+_UNREAD = {INK: "墨塗りや墨塗りした語句の近くに、読み取れない記載があります（印影・署名の可能性）"}
 UNDRAWN = {
     "note": "注釈の本文が、写しに表示されません",
     "field": "入力欄の値が、写しに表示されません",
@@ -59,12 +66,12 @@ class Finding(NamedTuple):
     @property
     def label(self) -> str:
         """What is wrong."""
-        return (LEAKS | UNDRAWN | _LOSSES)[self.kind]
+        return (LEAKS | _UNREAD | UNDRAWN | _LOSSES)[self.kind]
 
     @property
     def can_be_covered(self) -> bool:
-        """Whether it is open, and a box over its characters settles it."""
-        return self.kind in ("word", "reading", "mention") and not self.reason
+        """Whether it is open, and a box over it settles it."""
+        return self.kind in ("word", "reading", "mention", "near", INK) and not self.reason
 
     @property
     def fits_added_page(self) -> bool:
@@ -160,7 +167,8 @@ def left_legible(
 ) -> Iterator[tuple[str, Content]]:
     """Each legible character once, with the longest word that has it. `kana`: the readings known from elsewhere."""
     text, told = layout.page, set[int]()
-    mentioned = (mentions or Mentions(words, kana)).on(layout)
+    mentions = mentions or Mentions(words, kana)
+    mentioned = mentions.on(layout)
     letters = {letter for letter in map(folded, words) if len(letter) == 1}  # they count only where they are a name
     words = [word for word in words if len(folded(word)) <= LONGEST_WORD]
     hits = [("word", hit) for word in words if folded(word) not in letters for hit in occurrences(layout, word)]
@@ -168,6 +176,7 @@ def left_legible(
     hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]
     for one in (*kana, *sorted(spoken(layout, words), reverse=True)):
         hits += [("reading", hit) for hit in occurrences(layout, one, is_reading=True)]
+    hits += [("near", hit) for hit in _misread(layout, words, mentions.own)]
     hits += [("mention", hit) for hit in mentioned]
     for kind, hit in hits:
         places = [at for at in hit.places if text.characters[at].text != "・"]  # or dust on a scan
@@ -179,10 +188,27 @@ def left_legible(
     under = (at for at in under if any(box.holds(*text.characters[at].box.middle) for box in black))
     if cut := [at for at in under if not covers(black, [text.characters[at].box])]:
         yield "character", Content(text.boxes(cut), "".join(text.characters[at].text for at in cut))
+    withheld = [*black, *(box for _, hit in hits for box in hit.boxes)]
+    for ink in text.unread:
+        if any(_is_beside(ink, box) for box in withheld) and not covers(black, [ink]):
+            yield INK, Content([ink], kind=str(Kind.INK.label))
+
+
+def _misread(layout: Layout, words: Sequence[str], own: Collection[str]) -> Iterator[Hit]:
+    """Near matches of the withheld names. The requester's may differ from a relative's by one letter."""
+    for word in map(folded, words):
+        if len(word) >= _SHORTEST_NEAR and is_name_shaped(word):
+            yield from (hit for hit in near_matches(layout, word) if folded(hit.text) not in own)
+
+
+def _is_beside(ink: Box, box: Box) -> bool:
+    x, y = (_IN_LINE, 0.0) if box.width >= box.height else (0.0, _IN_LINE)
+    line = Box(box.left - x, box.top - y, box.right + x, box.bottom + y)
+    return ink.meets(line) or ink.meets(box.grown(_BESIDE))
 
 
 def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, Box]]:
-    """Those that only the pixels can judge: the box of each, and the part of it that no neighbour reaches."""
+    """Those that only the pixels can judge, unread ink too: the box of each, and its part that no neighbour reaches."""
     share = 0 if text.how == "text" else _OCR_MARGIN
 
     def own(box: Box) -> Box:
@@ -190,4 +216,5 @@ def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, 
         return Box(box.left + x, box.top + y, box.right - x, box.bottom - y)
 
     met = (one.box for one in text.characters if any(map(one.box.meets, boxes)))
-    return [(box, own(core(box))) for box in met if not covers(boxes, [box])]
+    ink = [(box, core(box)) for box in text.unread if any(map(box.meets, boxes))]
+    return [one for one in (*((box, own(core(box))) for box in met), *ink) if not covers(boxes, [one[0]])]

@@ -9,7 +9,7 @@ from django.db.models import F
 from django.urls import reverse
 
 from disclosures.models import Copy, Mark, MarkState, OriginalPage
-from disclosures.redaction.comparison import LEAKS, Finding
+from disclosures.redaction.comparison import INK, LEAKS, Finding
 from disclosures.redaction.drafts import Draft, Leaf
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.marks import MM, Content, content_of, marks_in, marks_of, size_of
@@ -19,7 +19,7 @@ from files.blackout.suggestions import DOUBTS
 
 _THUMBS = 12
 _MOST_HITS = 10  # on other pages; the search shows all of a document
-_MOST_DETAILS = 40  # each loads the pictures of its page
+_MOST_DETAILS = 40  # pages, whose whole pictures are loaded
 
 
 class Shown(NamedTuple):
@@ -252,46 +252,66 @@ def proofs_of(draft: Draft) -> list[Proof]:
     return sorted(proofs, key=lambda one: not one.is_doubtful)
 
 
-def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content]]:
-    """The suggestions and marks that were rejected, page by page."""
-    rows = marks_of(draft.document).filter(state=MarkState.REJECTED)
-    found = [(draft.included[mark.page_id], content_of(mark, draft.case.key)) for mark in rows]
-    return sorted(found, key=lambda one: one[0].place)
+class Detail(NamedTuple):
+    """A place in pictures of its page, each with a name and a URL. `boxes` lie on the turned page."""
 
-
-class ShownFinding(NamedTuple):
-    """`boxes` lie on the turned page. `same`: at the first of several open findings of one word, all their codes."""
-
-    finding: Finding
-    leaf: Leaf
     size: Size
     boxes: list[Box]
     pictures: list[tuple[str, str]]
-    same: list[str]
 
     @property
-    def detail(self) -> str:
+    def view_box(self) -> str:
         """The part of the page around the boxes, as an SVG's `viewBox`."""
         box = around(self.boxes)
         (x, y), width = box.middle, max(box.width + 20, 3 * (box.height + 20), 180)
         return f"{x - width / 2:.1f} {y - width / 6:.1f} {width:.1f} {width / 3:.1f}"
 
 
+def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy | None = None) -> list[Detail | None]:
+    """For each place, given with the key of its page: the original, and the copy. None beyond the first pages."""
+    pages = OriginalPage.objects.in_bulk(list(dict.fromkeys(page for page, _ in places))[:_MOST_DETAILS])
+
+    def detail(page: OriginalPage, content: Content) -> Detail:
+        leaf, size, pk = draft.included[page.pk], size_of(page), draft.document.pk
+        pictures = [("原本", reverse("original_picture", args=[pk, leaf.pk], query={"turn": leaf.turn}))]
+        if copy:
+            pictures.append(("写し", reverse("copy_picture", args=[pk, leaf.number], query={"version": copy.version})))
+        return Detail(
+            size.turned(leaf.turn), [turned(box.grown(1), size, leaf.turn) for box in content.boxes], pictures
+        )
+
+    return [detail(pages[page], content) if page in pages else None for page, content in places]
+
+
+def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content, Detail | None]]:
+    """The suggestions and marks that were rejected, page by page; one without words has a picture."""
+    rows = marks_of(draft.document).filter(state=MarkState.REJECTED)
+    found = [(draft.included[mark.page_id], content_of(mark, draft.case.key)) for mark in rows]
+    found.sort(key=lambda one: one[0].place)
+    details = iter(details_of(draft, [(leaf.pk, content) for leaf, content in found if not content.text]))
+    return [(leaf, content, None if content.text else next(details)) for leaf, content in found]
+
+
+class ShownFinding(NamedTuple):
+    """`same`: at the first of several open findings of one word, or of unread ink, all their codes."""
+
+    finding: Finding
+    leaf: Leaf
+    detail: Detail | None
+    same: list[str]
+
+
 def findings_shown(draft: Draft, copy: Copy) -> list[ShownFinding]:
-    """The open ones first."""
-    pages, pk = OriginalPage.objects.in_bulk({one.page for one in draft.findings}), draft.document.pk
+    """The open ones first. Unread ink is settled together only as far as it has pictures."""
+    findings = sorted(draft.findings, key=lambda one: bool(one.reason))
+    details = details_of(draft, [(one.page, one.content) for one in findings], copy)
     same: dict[str, list[str]] = {}
-    for one in draft.findings:
-        if one.kind in LEAKS and not one.reason:
+    for one, detail in zip(findings, details, strict=True):
+        if not one.reason and (one.kind in LEAKS or (one.kind == INK and detail)):
             same.setdefault(one.content.text, []).append(one.code)
     shown = []
-    for place, one in enumerate(sorted(draft.findings, key=lambda one: bool(one.reason))):
-        leaf, size, codes = draft.included[one.page], size_of(pages[one.page]), same.pop(one.content.text, [])
-        pictures = [
-            ("原本", reverse("original_picture", args=[pk, leaf.pk], query={"turn": leaf.turn})),
-            ("写し", reverse("copy_picture", args=[pk, one.number], query={"version": copy.version})),
-        ]
-        boxes = [turned(box.grown(1), size, leaf.turn) for box in one.content.boxes]
-        pictures, codes = pictures if place < _MOST_DETAILS else [], codes if len(codes) > 1 else []
-        shown.append(ShownFinding(one, leaf, size.turned(leaf.turn), boxes, pictures, codes))
+    for one, detail in zip(findings, details, strict=True):
+        codes = same.get(one.content.text, [])
+        is_first = len(codes) > 1 and codes[0] == one.code
+        shown.append(ShownFinding(one, draft.included[one.page], detail, codes if is_first else []))
     return shown

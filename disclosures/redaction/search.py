@@ -4,26 +4,29 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from disclosures.models import Document, MarkState
+from disclosures.models import Document, MarkState, Reading
 from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, hidden_words, marks_of, pages_of
 from files.blackout.characters import folded
 from files.blackout.geometry import Box
-from files.blackout.words import READING_NOTE, occurrences, spoken, with_readings
+from files.blackout.words import READING_NOTE, near_matches, occurrences, spoken, with_readings
+
+_LETTER = 10  # points
 
 
 class Found(NamedTuple):
-    """One place of the words, on the page with the key `page`."""
+    """One place of the words, on the page with the key `page`. `is_near`: it was read a little differently."""
 
     page: int
     content: Content
     is_hidden: bool
+    is_near: bool = False
 
     @property
     def code(self) -> str:
         """What a form knows it by."""
         box = self.content.boxes[0]
-        return f"{self.page}:{box.left:.0f}:{box.top:.0f}"
+        return f"{self.page}:{box.left:.0f}:{box.top:.0f}{':near' if self.is_near else ''}"
 
 
 def hits_in(document: Document, words: str) -> Iterator[Found]:
@@ -45,6 +48,17 @@ def hits_in(document: Document, words: str) -> Iterator[Found]:
                 listed[page.pk] += hit.boxes
                 content = Content(hit.boxes, hit.text, hit.before, hit.after, "読み仮名")
                 yield Found(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
+
+
+def near_hits_in(document: Document, words: str) -> Iterator[Found]:
+    """The places on scans that may be the words, misread. Each includes the unread ink on it, which may be a letter."""
+    black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
+    for page, layout in storage.layouts_of(pages.exclude(reading=Reading.TEXT)):
+        for hit in near_matches(layout, words):
+            boxes, reading = with_readings(layout, hit)
+            boxes += [ink for ink in layout.page.unread if any(ink.grown(_LETTER).meets(box) for box in hit.boxes)]
+            content = Content(boxes, hit.text, hit.before, hit.after, reading and READING_NOTE.format(reading), reading)
+            yield Found(page.pk, content, covers(black.get(page.pk, ()), boxes), is_near=True)
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:

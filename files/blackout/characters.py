@@ -40,17 +40,20 @@ class PageText:
     how: How = "text"
     reason: str = ""
     rules: Sequence[Rule] = field(default_factory=list)  # they tell the cells of a narrow table apart
+    unread: Sequence[Box] = field(default_factory=list)  # ink that was not read: a seal, a signature, a missed line
 
     def to_json(self) -> dict[str, Any]:
         """Plain values, for `json.dumps`."""
         characters = [[one.text, *one.box, one.line] for one in self.characters]
-        return {"characters": characters, "how": self.how, "reason": self.reason, "rules": list(map(list, self.rules))}
+        shapes = {"rules": list(map(list, self.rules)), "unread": list(map(list, self.unread))}
+        return {"characters": characters, "how": self.how, "reason": self.reason, **shapes}
 
     @classmethod
     def from_json(cls, data: dict[str, Any]) -> "PageText":
         """The reverse of `to_json`."""
         characters = [Character(text, Box(*sides), line) for text, *sides, line in data["characters"]]
-        return cls(characters, data["how"], data["reason"], [Rule(*ends) for ends in data.get("rules", ())])
+        rules = [Rule(*ends) for ends in data.get("rules", ())]
+        return cls(characters, data["how"], data["reason"], rules, [Box(*sides) for sides in data.get("unread", ())])
 
     def lines(self) -> list[str]:
         """Folded; only those that run as the first does, so not the upright headings of a form."""

@@ -125,15 +125,19 @@ class Layout:
 
     @cached_property
     def upright(self) -> list[Passage]:
-        """Letters that stand apart, read at right angles to the lines: their places do not tell which way they run."""
+        """Letters that stand apart, read at right angles to the lines: their places do not tell which way they run.
+
+        With them are the words that do run so, since a name's other half may be such a letter.
+        """
+        main = self.cells[0].turn if self.cells else 0
         loose = [
             (place, self.page.characters[place].box)
             for cell in self.cells
             if len(cell.places) < _PROSE or not re.search("[、。のをには]", self.alone[cell].text)
             for at, place in enumerate(cell.places)
-            if all(b.left - a.right > 0.15 * cell.em for a, b in pairwise(cell.boxes[max(0, at - 1) : at + 2]))
+            if (cell.turn - main) % 180
+            or all(b.left - a.right > 0.15 * cell.em for a, b in pairwise(cell.boxes[max(0, at - 1) : at + 2]))
         ]
-        main = self.cells[0].turn if loose else 0
         return [
             self.passage(cells)
             for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))  # vertical, or a page on its side
@@ -280,10 +284,28 @@ def cells_of(page: PageText) -> list[Cell]:
     weights = Counter(turn for run, turn in zip(runs, turns, strict=True) for _ in run if turn is not None)
     order = [turn for turn, _ in weights.most_common()] or [0]
     by_turn = defaultdict(list)
+    directed = [(run, turn) for run, turn in zip(runs, turns, strict=True) if turn is not None]
+    crossing = [(run, turn) for run, turn in directed if turn != order[0]]
     for run, turn in zip(runs, turns, strict=True):
         own = order[0] if turn is None else turn
+        if turn is None and _in_line_with(page, run[0], crossing):  # 誠 under an upright 野口, unless a row is nearer
+            own = min(_in_line_with(page, run[0], directed))[1]
         by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run], own))
     return [cell for turn in order for row in _rows(_levelled(by_turn[turn]), page) for cell in row]
+
+
+def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], int]]) -> list[tuple[float, int]]:
+    """The distance and the turn of each of these runs that a single letter could begin or end."""
+    box = page.characters[place].box
+    reach = box.grown(_APART * max(box.width, box.height))
+    near = []
+    for end, turn in ((end, turn) for run, turn in runs for end in (run[0], run[-1])):
+        if page.characters[end].box.meets(reach):
+            own, other = (turned(page.characters[at].box, Size(0, 0), turn) for at in (place, end))
+            along, across = (abs(a - b) for a, b in zip(own.middle, other.middle, strict=True))
+            if across < 0.3 * other.height and not _is_parted(page, place, end):
+                near.append((along, turn))
+    return near
 
 
 def _turn(first: Box, last: Box) -> int:

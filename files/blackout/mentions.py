@@ -34,6 +34,7 @@ class Mentions:
         spaced = (" ".join(map(folded, word.split())) for word in words)
         self._names = {folded(name) for word in spaced for name in self._names_in(word)}
         words, own = {*map(folded, words)}, {*map(folded, own)}
+        self.own = own
         self._values = {value for word in words for (start, end), value in _values(word) if end - start > len(word) - 5}
         self._homes = {home for word in words for _, home in self._addresses(word)}
         self._own_homes = {home for one in own for _, home in self._addresses(one)}

@@ -57,7 +57,8 @@ def places(
     """Where it stands as a name, and whether as half of a full one. `breaks`: where the lines of `text` begin."""
     for match in re.finditer(" ?".join(map(re.escape, in_one_spelling(part))), in_one_spelling(text), re.IGNORECASE):
         start, end = match.span()
-        if (needs_title and not names.is_addressed(text, end)) or (match[0].islower() and not part.islower()):
+        is_addressed = names.is_addressed(text, end) or _has_post(text, end, lexicon)
+        if (needs_title and not is_addressed) or (match[0].islower() and not part.islower()):
             continue
         if re.search(f"[{KANJI}]", part):
             is_name = _is_name(text, start, end, lexicon, breaks)
@@ -73,7 +74,8 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     part, before = text[start:end].replace(" ", ""), text[max(0, start - 8) : start]
     own = [word for word in lexicon.words(text) if word.start < end and word.end > start]
     first, last = (own[0], own[-1]) if own else (Word(start, end, ""),) * 2
-    is_addressed = _is_addressed(text, end)
+    has_post = _has_post(text, end, lexicon)
+    is_addressed = _is_addressed(text, end) or has_post
     is_introduced = names.is_introduced(before)
     if end in breaks and re.search(f"(?:[{KANJI}][、・]|[ :])$", before):
         return True  # the last of a list, which the next line would make 関係
@@ -83,7 +85,7 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     if last.end > end:  # 関する, 一方; but the dictionary also joins 関係長 and 林太郎 wrongly
         is_sure = last.kind in NAMES or len(part) > 1 or lexicon.sense_as_name(part) == SURNAME
         can_be_title = is_sure or text[end] not in "方家宅様君"
-        return (can_be_title and _has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
+        return has_post or (can_be_title and _has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
     if part == "誠" and re.match("に(?:恐|申し訳|遺憾|勝手)", text[end:]):
         return False
     if is_addressed:
@@ -97,6 +99,18 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
 
 def _has_title(text: str, end: int) -> bool:
     return names.has_title(text, end) or bool(_AFTER_PERSON.match(text, end))
+
+
+def _has_post(text: str, end: int, lexicon: Lexicon) -> bool:
+    """One that begins with a word: 林 has 地区民生委員, but 関 no 係課長. A given name is none: 佐藤花子民生委員."""
+    start = end + text.startswith(" ", end)
+    start += text.startswith("副", start)
+    heads = (text[start : start + length] for length in (2, 3, 4))
+    return names.has_post(text, end) and any(_is_ordinary(head, lexicon) for head in heads)
+
+
+def _is_ordinary(word: str, lexicon: Lexicon) -> bool:
+    return not lexicon or (bool(lexicon.kinds(word) - NAMES) and lexicon.sense_as_name(word) != GIVEN)
 
 
 def _is_addressed(text: str, end: int) -> bool:
@@ -130,7 +144,7 @@ def _is_spaced_word(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
 
 def _has_other_half(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collection[int]) -> bool:
     """Neighbours in a list of surnames are no halves."""
-    if end not in breaks and _given_name(text, end, lexicon):
+    if end not in breaks and _given_name(text, end, lexicon) and not _has_post(text, end, lexicon):
         return True
     is_close = not text[:start].endswith(" ")
     part = lexicon.kinds(text[start:end].replace(" ", ""))

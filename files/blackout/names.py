@@ -25,10 +25,14 @@ _TITLE = (
     "夫妻|夫婦|宅|方(?![法面針向式])|家(?![族庭賃])"
 )
 _ADDRESSED = re.compile(rf" ?(?:(?P<honorific>{_HONORIFIC})|{_TITLE})")
-_POST = re.compile(  # 自治会長, 副理事長, 民生委員
-    rf" ?(?:副|{_K}{{2,4}}?)?"
+_POST_END = (
     "(?:(?:[会社店園校所課係部院局館室班組]|理事|委員|施設|センター)長|[委議職]員|[理監幹]事|代表|教[頭授諭])(?!会)"
-    rf"| ?{_K}{{2,5}}?[士師司官](?!{_K})"
+)
+_POST = re.compile(rf" ?(?:副|{_K}{{2,4}}?)?{_POST_END}| ?{_K}{{2,5}}?[士師司官](?!{_K})")  # 自治会長, 民生委員
+_LONG_POST = re.compile(  # 地区民生児童委員, 子ども家庭支援センター所長
+    rf" ?(?:[{KANJI}{KATAKANA}A-Z\d・]|ども|こども|まち|づくり|くらし|すこやか|ふれあい|(?<=障)がい|が丘)*?"
+    rf"(?:{_POST_END}|担当|主[任事査幹]|参事|秘書|顧問|補佐|教員|保健師|ケアマネ|ワーカー|マネー?ジャー|ネーター|カウンセラー|"
+    rf"リーダー|(?<=[{KANJI}{KATAKANA}])[長員士師司官医](?!{_K}))"
 )
 _SUFFIX = re.compile(f"(?:{_HONORIFIC}|{_TITLE}|本人|あて|宛)$")
 _BEFORE_HONORIFIC = re.compile(
@@ -154,6 +158,11 @@ def has_title(text: str, end: int) -> bool:
 def is_addressed(text: str, end: int) -> bool:
     """The same, or a post in some body."""
     return has_title(text, end) or bool(_POST.match(text, end))
+
+
+def has_post(text: str, end: int) -> bool:
+    """Whether a post of any length follows there, even one that begins like the name of a place or an institution."""
+    return bool(_LONG_POST.match(text, end))
 
 
 def is_introduced(before: str) -> bool:

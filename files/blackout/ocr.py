@@ -11,19 +11,28 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from statistics import median
-from typing import Any
+from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
 import rapidocr
+from cv2.typing import MatLike
 from PIL import Image
 
 from files.blackout.characters import MOST_RULES, Character
 from files.blackout.geometry import Box, Rule
+from files.blackout.ink import Ink
+
+cv2.setNumThreads(1)
 
 DPI = 200
 _DETECTION, _MOST_DETECTION = 0.55, 2048  # lines are found in a picture of this scale, and of at most this side
 _SURE, _LEGIBLE = 0.8, 0.5  # of the recogniser's confidence
+_SECOND_DETECTION = 0.8  # the scale for the places that were missed
+_AGAIN, _PER_PLACE = 300_000, 30_000  # square dots that are read again at most, and what any place costs besides
+_AROUND = 16  # dots around a place that is read again
+_MOST_UNREAD = 40  # places; a page with more is unread as a whole
+_LIKELY = 0.55  # a letter of less confidence does not account for its ink
 _RULE = 51  # dots: longer than the strokes of letters
 _MARGIN = 3  # dots around the ink
 
@@ -36,6 +45,7 @@ class _Line:
     strip: Any
     letters: Sequence[tuple[str, float]]
     confidence: float
+    confidences: Sequence[float] = ()  # of each letter
 
     @property
     def is_writing(self) -> bool:
@@ -44,11 +54,18 @@ class _Line:
         return self.strip.shape[1] >= 1.5 * self.strip.shape[0] and not is_ornament
 
 
+class Recognised(NamedTuple):
+    """Boxes are in the picture's dots. `is_legible`: nearly all its lines were."""
+
+    characters: list[Character]
+    is_legible: bool
+    unread: list[Box]
+
+
 @cache
 def engine() -> Any:
     """The models are named by their paths in the package: RapidOCR downloads those that it has to find itself."""
     models = Path(rapidocr.__file__).parent / "models"
-    cv2.setNumThreads(1)
     return rapidocr.RapidOCR(
         params={
             "Global.log_level": "critical",
@@ -64,26 +81,55 @@ def engine() -> Any:
     )
 
 
-def recognise(picture: Image.Image, *, has_text: bool = False) -> tuple[list[Character], bool]:
-    """The characters of a grey picture, with boxes in its dots, and whether nearly all its lines were legible.
+def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()) -> Recognised:
+    """The characters of a grey picture, and the ink that they leave.
 
-    `has_text`: the page has writing besides, so a picture without any is an illustration.
+    `picture` is the page as it was `drawn`, without its own `text`. Beside text, no writing means an illustration.
     """
-    page = np.asarray(picture)
-    found = _detect(page)
-    # A page that lies on its head shows in its longest lines.
+    page, ink = np.asarray(picture), Ink(np.asarray(drawn))
+    lines, is_over = _lines(page)
+    legible = [line for line in lines if line.letters and line.confidence >= _LEGIBLE]
+    read = [one for number, line in enumerate(legible) for one in _placed(line, number)]
+
+    def unread_ink() -> list[Box]:
+        likely, sure = ([one.box for one, confidence in read if confidence >= least] for least in (_LIKELY, _SURE))
+        return ink.unread([*text, *likely], [*text, *sure])
+
+    unread = unread_ink()
+    for number, line in enumerate(_read_again(page, unread, is_over), len(legible)):
+        there = [*text, *(one.box for one, _ in read)]
+        read += [one for one in _placed(line, number) if not any(box.holds(*one[0].box.middle) for box in there)]
+    unread = sorted(unread and unread_ink(), key=lambda box: -box.width * box.height)
+    writing = [line for line in lines if line.is_writing]
+    doubtful = sum(line.strip.shape[1] for line in writing if line.confidence < _SURE)
+    is_legible = bool(text or writing) and doubtful <= 0.15 * sum(line.strip.shape[1] for line in writing)
+    return Recognised([one for one, _ in read], is_legible and len(unread) <= _MOST_UNREAD, unread[:_MOST_UNREAD])
+
+
+def _lines(page: MatLike) -> tuple[list[_Line], bool]:
+    """With whether the page lies on its head."""
+    found, is_over = _detect(page, _DETECTION), False
+    # That shows in its longest lines.
     trial = sorted(range(len(found)), key=lambda at: -_sides(found[at])[0])[:3]
     tried = {at: _read(page, found[at]) for at in trial}
     if tried and (upright := median(one.confidence for one in tried.values())) < 0.95:
         over = {at: _read(page, np.roll(found[at], 2, axis=0)) for at in trial}
-        if median(one.confidence for one in over.values()) > upright + 0.05:
+        if is_over := median(one.confidence for one in over.values()) > upright + 0.05:
             found, tried = [np.roll(corners, 2, axis=0) for corners in found], over
-    lines = [tried.get(at) or _read(page, corners) for at, corners in enumerate(found)]
-    legible = [line for line in lines if line.letters and line.confidence >= _LEGIBLE]
-    characters = [Character(text, box, at) for at, line in enumerate(legible) for text, box in _placed(line)]
-    writing = [line for line in lines if line.is_writing]
-    doubtful = sum(line.strip.shape[1] for line in writing if line.confidence < _SURE)
-    return characters, (has_text or bool(writing)) and doubtful <= 0.15 * sum(line.strip.shape[1] for line in writing)
+    return [tried.get(at) or _read(page, corners) for at, corners in enumerate(found)], is_over
+
+
+def _read_again(page: MatLike, places: Sequence[Box], is_over: bool) -> Iterator[_Line]:
+    """The lines that the detector finds in these places at another scale, as far as a little more time allows."""
+    allowance = _AGAIN
+    for place in sorted(places, key=lambda box: min(box.width, box.height)):  # lines before seals
+        left, top, right, bottom = (max(0, round(side)) for side in place.grown(_AROUND))
+        part = page[top:bottom, left:right]
+        if (cost := part.size + _PER_PLACE) <= allowance:
+            allowance -= cost
+            found = (one + np.array([left, top], "f") for one in _detect(part, _SECOND_DETECTION))
+            lines = (_read(page, np.roll(corners, 2 * is_over, axis=0)) for corners in found)
+            yield from (line for line in lines if line.confidence >= _SURE)
 
 
 def rules(picture: Image.Image, dots: float) -> list[Rule]:
@@ -100,9 +146,9 @@ def rules(picture: Image.Image, dots: float) -> list[Rule]:
     return found if len(found) <= MOST_RULES else []
 
 
-def _detect(page: Any) -> list[Any]:
+def _detect(page: Any, scale: float) -> list[Any]:
     """The corners of each line, beginning where it begins: a tall one is vertical writing."""
-    scale = min(_DETECTION, _MOST_DETECTION / max(page.shape))
+    scale = min(scale, _MOST_DETECTION / max(page.shape))
     if min(page.shape) * scale < 32:
         return []
     small = cv2.resize(page, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
@@ -131,11 +177,12 @@ def _read(page: Any, corners: Any) -> _Line:
     step = strip.shape[1] / words.line_txt_len
     middles = [(column + 0.5) * step for word in words.word_cols for column in word]
     letters = [letter for word in words.words for letter in word]
-    return _Line(corners, strip, list(zip(letters, middles, strict=True)), result.scores[0])
+    confidences = [one for letter, one in zip(result.txts[0], words.confs, strict=False) if not letter.isspace()]
+    return _Line(corners, strip, list(zip(letters, middles, strict=True)), result.scores[0], confidences)
 
 
-def _placed(line: _Line) -> Iterator[tuple[str, Box]]:
-    """The recogniser tells only roughly where a letter is; its box is fitted to the ink."""
+def _placed(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
+    """The recogniser tells only roughly where a letter is; its box is fitted to the ink. With a confidence."""
     ink = _ink(line.strip)
     top, bottom = _band(ink)
     em, columns, to_page = bottom - top, ink[top:bottom].sum(axis=0), _to_page(line.corners)
@@ -159,7 +206,8 @@ def _placed(line: _Line) -> Iterator[tuple[str, Box]]:
         left, right = left - lack, right + lack
         corners = np.array([[[left, top], [right, top], [right, bottom], [left, bottom]]], "f")
         (points,) = cv2.perspectiveTransform(corners, to_page)
-        yield text, Box(*map(float, (*points.min(axis=0), *points.max(axis=0)))).grown(_MARGIN)
+        box = Box(*map(float, (*points.min(axis=0), *points.max(axis=0)))).grown(_MARGIN)
+        yield Character(text, box, number), (line.confidences[at] + line.confidence) / 2
 
 
 def _ink(strip: Any) -> Any:

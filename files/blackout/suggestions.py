@@ -31,6 +31,7 @@ class Kind(models.TextChoices):
     BIRTH_DATE = "birth_date", "生年月日"
     ADDRESS = "address", "住所"
     NAME = "name", "氏名"
+    INK = "unread_ink", "印影・署名の可能性"  # it has no characters
 
 
 class Known(NamedTuple):
@@ -96,6 +97,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
                 boxes, reading = words.with_readings(layout, hit) if one.kind is Kind.NAME else (hit.boxes, "")
                 note = words.READING_NOTE.format(reading) if reading else one.doubt
                 suggestions.append(Suggestion(at, one.kind, hit.text, boxes, hit.before, hit.after, note, reading))
+        suggestions += [Suggestion(at, Kind.INK, "", [box]) for box in page.unread]
     return suggestions
 
 
@@ -293,7 +295,7 @@ def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = (
         if is_whole or (len(places) > 1 and any(map(str.isalnum, text))):
             taken.update(places)
             doubt = min(one.doubt for one in group if one.places == longest.places)  # none, if one finder has none
-            resolved.append(_Find(longest.kind, places, text, doubt))
+            resolved.append(_Find(longest.kind, longest.places if is_whole else places, text, doubt))
     return _paired(sorted(resolved, key=lambda one: one.places), page)
 
 

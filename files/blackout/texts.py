@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from files.blackout import lexicon
 from files.blackout.characters import Character, How, PageText
-from files.blackout.geometry import unturned
+from files.blackout.geometry import Box, turned, unturned
 from files.blackout.layout import in_reading_order
 from files.blackout.originals import TooSlow, from_source
 
@@ -90,18 +90,24 @@ def _recognised(source: "Source", number: int, turn: int, layer: "TextLayer") ->
     try:
         from files.blackout import ocr
 
-        (picture,) = source.draw([number], ocr.DPI * min(1.0, 1200 / max(size)), colour=False)
-        dots = picture.width / size.width
+        (drawn,) = source.draw([number], ocr.DPI * min(1.0, 1200 / max(size)), colour=False)
+        picture, dots = drawn.copy(), drawn.width / size.width
         erase(picture, layer.shown, dots, 255)
-        found, is_legible = ocr.recognise(turn_picture(picture, turn), has_text=bool(layer.shown))
-        is_legible = is_legible or is_blank(picture)
+        text = [turned(one.box, size, turn).scaled(dots, dots) for one in layer.shown]
+        found = ocr.recognise(turn_picture(picture, turn), turn_picture(drawn, turn), text)
+        is_legible = found.is_legible or is_blank(picture)
     except (ImportError, FileNotFoundError):  # a library or a model is missing
         return _page(layer, layer.recognised, "unread", _NO_OCR)
     except UNREADABLE:
         return _page(layer, layer.recognised, "unread", _INTRICATE)
-    read = [one._replace(box=unturned(one.box.scaled(1 / dots, 1 / dots), size, turn).within(size)) for one in found]
+
+    def on_page(box: Box) -> Box:
+        return unturned(box.scaled(1 / dots, 1 / dots), size, turn).within(size)
+
+    read = [one._replace(box=on_page(one.box)) for one in found.characters]
     layer = replace(layer, rules=ocr.rules(picture, dots))
-    return _page(layer, read, "ocr") if is_legible else _page(layer, read or layer.recognised, "unread", _ILLEGIBLE)
+    page = _page(layer, read, "ocr") if is_legible else _page(layer, read or layer.recognised, "unread", _ILLEGIBLE)
+    return replace(page, unread=[on_page(box) for box in sorted(found.unread, key=lambda box: box.top)])
 
 
 def _page(layer: "TextLayer", recognised: Sequence[Character], how: How, reason: str = "") -> PageText:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import product
 from typing import NamedTuple
 
 from files.blackout import lexicon, names
@@ -80,7 +81,66 @@ def _wrapped(layout: Layout, word: str) -> Iterator[tuple[int, ...]]:
             for end in re.finditer(f"{head}(?![^ ])", line.comparable):
                 for below in (layout.alone[one] for row in cell.next_lines() for one in row):
                     starts = re.finditer(f"(?<![^ ]){tail}", below.comparable)
-                    yield from (line.at(*end.span()) + below.at(*start.span()) for start in starts)
+                    first = line.at(*end.span())
+                    rests = (below.at(*start.span()) for start in starts)
+                    yield from (first + rest for rest in rests if _begins_line(layout, first[-1], rest[0]))
+
+
+def _begins_line(layout: Layout, end: int, start: int) -> bool:
+    """Whether the character at `start` begins the next line of the column in which a line has its `end`."""
+    upper, lower = layout.cell_at[end], layout.cell_at[start]
+    last, em = upper.places.index(end), upper.em
+    left = lower.boxes[lower.places.index(start)].left
+    if start == lower.places[0]:
+        at = lower.row.index(lower)
+        if at == 0 or (lower.row[at - 1].box.right < upper.box.left and left < upper.boxes[last].right):
+            return True
+    # Columns with one blank between them share a cell. Then a whole line begins straight above, or is indented.
+    line = layout.alone[upper]
+    starts = (upper.places.index(line.places[word.start()][0]) for word in re.finditer("[^ ]+", line.text))
+    return any(last - at + 1 >= _SHORTEST_LINE and -0.5 < (upper.boxes[at].left - left) / em < 1.5 for at in starts)
+
+
+def near_matches(layout: Layout, word: str) -> list[Hit]:
+    """Where the OCR may have read the word with one letter wrong, missing or added; no place of the word itself."""
+    wanted = comparable(folded(word))
+    if layout.page.how == "text" or len(wanted) < 2 or len(set(wanted) - layout.alphabet) > 1:
+        return []
+    taken = {at for hit in occurrences(layout, word) for at in hit.places}
+    passages, hits = [*layout.passages, *layout.spread, *layout.upright, layout.whole], []
+    for pattern, passage in product(_misreadings(wanted), passages):
+        for match in re.finditer(pattern, passage.comparable):
+            places = passage.at(*match.span())
+            if not taken.isdisjoint(places) or _is_other_word(passage.text, *match.span(), wanted):
+                continue
+            # Over the end of a line, a wrong first or last letter is rather a neighbour.
+            if (match[0][0], match[0][-1]) == (wanted[0], wanted[-1]) or _is_straight(layout, places, len(wanted)):
+                taken.update(places)
+                hits.append(hit_at(layout.page, places))
+    return sorted(hits, key=lambda hit: hit.places)
+
+
+def _is_straight(layout: Layout, places: Sequence[int], length: int) -> bool:
+    lines = layout.lines_of(places)
+    return len(lines) == 1 or (length > 3 and all(len(line.places) > 1 for line in lines))
+
+
+def _misreadings(word: str) -> list[str]:
+    """Patterns, the longer first. Of two letters, one alone says nothing."""
+    letters, places = list(map(re.escape, word)), range(len(word))
+    ways = [[[*letters[:at], "[^ ]" if word[2:] else r"[^\w ]", *letters[at:]] for at in places[1:]]]
+    if len(word) > 2:
+        ways += [[[*letters[:at], *other, *letters[at + 1 :]] for at in places] for other in (["[^ ]"], [])]
+    return ["|".join(map(" ?".join, some)) for some in ways]
+
+
+def _is_other_word(text: str, start: int, end: int, word: str) -> bool:
+    """野口さん, 野口は and 野口課長 are no misreadings of 野口誠."""
+    rest = start + len(word) - 1 + text.count(" ", start, end)
+    is_cut = len(word) == 3 and comparable(text[start:rest]).replace(" ", "") == word[:-1]
+    return is_cut and (
+        names.is_addressed(text, rest) or bool(re.match("[はがをにとのもへやで]|から|より", text[rest:]))
+    )
 
 
 def spoken(layout: Layout, words: Iterable[str]) -> set[str]:

@@ -14,7 +14,7 @@ from disclosures.models import Document, Mark, MarkState, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, content_of, covers, marks_in, marks_of, pages_of, size_of
 from disclosures.redaction.parts import same_parts
-from disclosures.redaction.search import hits_in
+from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services.copies import shown_copy, submit_copy
 from disclosures.redaction.services.edits import Edit, Overtaken
 from files.blackout.characters import Character
@@ -69,6 +69,9 @@ def mark_words(document: Document, *, words: str, hits: Collection[str], part: i
     """同じ語句の墨塗り: those of its places that were chosen from their context. Gives how many."""
     rules.require(actor, "mark_words", document)
     found = [one for one in hits_in(document, words) if one.code in hits]  # read before the lock is held
+    if len(found) != len(set(hits)):  # what a near match withholds is the words, not their misreading
+        near = (one for one in near_hits_in(document, words) if one.code in hits)
+        found += [one._replace(content=one.content._replace(text=words)) for one in near]
     if len(found) != len(set(hits)):
         raise Overtaken
     with transaction.atomic():

@@ -11,7 +11,8 @@ from disclosures.redaction import forms
 from disclosures.redaction.drafts import Draft
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.parts import Part, typed_parts
-from disclosures.redaction.search import hits_in
+from disclosures.redaction.screens import details_of
+from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services import marks, parts
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.edits import AlreadyDecided
@@ -103,9 +104,14 @@ class FindWordsView(BesideEditorView):
         if words := form.cleaned_data.get("words"):
             note_opening(self.object, "原本の閲覧", actor=self.user, action="find_words", is_daily=True)
             draft = Draft(self.object)
-            hits = [(one, draft.included[one.page]) for one in hits_in(self.object, words)]
+            hits = [(one, draft.included[one.page], None) for one in hits_in(self.object, words)]
             left = [hit for hit in hits if not hit[0].is_hidden]
+            near = [one for one in near_hits_in(self.object, words) if not one.is_hidden]
+            shown = near[:_MOST_HITS]
+            details = details_of(draft, [(one.page, one.content) for one in shown])
             context |= {
+                "near": [(one, draft.included[one.page], detail) for one, detail in zip(shown, details, strict=True)],
+                "near_count": len(near),
                 "words": words,
                 "hits": left[:_MOST_HITS],
                 "left": len(left),

@@ -109,6 +109,22 @@ def test_a_surname_is_found_whatever_touches_it_in_a_log_or_a_table(surname):
     assert [line for line in lines if left(line.format(surname), f"{surname}太郎") != [surname]] == []
 
 
+@pytest.mark.parametrize("surname", ["関", "林", "佐藤", "中野", "烏帽子"])
+def test_a_surname_is_found_before_a_post_of_any_length(surname):
+    posts = [
+        *("地区民生児童委員", "地域包括支援センター長", "福祉事務所査察指導員", "保健福祉部生活支援課ケースワーカー"),
+        *("子ども家庭支援センター所長", "地区社会福祉協議会副会長", "消防団第三分団長", "学校医", "光が丘地区民生委員"),
+    ]
+    assert [post for post in posts if left(f"翌週、{surname}{post}が同行した。", f"{surname}太郎") != [surname]] == []
+    assert left(f"{surname}地区の民生委員と{surname}地域福祉委員会", f"{surname}太郎") == []
+
+
+def test_a_misread_name_is_found_on_a_scan_unless_it_is_the_requesters():
+    page, words = Layout(read("大西真子さんと大西和子さん", how="ocr")), ["大西直子"]
+    found = left_legible(page, [], words, mentions=Mentions(words, own=["大西　和子"]))
+    assert [(kind, content.text) for kind, content in found] == [("near", "大西真子")]
+
+
 @pytest.mark.parametrize(
     ("word", "lines", "found"),
     [

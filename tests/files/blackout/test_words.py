@@ -7,7 +7,7 @@ import pytest
 from files.blackout.layout import Layout
 from files.blackout.suggestions import Known, suggest
 from files.blackout.texts import read_pages
-from files.blackout.words import readings, spoken
+from files.blackout.words import near_matches, readings, spoken, word_at
 from tests.files.blackout.pages import given, occurrences, pdf, read, text_in
 
 UPRIGHT = '<div style="position: absolute; top: {}pt; left: {}pt; line-height: {}; font-size: {}pt">{}</div>'
@@ -75,6 +75,49 @@ def test_a_word_is_found_over_the_end_of_a_line_in_either_of_two_columns(gap):
     for word in ("見本坂進", "田中"):
         assert [text_in(page, one.boxes) for one in occurrences(page, word)] == [word]
     assert occurrences(read("山田　　　課長", "中村　　　係長"), "田中") == []
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["株式会社　大西", "代表取締役　大西　和夫"],
+        ["株式会社　大西", "代表　大西　和夫"],
+        ["　　　　　株式会社　大西", "代表取締役　大西　和夫"],
+        ["見本建設工業株式会社　大西", "代表　　　大西　　　和夫"],
+    ],
+)
+def test_a_word_is_not_joined_to_the_middle_of_the_next_line(lines):
+    assert [one.boxes[0].top for one in occurrences(read(*lines), "大西和夫")] == [36]  # the second line alone
+    assert len(occurrences(page_of("company-over-name"), "大西和夫")) == 1
+
+
+def test_an_upright_name_with_a_blank_is_one_word():
+    page = page_of("upright-names")
+    for name in ("野口誠", "林直子"):
+        found = occurrences(page, name)
+        assert [text_in(page, one.boxes) for one in found] == [name] * 3
+        assert word_at(page, found[-1].boxes)[0] == name
+        assert hidden(page).count((name, name)) == 3
+
+
+@pytest.mark.parametrize("turn", [0, 90], ids=["horizontal", "vertical"])
+@pytest.mark.parametrize(
+    ("word", "lines", "found"),
+    [
+        ("大西直子", "犬西　直子、大酉直子、大西真子さん、大西直予", ["犬西直子", "大酉直子", "大西真子", "大西直予"]),
+        ("大西直子", "大西．直子と大西直一子と大直子", ["大西．直子", "大西直一子", "大直子"]),
+        ("大西直子", "立会人　大西　直\n立会人　山本　健一", ["大西直"]),
+        ("大西直子", "大西直子さん、大西さん、大西和夫、小西真子", []),
+        ("野口誠", "野口誡、野ロ　誠", ["野口誡", "野ロ誠"]),
+        ("野口誠", "野口さんと野口課長。野口は", []),
+        ("佐藤", "佐'藤、佐野、加藤、佐々藤", ["佐'藤"]),
+    ],
+)
+def test_a_scan_has_near_matches_with_one_letter_wrong_missing_or_added(word, lines, found, turn):
+    def near(how):
+        return [one.text for one in near_matches(Layout(read(*lines.split("\n"), how=how, turn=turn)), word)]
+
+    assert (near("ocr"), near("text")) == (found, [])
 
 
 def test_a_word_is_not_read_down_through_prose():

@@ -62,8 +62,10 @@ class Ink:
         left = [one for one in self._pieces if one.box not in read or one.box in strays]
         shapes = {one.box: self._inside(one) for one in left if _is_shape(one)}
         shapes |= dict.fromkeys(self._seals & strays, _WRITTEN)
+        misread = [box for box in characters if any(box.holds(*stray.middle) for stray in strays)]
+        rest = [*(one.box for one in left), *(box for box in read if any(one.holds(*box.middle) for one in misread))]
         return [
-            around([place, *(one.box for one in left if one.box.meets(place.grown(_REACH / 2)))]).grown(_MARGIN)
+            around([place, *filter(place.grown(_REACH / 2).meets, rest)]).grown(_MARGIN)
             for place in _joined(shapes)
             if sum(inside for box, inside in shapes.items() if box.meets(place)) >= _WRITTEN
         ]

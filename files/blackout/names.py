@@ -51,10 +51,8 @@ _OF_PEOPLE = re.compile(
     rf"(?:から|より)の?(?:電話|入電|連絡|相談|聞)|[にへ](?:電話|架電|連絡|伝え|依頼)|"
     rf"[がも](?:来[所庁訪]|訪問|同[席行]|[出欠]席)|\((?:{_PRIVATE})\)"
 )
-_LIST = re.compile(
-    rf"(?:(?:[出欠同]席|参加|対応|記録|面接|訪問|立会)[者人]?|担当者?)[ :]+"
-    rf"(?P<items>{_K}{{1,5}}(?:[、・, ]+{_K}{{1,5}})*)(?!{_K})"
-)
+_LIST_LABEL = "(?:(?:[出欠同]席|参加|対応|記録|面接|訪問|立会)[者人]?|担当者?)"
+_LIST = re.compile(rf"{_LIST_LABEL}[ :]+(?P<items>{_K}{{1,5}}(?:[、・, ]+{_K}{{1,5}})*)(?!{_K})")
 _OCCUPATION = re.compile(f"{_K}*[手婦士師者員長屋生徒工人]")
 _SPACED = re.compile(rf"(?<!{_K})(?=({_K}(?:{_K}|[ツノケ]){{0,7}}) ({_K}{{1,4}}|{_A}{{2,5}}{_K}?|{_H}{{2,4}}{_K}?))")
 _IN_KANA = re.compile(
@@ -423,5 +421,6 @@ def _in_lists(text: str, lexicon: Lexicon) -> Iterator[Span]:
         items = list(re.compile(f"{_K}+").finditer(text, *found.span("items")))
         known = [SURNAME in lexicon.kinds(item[0]) for item in items]
         for at, item in enumerate(items):
-            if known[at] or (any(known[:at]) and any(known[at:]) and not _SUFFIX.search(item[0])):
+            is_other = _SUFFIX.search(item[0]) or re.search(f"{_LIST_LABEL}$", item[0])  # the next line's label
+            if known[at] or (any(known[:at]) and any(known[at:]) and not is_other):
                 yield item.span()

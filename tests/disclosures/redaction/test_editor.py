@@ -250,7 +250,7 @@ def test_characters_are_selected_and_any_words_found_everywhere(document, office
     sent = {"page": page.pk, "reading": page.text_file_id, "first": 0, "last": 1}
     office.post(url("mark_characters", document), sent | {"part": draft(document).basis.parts[0].key})
     found = office.post(url("find_words", document), {"words": "サ ン"})
-    assert [leaf.number for _, leaf in found.context["hits"]] == [1, 2]
+    assert [leaf.number for _, leaf, _ in found.context["hits"]] == [1, 2]
     press(office, found, "チェックした箇所", hits=found.context["hits"][1][0].code)
     assert states(document)[3:] == [("後日", "accepted"), ("さん", "accepted")]
 

@@ -5,6 +5,7 @@ from lxml import html
 
 from disclosures.models import MarkState
 from disclosures.redaction.marks import content_of, hidden_words, marks_of
+from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import marks
 from history.writing import SYSTEM
 from organization.models import Role
@@ -67,22 +68,26 @@ def test_each_seal_is_suggested_and_a_copy_with_all_suggestions_has_no_finding(b
 def test_a_name_whose_last_letter_a_seal_spoils_is_offered_unticked_and_marked_with_the_seal(built):
     document, office = built
     client = browser(office)
-    for name in NAMES[3:]:
-        page = client.post(url("find_words", document), {"words": name})
-        (near,) = html.fromstring(page.text).get_element_by_id("near").xpath(".//input")
-        assert not near.checked
-        assert "1か所を墨塗りしました" in press(client, page, "チェックした箇所").text
+    search = {"path": url("find_words", document), "data": {"words": "大西直子"}}
+    page = client.post(**search)
+    (near,) = html.fromstring(page.text).get_element_by_id("near").xpath(".//input")
+    assert not near.checked
+    assert "1か所を墨塗りしました" in press(client, page, "チェックした箇所").text
     assert not marks_of(document).filter(page=at(document, 2)["page"], state=MarkState.ACCEPTED).exists()
     press(client, page, "チェックした箇所", hits=near.get("value"))
-    assert content_of(marks_of(document).last(), document.case.key).boxes[-1] == seals(document)[-1]
-    assert ("山本健一", "") in hidden_words(document.case)
-    assert 'id="near"' not in client.post(url("find_words", document), {"words": name}).text
+    assert content_of(marks_of(document).last(), document.case.key).boxes[-1] == seals(document)[3]
+    assert hidden_words(document.case) == {("大西直子", "")}
+    assert 'id="near"' not in client.post(**search).text
+
+
+def test_a_last_letter_that_was_missed_beside_a_seal_is_read_again(built):
+    assert len(list(hits_in(built[0], "山本健一"))) == 2
 
 
 def test_the_checker_sees_each_seal_and_blacks_all_out_at_once(built):
     document, office = built
     with_names_black(document, office)
-    assert sorted(found(document)) == [*[("ink", "")] * 5, ("near", "大西直"), ("near", "山本健")]
+    assert sorted(found(document)) == [*[("ink", "")] * 5, ("near", "大西直")]
     client = browser(office)
     page = client.get(url("view_copy", document))
     tree = html.fromstring(page.text)

@@ -42,7 +42,8 @@ class Ink:
         grain = cv2.morphologyEx(cv2.dilate(depth, _square(_SPECK)), cv2.MORPH_OPEN, np.ones(_CELL, np.uint8))
         ink = (depth > _CONTRAST + np.minimum(grain, _CONTRAST)).astype(np.uint8)
         # Closing puts back the strokes that cross a rule.
-        self._ink = ink & cv2.morphologyEx(ink & ~_rules(ink), cv2.MORPH_CLOSE, _square(_STROKE))
+        closed = cv2.morphologyEx(cv2.subtract(ink, _rules(ink)), cv2.MORPH_CLOSE, _square(_STROKE))
+        self._ink = cv2.bitwise_and(ink, closed)
         self._pieces = list(_pieces(self._ink))
         # A square seal's frame is taken for rules, and a round one that touches a rule is one piece with the table.
         self._seals = {one.box for one in (*_pieces(ink), *self._pieces) if self._is_seal(one)}
@@ -86,7 +87,7 @@ class Ink:
         """How much ink lies within its outline: none in ○, □, an arc or a frame's corner."""
         is_large = max(piece.box.width, piece.box.height) > _STRAIGHT  # a frame may be bold
         hull, rim = _outline(piece, cv2.FILLED), _outline(piece, 2 * (_SPECK if is_large else _RIM))
-        return int((self._ink[piece.at] & hull & ~rim).sum())
+        return cv2.countNonZero(cv2.bitwise_and(self._ink[piece.at], cv2.subtract(hull, rim)))
 
     def _is_seal(self, piece: _Piece) -> bool:
         """A ring or a square with something in it."""
@@ -94,7 +95,7 @@ class Ink:
         if not _SMALLEST_SEAL <= short <= long <= min(_LARGEST_SEAL, 1.4 * short):
             return False
         outline = _outline(piece, 1)
-        is_closed = (outline & cv2.dilate(piece.dots, _square(3))).sum() > 0.75 * outline.sum()
+        is_closed = cv2.bitwise_and(outline, cv2.dilate(piece.dots, _square(3))).sum() > 0.75 * outline.sum()
         return bool(is_closed) and self._inside(piece) > 0.1 * short * long
 
 
@@ -105,7 +106,7 @@ def _rules(ink: MatLike) -> MatLike:
         thick = cv2.dilate(ink, np.ones(across, np.uint8))
         for line in _pieces(cv2.morphologyEx(thick, cv2.MORPH_OPEN, np.ones(along, np.uint8))):
             if max(line.box.width, line.box.height) >= _RULE:
-                found[line.at] |= line.dots
+                found[line.at][line.dots > 0] = 1
     return found
 
 

@@ -4,7 +4,7 @@ import pytest
 from lxml import html
 
 from disclosures.models import MarkState
-from disclosures.redaction.marks import content_of, hidden_words, marks_of
+from disclosures.redaction.marks import content_of, marks_of
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import marks
 from history.writing import SYSTEM
@@ -75,8 +75,8 @@ def test_a_name_whose_last_letter_a_seal_spoils_is_offered_unticked_and_marked_w
     assert "1か所を墨塗りしました" in press(client, page, "チェックした箇所").text
     assert not marks_of(document).filter(page=at(document, 2)["page"], state=MarkState.ACCEPTED).exists()
     press(client, page, "チェックした箇所", hits=near.get("value"))
-    assert content_of(marks_of(document).last(), document.case.key).boxes[-1] == seals(document)[3]
-    assert hidden_words(document.case) == {("大西直子", "")}
+    mark = content_of(marks_of(document).last(), document.case.key)
+    assert (mark.text, mark.boxes[-1]) == ("大西直子", seals(document)[3])
     assert 'id="near"' not in client.post(**search).text
 
 

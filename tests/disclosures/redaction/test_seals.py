@@ -91,7 +91,9 @@ def test_the_checker_sees_each_seal_and_blacks_all_out_at_once(built):
     client = browser(office)
     page = client.get(url("view_copy", document))
     tree = html.fromstring(page.text)
-    assert len(tree.xpath("//*[@id='findings']//form//li[contains(., '印影・署名の可能性')][.//figure]")) == 5
+    assert (
+        len(tree.xpath("//ul[contains(@class, 'rd-findings')]/li[contains(., '印影・署名の可能性')][.//figure]")) == 5
+    )
     assert len(tree.get_element_by_id("dismissed").xpath(".//figure")) == 5
     press(client, page, "同じ指摘の5か所を墨塗り")
     work()

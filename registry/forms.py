@@ -13,6 +13,7 @@ from common.municipality import localize_lazy
 from organization import rules
 from organization.models import Department, Role, User
 from organization.models.departments import successors_on
+from registry import kind_proposals
 from registry.collecting import FormEntry
 from registry.coming import course_of
 from registry.kinds import ItemKind
@@ -52,6 +53,7 @@ class ActivityForm(WardModelForm):
         choices=ItemKind.choices,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         required=False,
+        help_text=kind_proposals.HELP,
     )
     collected_from = forms.MultipleChoiceField(
         label="収集の方法", choices=Collection.choices, widget=forms.CheckboxSelectMultiple, required=False

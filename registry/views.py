@@ -16,8 +16,9 @@ from organization import rules
 from registry import impact_paper, offers, presenting, reading, services
 from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
+from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
-from registry.models import Activity, ActivityVersion
+from registry.models import Activity, ActivityStatus, ActivityVersion
 from registry.procedure import views as steps
 from web.editing import ServiceFormView
 
@@ -70,7 +71,10 @@ class EditActivityView(VersionFormView):
         return {"instance": copy(self.object)}
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
+        values = form.values()
+        if self.object.status == ActivityStatus.DRAFT:  # not in a correction, which nobody checks afterwards
+            values = with_proposed_kinds(vars(self.object), values, "item_kinds")
+        return self.call_service(values=values, lock=form.cleaned_data["lock"])
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

@@ -22,6 +22,7 @@ from organization.paper_approvals import PaperApprovalMissing, works_alone
 from printing.errors import NoLayout
 from registry import sheets
 from registry.forms import FilingRegistrationForm
+from registry.kind_proposals import kinds_in
 from registry.models import ActivityVersion
 from registry.procedure import filings
 from registry.procedure.views import FilingView, handed_on_message
@@ -37,7 +38,16 @@ def _answers(version: Version) -> Iterator[Answer]:
             if question.key != "entry_name" and forms.applies(question, version):
                 is_needed = not {*needed_of(version), "keeping", "persons"}.isdisjoint(question.fields)
                 text = forms.text_of(version, question) or ("" if is_needed else "未記入")
-                yield Answer(question.label, text, None, f"{Step(version, page).url}?checking={question.key}")
+                url = f"{Step(version, page).url}?checking={question.key}"
+                yield Answer(question.label, text, None, url)
+                if isinstance(version, ActivityVersion) and "item_kinds" in question.more:
+                    yield Answer("記録項目の種別", _kinds_of(version), None, url)
+
+
+def _kinds_of(version: ActivityVersion) -> str:
+    labels = "、".join(version.item_kind_labels)
+    is_proposed = labels and {*version.item_kinds} == {*kinds_in(version.items)}
+    return f"{labels}（記録項目からの候補のとおり）" if is_proposed else labels or "未記入"
 
 
 def _sheet(version: Version, has_files: bool, today: date) -> SafeString:

@@ -17,6 +17,7 @@ from history.writing import Actor
 from organization import rules
 from organization.models import Department
 from registry import services as activities
+from registry.kind_proposals import with_proposed_kinds
 from registry.models import Activity, ActivityStatus, ActivityVersion
 
 Facts = Mapping[str, Any]
@@ -55,7 +56,7 @@ def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, 
         choices = questions()["keeping"].choices
         if values["media"] in {one.sentence for one in choices.values()} and choices[keeping].sentence:
             values = {**values, "media": choices[keeping].sentence}
-    saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
+    saved = _edit_activity(version, values, lock, actor)
     followers = [one for one in used if may_change(actor, one)]
     followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if keeping:
@@ -111,13 +112,18 @@ def _change(version: Version, values: Facts, reason: str, lead: ActivityVersion 
 
 def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) -> Version:
     if isinstance(draft, ActivityVersion):
-        return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
+        return _edit_activity(draft, values, lock, actor)
     used_by = values.get("activities")
     saved = files.edit_personal_file(
         draft, values=_with_kind(values), activities=used_by, together=True, lock=lock, actor=actor
     )
     _count(saved, values.get("persons", ""), actor)
     return saved
+
+
+def _edit_activity(draft: ActivityVersion, values: Facts, lock: int, actor: Actor) -> ActivityVersion:
+    values = with_proposed_kinds(vars(draft), values, "item_kinds")
+    return activities.edit_activity(draft, values=values, lock=lock, actor=actor)
 
 
 def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -22,9 +22,10 @@ from records.review.services.completeness import missing_fields
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
-from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind, is_judged_by_act, kind_of
+from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import open_families
+from registry.kind_proposals import with_proposed_kinds
 from web.interview import CHIPS, Block
 
 NEW_ACTIVITY = "activity"
@@ -75,6 +76,8 @@ class BusinessForm(QuestionsForm):
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
         self.fields["purpose"] = deepcopy(FORMS[kinds[0].code].base_fields["purpose"])
         self.fields["purpose"].required = True
+        if OUTSOURCING in kinds:
+            self.fields["title"].help_text = "空欄の場合は、後で入力する委託の件名になります。"
         self.fields["makes_file"].widget.attrs |= CHIPS
         for field in self.fields.values():
             field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
@@ -135,6 +138,9 @@ class PageForm:
         for question in self.choices:
             self._offer(question)
         form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
+        if self.items:
+            form.needed -= {"kinds"}  # they are proposed from the items
+            form.optional_notes = form.optional_notes | {"kinds": ""}
         self.blocks = [self._block(one) for one in questions]
 
     def _choice_field(self, name: str) -> forms.ChoiceField:
@@ -192,7 +198,7 @@ class PageForm:
             self.values["partner_address"] = partner.address
         self.answers = {one: self._answer(one, is_strict) for one in self.choices}
         draft = copy(self.record)
-        for name, value in self.values.items():
+        for name, value in with_proposed_kinds(vars(self.record), self.values, "kinds").items():
             setattr(draft, name, value)
         missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
         for name in [name for name in missing if is_strict and name in self.names]:

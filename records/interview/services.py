@@ -2,11 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from copy import copy
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.db.models import TextField
 
+from history import side_effects
 from history.once import once
 from history.writing import Actor
 from organization.locks import locked
@@ -18,11 +19,12 @@ from records.planning.procedures import Plan
 from records.planning.services.planning import start_proposal
 from records.proposals.services import drafting
 from records.proposals.services.locks import lock_proposal
-from records.review.checks.procedures import called_for
+from records.review.checks.procedures import REASONS, called_for, chosen_for, is_missing
 from records.sheets import sharing
 from records.sheets.carrying import carried_values, said_on
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import RecordKind, kind_of
+from registry.kind_proposals import with_proposed_kinds
 
 Answers = Mapping[Question, list[str]]
 
@@ -68,16 +70,18 @@ def answer_questions(
     lock: int,
     actor: Actor,
     alone: bool = False,
+    adds_sheets: bool = False,
 ) -> list[str]:
     """Save fields and choices and, unless `alone`, the later sheets that share a question. Raises as `edit_record`.
 
+    `adds_sheets`: a choice that is newly made brings the sheet that it calls for.
     Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
     """
     answers = {question: question.coded(answer) for question, answer in answers.items()}
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
     following = {} if alone else followers(before, questions, records)
-    saved = _save(before, values, answers, lock, actor)
+    saved = _save(before, with_proposed_kinds(vars(before), values, "kinds"), answers, lock, actor)
     for other, shared in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart
@@ -89,7 +93,32 @@ def answer_questions(
         chosen = {one: answers[one] for one in shared if one in answers}
         carried = {name: value for name, value in carried.items() if value is not None}
         sharing.report_change(other, _save(other, carried, chosen, other.lock, actor), records)
+    if adds_sheets:
+        for kind in chosen_for(saved):
+            _serve_called_sheet(kind, before, saved, alone, actor)
     return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
+
+
+def _serve_called_sheet(
+    kind: RecordKind, before: RecordVersion, saved: RecordVersion, alone: bool, actor: Actor
+) -> None:
+    """Add it once, so that it can be removed. Its gaps then take later answers, which it would ask in other words."""
+    records = saved.proposal.records()
+    if kind not in chosen_for(before) and is_missing(kind, saved, records):
+        add_missing_sheet(saved.proposal, kind=kind, token=uuid4(), actor=actor)
+        side_effects.report(f"{kind.label}の追加（{REASONS[kind.code]}。回答済みの内容は引き継いでいます）")
+    elif not alone:
+        for other in (one for one in records[records.index(saved) :] if kind_of(one) is kind and not one.is_change):
+            known = _gaps(other, before)
+            if new := {name: value for name, value in _gaps(other, saved).items() if value != known.get(name)}:
+                sharing.report_change(other, _save(other, new, {}, other.lock, actor), records)
+
+
+def _gaps(record: RecordVersion, source: RecordVersion) -> dict[str, object]:
+    values = carried_values(record, source)
+    if getattr(record, "partner_name", "") == getattr(source, "partner_name", ""):
+        values |= {name: getattr(source, name) for name in CATEGORIES if not getattr(record, name)}
+    return values
 
 
 def _save(

@@ -27,6 +27,7 @@ from records.planning.views import procedures
 from records.proposals.progress import hand_on_url
 from records.proposals.services.copying import files_to_copy
 from records.proposals.views.base import PROPOSALS, records_of
+from records.review.checks.procedures import chosen_for
 from records.review.comparing import text_of
 from records.review.examples import examples
 from records.sheets import sharing
@@ -171,12 +172,24 @@ def _save(request: SignedInRequest, asked: PageForm) -> None:
         lock=asked.form.cleaned_data["lock"],
         actor=request.user,
         alone="alone" in request.POST,
+        adds_sheets=True,
     )
+    _warn_of_spare_sheets(request, asked.record)
     for label in remaining:
         messages.warning(
             request,
             f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
         )
+
+
+def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion) -> None:
+    """An answer that is taken back removes no sheet: somebody may have written in it."""
+    if called := {*chosen_for(before)}:
+        records = before.proposal.records()
+        spare = (called & {*map(kind_of, records)}) - {kind for one in records for kind in chosen_for(one)}
+        for kind in spare:
+            words = "不要な場合は、案件の画面から記録票の編集を開き、「この記録票を削除」を押してください。"
+            messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
 
 
 def _next_url(request: SignedInRequest, record: RecordVersion, page: Page, then: str) -> str:

@@ -88,6 +88,21 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     assert (PersonalFileVersion.objects.get().status, page.context["doubts"]) == ("withdrawn", [])
 
 
+def test_the_kinds_are_proposed_from_the_items_and_can_be_changed(clerk):
+    page = answer(clerk, PURPOSE, ITEMS | {"items": "氏名、病歴"})
+    assert "候補として、「戸籍等事項」「心身健康」を選択しています" in page.text
+    page = send(clerk, page, **KEEPING | {"keeping": "none"})
+    assert "戸籍等事項、心身健康（記録項目からの候補のとおり）" in page.text
+    activity = ActivityVersion.objects.get()
+    send(clerk, open_page(clerk, "answer_activity", activity, "items"), item_kinds=["health", "other"])
+    assert ActivityVersion.objects.get().item_kinds == ["health", "other"]
+
+
+def test_an_item_that_a_change_of_the_file_adds_brings_its_kind_to_the_activity(clerk, registered):
+    page = send(clerk, open_page(clerk, "revise_personal_file", registered[1]), items="氏名、病歴", reason="追加のため")
+    assert page.context["lead"].item_kinds == ["family_register", "health", "living"]
+
+
 def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_without_it(clerk):
     answer(clerk, PURPOSE, ITEMS | {"then": "pause"})
     activity = ActivityVersion.objects.get()
@@ -120,8 +135,9 @@ def test_the_only_officer_corrects_the_day_of_the_approval_on_the_same_page(depa
 
 def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
     page = answer(clerk, PURPOSE)
-    send(clerk, page, **ITEMS)
-    refused = send(clerk, page, **ITEMS | {"subjects": "受給者"})
+    typed = ITEMS | {"item_kinds": ["family_register"]}
+    send(clerk, page, **typed)
+    refused = send(clerk, page, **typed | {"subjects": "受給者"})
     assert [(one.before, one.after) for one in refused.context["differences"]] == [("申請者", "受給者")]
 
 

@@ -15,7 +15,7 @@ from records.interview.answers import answers_of
 from records.interview.services import answer_questions
 from records.models import Proposal
 from records.proposals.presenting import sheet_fragment
-from records.proposals.services import steps
+from records.proposals.services import drafting, steps
 from records.review.checks import RULES
 from records.review.checks.running import check_file
 from records.review.services.checks import answer_check
@@ -118,6 +118,8 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
 def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, choice, missing, left):
     last, _ = answer_all(client, start(client, first), **choice)
     proposal = last.context["proposal"]
+    drafting.remove_record(proposal.records()[1], actor=person(Role.CLERK, proposal.department))
+    last = client.get(last.request["PATH_INFO"])
     assert f"{KINDS[missing].label}も必要です" in last.text
     (form,) = [one for one in html.fromstring(last.text).forms if "kind" in one.fields]
     resume = client.post(form.action, dict(form.form_values()))["Location"]

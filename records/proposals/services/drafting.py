@@ -7,6 +7,7 @@ from uuid import UUID, uuid5
 
 from django.db import IntegrityError, transaction
 
+from history import side_effects
 from history.errors import DomainError, StaleEdit, in_words
 from history.once import once, sent_before
 from history.writing import Actor
@@ -17,11 +18,13 @@ from organization.services import one_at_a_time
 from records.models import Proposal, RecordVersion
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
-from records.proposals.services.locks import locked_record
+from records.proposals.services.locks import lock_proposal, locked_record
 from records.sheets import sharing
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
 from registry.models import ActivityVersion
+
+CHANGE_SUFFIX = "（変更）"  # ends the title that is offered for a change
 
 
 class AlreadyRemoved(DomainError):
@@ -194,6 +197,19 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
         record.save_as(actor, action="edit_record")
     except IntegrityError as refusal:
         raise in_words(record, refusal) from refusal
+    if (old := before.get("subject")) and (new := values.get("subject")) and new != old:
+        _follow_subject(record, old, new, actor)
+
+
+def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> None:
+    """A proposal that was named as its first 外部委託 takes that sheet's new 件名; any other title is a person's."""
+    proposal = lock_proposal(record.proposal)
+    suffix = CHANGE_SUFFIX if proposal.title.endswith(CHANGE_SUFFIX) and proposal.title != old else ""
+    room = 200 - len(suffix)
+    if proposal.title == old[:room] + suffix and all(one.position > record.position for one in siblings_of(record)):
+        title = new[:room] + suffix
+        record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
+        side_effects.report(f"案件の件名（「{title}」）")
 
 
 def _columns(record: RecordVersion) -> dict[str, Any]:

@@ -1,6 +1,6 @@
 """F13: a sheet that the answers call for, by whichever way the proposal was begun."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from django.utils import timezone
 
@@ -13,6 +13,7 @@ from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, RecordK
 from records.sheets.kinds.base import same_partner
 from records.states import Status
 
+CODE = "F13"
 _LINE = r"LGWAN|(?<!電話)回線"
 _CLOUD = r"クラウド|SaaS"
 _DENIED = r"ない|ません|せず|禁止|禁ず|不可"
@@ -22,19 +23,25 @@ _SAID_IN = {
     LINKAGE.code: ("linkage_form", _CLOUD),
     PROVISION.code: ("use_forms", _LINE),
 }
-_REASONS = {
+REASONS = {
     LINKAGE.code: "外部と個人情報を回線で送受信するため",
     OUTSOURCING.code: "クラウドサービスの事業者に個人情報を預けるため",
 }
 
 
+def chosen_for(record: RecordVersion) -> list[RecordKind]:
+    """The kinds of sheets that its choices make necessary."""
+    asked = (one for one in questions_of(record) if one.called_kinds)
+    chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
+    return [KINDS[one.calls_for] for one in chosen if one.calls_for]
+
+
 def called_for(record: RecordVersion) -> Iterator[RecordKind]:
     """The kinds of sheets that its answers, or else its texts, make necessary."""
+    yield from chosen_for(record)
     for question in (one for one in questions_of(record) if one.called_kinds):
         answer = question.answer(record)
-        if chosen := [question.choices[code] for code in answer if code in question.choices]:
-            yield from (KINDS[one.calls_for] for one in chosen if one.calls_for)
-        elif _speaks_of_it(record, question.own_words(answer)):
+        if question.choices.keys().isdisjoint(answer) and _speaks_of_it(record, question.own_words(answer)):
             yield from (KINDS[code] for code in question.called_kinds)
 
 
@@ -54,18 +61,23 @@ def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
     return pair is not None and rows.filter(pair).exclude(valid_to__lte=timezone.localdate()).exists()
 
 
+def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+    """Whether a sheet that `record` calls for is neither among `records`, those of its proposal, nor in another."""
+    is_beside = any(kind_of(one) is kind and not one.is_end for one in records)
+    return not is_beside and modules.is_on(kind.code) and not _is_filed(kind, record)
+
+
 def _missing_sheets(reading: Reading) -> Finding | None:
-    filed = {kind_of(one).code for one in reading.records if not one.is_end}
     missing = {
         kind.code: record
         for record in reading.records
         for kind in called_for(record)
-        if kind.code not in filed and modules.is_on(kind.code) and not _is_filed(kind, record)
+        if is_missing(kind, record, reading.records)
     }
     if not missing:
         return None
     return Finding(
-        fill={"記録票": "".join(f"{_REASONS[code]}、{KINDS[code].label}も必要です。" for code in missing)},
+        fill={"記録票": "".join(f"{REASONS[code]}、{KINDS[code].label}も必要です。" for code in missing)},
         spots=tuple(Spot(one, field=_SAID_IN[kind_of(one).code][0]) for one in missing.values()),
         missing_kinds=tuple(KINDS[code] for code in missing),
     )
@@ -73,7 +85,7 @@ def _missing_sheets(reading: Reading) -> Finding | None:
 
 RULES = (
     Rule(
-        "F13", "必要な記録票", "{記録票}", (), _missing_sheets, frozenset(_SAID_IN),
+        CODE, "必要な記録票", "{記録票}", (), _missing_sheets, frozenset(_SAID_IN),
         about=(Facet.PARTNER, Facet.FORM), reads_register=True,
     ),
 )  # fmt: skip

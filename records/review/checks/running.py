@@ -83,6 +83,11 @@ class Checks:
         return [one for one in self.results if one.unconfirmed]
 
     @cached_property
+    def left_out(self) -> list[Checked]:
+        """What names a missing sheet, also where the department has answered that none is needed."""
+        return [one for one in self.found if one.finding and one.finding.missing_kinds]
+
+    @cached_property
     def offers(self) -> list[tuple[RecordKind, UUID]]:
         """The missing sheets, each with the token of the form that adds it."""
         return [(kind, uuid4()) for one in self.open if one.finding for kind in one.finding.missing_kinds]

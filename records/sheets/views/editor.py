@@ -38,6 +38,7 @@ from records.sheets.kinds import RecordKind, kind_of
 from records.sheets.previewing import Preview, preview, typed_texts
 from records.sheets.stale import refuse
 from records.sheets.views.closing import answer_closed
+from registry.kind_proposals import with_proposed_kinds
 from web.new_sections import NewSections, adds_sections
 from web.side_effects import side_effects_as_message
 
@@ -98,7 +99,7 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion, 
             ):
                 saved = drafting.edit_record(
                     record,
-                    values=form.values(),
+                    values=with_proposed_kinds(form.initial, form.values(), "kinds"),
                     lock=given["lock"],
                     actor=request.user,
                     same_for_all=given.get("same_for_all", False),

@@ -1,0 +1,54 @@
+"""記録の種別の候補: the kinds that a list of items names, by the form's own examples and words like them.
+
+A page that saves items proposes the kinds and says so. Imports and corrections take only what they are given.
+"""
+
+import re
+import unicodedata
+from collections.abc import Mapping
+from typing import Any
+
+from history import side_effects
+from registry.kinds import ItemKind
+
+HELP = "空欄の場合は、入力した項目から候補を自動で選択します。保存した後も変更できます。"
+_WORDS = {
+    ItemKind.FAMILY_REGISTER: "氏名|名前|(?<!メール)住所|生年月日|年齢|性別|本籍|国籍|戸籍|続柄|親族|世帯主|婚歴|婚姻",
+    ItemKind.SOCIAL_STATUS: "職業|勤務先|役職|職名|地位|職歴|学歴|(?<!受給)(?<!保険)(?<!保険者)(?<!在留)資格",
+    ItemKind.ECONOMY: "収入|年収|所得|給与|財産|資産|預金|貯金|口座|税額|課税|納税|滞納|負債|扶助|生活保護|年金額",
+    ItemKind.HEALTH: "健康(?!保険)|病歴|病名|病状|傷病|疾病|既往|障害|障がい|健診|検診|診療|診断|調剤|レセプト|服薬"
+    "|通院|入院|要介護|予防接種|妊娠|アレルギー|身長|体重",
+    ItemKind.LIVING: "(?:家庭|家族|世帯|居住|生活)の?(?:状況|構成|環境)|住居|趣味|嗜好",
+    ItemKind.KNOWLEDGE: "成績|学力|試験の?結果",
+    ItemKind.BELIEF: "政党|宗教|信仰|信条|思想|主義|主張",
+}
+
+
+def kinds_in(items: str) -> list[str]:
+    """In the order of the form. その他 is never proposed."""
+    text = unicodedata.normalize("NFKC", items)
+    return [kind.value for kind, words in _WORDS.items() if re.search(words, text)]
+
+
+def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
+    """`values` with the kinds in `field` following their `items`, and a message if that changed them.
+
+    Ticks that the user has just changed stand. Of older ones, only those that were all proposed go with their items.
+    """
+    if field not in before or "items" not in before or not {"items", field} & values.keys():
+        return dict(values)
+    ticked = {*values.get(field, before[field])}
+    earlier, named = {*kinds_in(before["items"])}, {*kinds_in(values.get("items", before["items"]))}
+    if ticked and ticked != {*before[field]}:
+        return dict(values)
+    kinds = named if not ticked or (named and ticked == earlier) else ticked | (named - earlier)
+    if kinds == ticked:
+        return dict(values)
+    added = f"項目からの候補として、{_named(kinds - ticked)}を選択しています。" if kinds - ticked else ""
+    dropped = f"項目にない{_named(ticked - kinds)}を外しています。" if ticked - kinds else ""
+    side_effects.report(f"種別（{added}{dropped}異なる場合は変更してください）")
+    return {**values, field: [code for code in ItemKind.values if code in kinds]}
+
+
+def _named(codes: set[str]) -> str:
+    return "".join(f"「{kind.short}」" for kind in ItemKind if kind in codes)

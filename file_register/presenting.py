@@ -23,6 +23,7 @@ from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
 from registry.presenting import Button, label_of
 from registry.procedure import menu
+from registry.schedule import Scheduled, scheduled_abolition, scheduled_changes
 from web.sheets import sheet_html
 
 _VERSION_BUTTONS = {
@@ -121,6 +122,7 @@ class FilePage:
     takes_businesses: bool
     undecided: PersonalFileVersion | None
     differences: list[Difference]
+    scheduled: list[Scheduled]
     registered: list[PersonalFileVersion]
     decision: Decision
     duty: duties.Duty | None
@@ -159,6 +161,10 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         takes_businesses=modules.is_on("activities"),
         undecided=changing,
         differences=differences(replaced, changing) if changing else [],
+        scheduled=[
+            *scheduled_changes(version, registered, today, differences=differences),
+            *scheduled_abolition(file.abolished_on, today),
+        ],
         registered=registered,
         decision=decision,
         duty=duty,

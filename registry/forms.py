@@ -171,6 +171,10 @@ class FilingRegistrationForm(_InCourse, RegistrationForm):
             day + timedelta(days=1) for one in self.parts if one.replaces and (day := self.first_day(one.replaces))
         ]
         self.initial["on"] = lead.ends_on or max([today, *after])
+        start = (lead.started_on if is_activity else lead.held_from).start
+        if not lead.replaces_id and start and start > today:
+            self.initial["on"] = start
+            self.fields["on"].help_text = "所管課が入力した開始の日を表示しています。別の日にもできます。"
         if not is_activity or lead.ends_on or lead.number_as_printed or lead.activity.number:
             del self.fields["number"]
         elif proposed := next_number(lead.department):

@@ -20,6 +20,7 @@ from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfe
 from registry.procedure import filings, menu
 from registry.reading import Line, differences, lines
 from registry.scans import SCANS
+from registry.schedule import Scheduled, scheduled_abolition, scheduled_changes
 
 
 @dataclass(frozen=True)
@@ -82,6 +83,7 @@ class ActivityPage:
     lines: list[Line]
     undecided: ActivityVersion | None
     differences: list[Difference]
+    scheduled: list[Scheduled]
     companions: list[FiledVersion]  # the files that are filed with what is undecided
     registered: list[ActivityVersion]
     events: list[Entry]
@@ -123,6 +125,10 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         lines=lines(shown),
         undecided=changing,
         differences=differences(replaced, changing) if changing else [],
+        scheduled=[
+            *scheduled_changes(shown, registered, today, differences=differences),
+            *scheduled_abolition(registered[0].abolished_on if registered else None, today),
+        ],
         companions=[one for one in companions if rules.may_on(user, f"view_{one._meta.model_name}", one)],
         registered=registered,
         events=Story(versions).outcomes,

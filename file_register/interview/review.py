@@ -143,8 +143,7 @@ class HandOnView(FilingView):
             if not version.ends_on:
                 part["answers"] = list(_answers(version))
                 part["may_edit"] = rules.may_on(self.user, f"edit_{kind_of(version).code}", version)
-        begun = lead.history.filter(action__startswith="revise_").first()
-        context |= {"lead": lead, "reason": begun and begun.history_change_reason, "label": label}
+        context |= {"lead": lead, "label": label}
         context |= {"follows": localize(follows), "doubts": [] if lead.ends_on else list(_doubts(versions))}
         return context | {"may_add_file": rules.may(self.user, "create_personal_file")}
 

@@ -13,7 +13,7 @@ from history.writing import Actor
 from records.models import Proposal
 from records.states import Status
 
-_HANDING_ON = ("request_approval", "submit_proposal")
+HANDING_ON = ("request_approval", "submit_proposal")
 OWN_FILINGS = ("submit_proposal", "submit_renewal")
 
 
@@ -49,4 +49,4 @@ def was_requested_by(proposal: Proposal, actor: Actor) -> bool:
 
 
 def _requests(proposal: Any) -> Any:
-    return Proposal.history.filter(id=proposal, action__in=_HANDING_ON).order_by("-history_id")
+    return Proposal.history.filter(id=proposal, action__in=HANDING_ON).order_by("-history_id")

@@ -31,7 +31,7 @@ class Compared:
 
 def compared(record: RecordVersion) -> dict[str, Compared]:
     """By field, the boxes in which `record` differs from the version that it changes; none of a new one or an end."""
-    return _between(record.replaces, record) if record.is_change and not record.is_end else {}
+    return between(record.replaces, record) if record.is_change and not record.is_end else {}
 
 
 def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, dict[str, Compared]]:
@@ -46,11 +46,12 @@ def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordV
         sheets = {record.pk: record for record in records if type(record) is model}
         trail = model.history.filter(id__in=sheets, action__in=returns).order_by("history_id")
         last = {line.id: line.instance for line in trail}
-        found |= {sheets[pk]: _between(returned, sheets[pk]) for pk, returned in last.items()}
+        found |= {sheets[pk]: between(returned, sheets[pk]) for pk, returned in last.items()}
     return found
 
 
-def _between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Compared]:
+def between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Compared]:
+    """By field, the boxes in which two states of a record differ."""
     fields = [record._meta.get_field(name) for name in kind_of(record).editable]
     changed = [one for one in fields if one.value_from_object(record) != one.value_from_object(earlier)]
     texts = [(one, text_of(earlier, one.name), text_of(record, one.name)) for one in changed]

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 
 from common.municipality import localize
+from history.approvals import approval_lines, change_reasons
 from organization.models import User
 from organization.paper_approvals import works_alone
 from registry.forms import FilingRegistrationForm
@@ -46,8 +47,11 @@ class FilingView(ServiceFormView):
         return [*parts, *(getattr(part, filings.register_of(part).identity) for part in parts)]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `filing`, for registry/_filing.html."""
-        return super().get_context_data(**kwargs) | {"filing": filings.summaries(self.get_parts())}
+        """With `filing` and `submission`, for registry/_filing.html."""
+        parts = self.get_parts()
+        submit, approve = (filings.action(parts[0], step) for step in ("submit", "approve"))
+        submission = [*change_reasons(parts), *approval_lines(parts[0], hands_on=[submit], approves=approve)]
+        return super().get_context_data(**kwargs) | {"filing": filings.summaries(parts), "submission": submission}
 
 
 def handed_on_message(user: User, version: Any) -> str:

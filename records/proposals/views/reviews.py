@@ -6,6 +6,7 @@ from typing import Any
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from history.approvals import Line, approval_lines, change_reasons
 from history.errors import DomainError
 from history.facts import FactsChanged
 from organization import rules
@@ -18,7 +19,7 @@ from records.planning.procedures import related_procedures
 from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
 from records.proposals.late_filings import LateFiling, late_filing
 from records.proposals.progress import editor_url
-from records.proposals.self_approvals import self_approver_of, was_requested_by
+from records.proposals.self_approvals import HANDING_ON, self_approver_of, was_requested_by
 from records.proposals.services import settling, steps
 from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import WrittenByAnother
@@ -89,12 +90,19 @@ class CheckedStepView(CommentedStepView):
         """A reviewer edits no sheet."""
         return None
 
+    def get_submission(self) -> list[Line]:
+        """The department's reasons, and its head's approval."""
+        given = [("起案の理由", self.proposal.filing_reason), *(("終了の理由", one.end_reason) for one in self.records)]
+        approval = approval_lines(self.proposal, hands_on=HANDING_ON, approves="approve_proposal")
+        return [*change_reasons(self.records), *(one for one in dict.fromkeys(given) if one[1]), *approval]
+
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
         may_edit = isinstance(self, HandOnView)
         return super().page_context(form) | {
             "answers": [(one, kind_of(one), answers_of(one, self.records, may_edit=may_edit)) for one in self.records],
             "may_edit": may_edit,
             "related": related_procedures(self.proposal, self.records, self.today),
+            "submission": [] if may_edit else self.get_submission(),
             "checks": self.checks,
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),

@@ -2,7 +2,7 @@
 
 from copy import copy
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -25,12 +25,14 @@ from records.proposals.late_filings import late_filing
 from records.proposals.presenting import print_changes, row_tables, sheet_fragment
 from records.proposals.progress import editor_url
 from records.proposals.services.conditions import conditions_on
+from records.proposals.services.drafting import CHANGE_SUFFIX
 from records.proposals.services.errors import ChangeTooEarly
 from records.proposals.views.base import RecordFormView, records_of
 from records.register.errata import errata
 from records.register.forms.revisions import BeginChangeForm
 from records.register.impact import partner_slug
 from records.register.present_names import name_changes, with_present_names
+from records.register.schedule import scheduled_for
 from records.register.services import amending, refreshes
 from records.register.stories import story
 from records.register.views import reversals
@@ -64,6 +66,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "marks": marks,
         "partner_slug": partner_slug(kind),
         "row_tables": row_tables(record),
+        "scheduled": scheduled_for(record, cast(list[RecordVersion], history.versions), today),
         "misfits": found,
         "changed_facts": changed[0].fact if changed else [],
         "has_begun": has_begun,
@@ -129,7 +132,7 @@ class ReviseRecordView(RecordFormView):
         record = self.object
         title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
         is_coming = record.valid_from is not None and record.valid_from > self.today
-        return {"title": f"{title[:196]}（変更）", "starts_on": record.valid_from if is_coming else None}
+        return {"title": f"{title[:196]}{CHANGE_SUFFIX}", "starts_on": record.valid_from if is_coming else None}
 
     def perform(self, form: Any) -> Any:
         self.answers = form.cleaned_data

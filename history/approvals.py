@@ -1,0 +1,38 @@
+"""What the trail says of a row under review: why it was filed, who handed it on, and who approved it."""
+
+from collections.abc import Collection, Sequence
+
+from common.templatetags.ui import moment_text
+from history import actions
+from history.models import TrackedModel
+
+Line = tuple[str, str]
+_TOLD = ("action", "actor_name", "history_date", "history_change_reason")
+
+
+def _typed(action: str, reason: str) -> str:
+    return actions.typed_reason(action, actions.label(action), reason)
+
+
+def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
+    """Those with which these drafts of a 変更 were begun, each once; a query for each table."""
+    reasons: list[str] = []
+    for model in dict.fromkeys(type(one) for one in versions):
+        begun = model.history.filter(id__in=[one.pk for one in versions if type(one) is model], history_type="+")
+        changes = begun.filter(replaces__isnull=False, ends_on=None).order_by("history_id")
+        reasons += (_typed(*one) for one in changes.values_list("action", "history_change_reason"))
+    return [("変更の理由", one) for one in dict.fromkeys(reasons) if one]
+
+
+def approval_lines(row: TrackedModel, *, hands_on: Collection[str], approves: str) -> list[Line]:
+    """Of its last handing on, since a return makes earlier approvals void; none while it is a draft. One query."""
+    if (status := row.serializable_value("status")) == "draft":
+        return []
+    writes = row.history.filter(action__in=[*hands_on, approves]).order_by("-history_id")
+    approval = "承認待ち" if status == "awaiting_head" else "なし（このシステムでは承認を経ていません）"
+    for action, name, when, reason in writes.values_list(*_TOLD):
+        text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()  # the reason names a 決裁 on paper
+        if action != approves:
+            return [("提出者", text), ("課長の承認", approval)]
+        approval = text
+    return []

@@ -1,0 +1,24 @@
+"""The words that differ between two texts. Load with `{% load marks %}`."""
+
+from django import template
+from django.template.defaultfilters import linebreaksbr
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+
+from printing.marks import Run, runs
+
+register = template.Library()
+
+
+@register.simple_tag
+def marked_cells(before: str, after: str) -> SafeString:
+    """`{% marked_cells one.before one.after %}`: two cells, with the words that went struck out, the new underlined."""
+    old, new = runs(before, after), runs(after, before)
+    if not any(one.changed for one in [*old, *new]):  # only their order differs
+        new = [Run(one.text, True) for one in new]
+    return format_html("<td>{}</td><td>{}</td>", _cell(old, "<del>{}</del>"), _cell(new, '<b class="chg">{}</b>'))
+
+
+def _cell(pieces: list[Run], mark: str) -> SafeString:
+    parts = (format_html(mark if one.changed else "{}", linebreaksbr(one.text)) for one in pieces)
+    return format_html_join("", "{}", zip(parts)) or SafeString('<span class="muted">空欄</span>')

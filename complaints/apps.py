@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import post_migrate
 
 
 class ComplaintsConfig(AppConfig):
@@ -10,9 +11,11 @@ class ComplaintsConfig(AppConfig):
     def ready(self) -> None:
         from complaints.models import Complaint, ComplaintReferral
         from complaints.retention import register_complaints
+        from complaints.upgrading import after_migrate
         from organization import reassignment
 
         register_complaints()
+        post_migrate.connect(after_migrate, sender=self)
         reassignment.register(
             ComplaintReferral,
             reassignment.Share(

@@ -69,6 +69,7 @@ OPEN_LEAK = Q(
     Q(incident=None) | Q(incident__status=IncidentStatus.CANCELLED),
     topic=Topic.SECURITY,
     is_no_leak=False,
+    is_closed_early=False,
     status__in=STANDING,
 )
 
@@ -95,6 +96,8 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
     answer = SealedField("回答の内容", blank=True, longest=LONGEST)
     incident = models.ForeignKey(Incident, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="事故")
     is_no_leak = models.BooleanField("報告不要", default=False)
+    # Answered in a release that asked for neither a referral nor a judgement of a leak, so it owes neither.
+    is_closed_early = models.BooleanField("以前の版で対応済み", default=False, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
 

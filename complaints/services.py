@@ -24,6 +24,7 @@ from complaints.models import (
 from complaints.names import refuse_name
 from history.casekeys import CaseKey
 from history.errors import DomainError, ReasonRequired
+from history.links import Link
 from history.once import once, sent_before
 from history.sealed import STAND_IN
 from history.writing import Actor
@@ -159,7 +160,18 @@ def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
         _note(row, row.closed_on, row.opened("answer"), actor, "reopen_complaint", STAND_IN)
     row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
-    return row.store_as(actor, action="reopen_complaint", reason=STAND_IN)
+    return row.store_as(actor, action="reopen_complaint", reason=STAND_IN, is_closed_early=False)
+
+
+@transaction.atomic
+def keep_early_closings(*, actor: Actor) -> None:
+    """Mark the complaints that were answered up to 0.4.0, whose signed answers lack the later columns."""
+    signed = Link.objects.filter(table=Complaint.history.model._meta.db_table, content__contains='"is_no_leak":')
+    later = Complaint.history.filter(action="answer_complaint", history_id__in=signed.values("row"))
+    answered = Complaint.objects.select_for_update().filter(status=ComplaintStatus.ANSWERED, is_closed_early=False)
+    for row in answered.exclude(pk__in=later.values("id")):
+        row.is_closed_early = True
+        row.save_as(actor, action="edit_complaint", reason="以前の版で対応済みであることの記録")
 
 
 @transaction.atomic

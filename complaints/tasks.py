@@ -11,6 +11,7 @@ _UNREFERRED = Q(
     Q(status=ComplaintStatus.OPEN) | Q(status=ComplaintStatus.ANSWERED, result=Result.CORRECTED),
     ~Exists(ComplaintReferral.objects.standing().filter(complaint=OuterRef("pk"), department=OuterRef("department"))),
     department__isnull=False,
+    is_closed_early=False,
 )
 
 

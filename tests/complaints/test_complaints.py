@@ -14,6 +14,7 @@ from disposal.models import KindRetention
 from disposal.services.deciding import decide_disposal, seal_of
 from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.extending import extend_retention
+from history import chain
 from history.casekeys import CaseKeyErased
 from history.errors import DomainError
 from history.links import Link
@@ -152,6 +153,30 @@ def test_a_department_is_handed_the_complaint_without_the_name_and_owes_its_answ
     end_transaction()
     trail = "".join(Link.objects.values_list("content", flat=True))
     assert [words for words in (sent["text"], "名簿を訂正した", "別の課でした") if words in trail] == []
+
+
+@pytest.mark.both_engines
+def test_an_answer_from_before_referrals_owes_nothing_until_the_complaint_is_reopened(monkeypatch):
+    office, department = person(Role.OFFICE), DepartmentFactory()
+    closing = {"closed_on": DAY, "result": "corrected", "answer": "改めます。", "on": DAY, "actor": office}
+    early, recent = (complaint(department=department, topic="security") for _ in range(2))
+    services.answer_complaint(recent, **closing)
+    end_transaction()
+    with monkeypatch.context() as release:  # 0.4.0 signed no such column
+        signed = chain.content_of
+        release.setattr(chain, "content_of", lambda *row: signed(*row).replace('"is_no_leak":false,', ""))
+        services.answer_complaint(early, **closing)
+        end_transaction()
+
+    def owing():
+        end_transaction()
+        services.keep_early_closings(actor=SYSTEM)
+        return [len(tasks(office, code)) for code in ("complaints_to_refer", "complaint_leaks")]
+
+    assert owing() == [1, 1]
+    services.reopen_complaint(early, reason="再度の申出", on=DAY, actor=office)
+    services.answer_complaint(early, **closing)
+    assert owing() == [2, 2]
 
 
 def test_the_department_that_was_asked_hears_the_result(client):

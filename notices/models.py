@@ -114,7 +114,7 @@ class Reminder(models.Model):
     Not tracked: it only keeps a notice from being sent twice. It is kept while its task is open, and until its day.
     """
 
-    UPGRADE = "upgrade"  # a key of a user who was there before the reminders; its day is that of the upgrade
+    UPGRADE = "upgrade"  # a key of a user who was there before an upgrade; its day is that of the upgrade
 
     user = models.ForeignKey("organization.User", models.CASCADE, related_name="+", db_index=False, verbose_name="宛先")
     key = models.CharField("照合値", max_length=32)

@@ -11,7 +11,9 @@ from pathlib import Path
 import django
 from django.apps import apps
 from django.core.management import call_command
+from django.db import transaction
 from django.db.models.signals import pre_migrate
+from django.utils import timezone
 
 from tests.upgrade import contents, finishing, kept_pdfs
 
@@ -57,6 +59,23 @@ def edited_in_the_trail(before, after):
                 yield tracked.db_table, (entries[key][tracked.pk.column],)
 
 
+def first_round():
+    """The notices of new tasks that the worker's first round would send, and the answered complaints with a task."""
+    from complaints.models import ComplaintStatus
+    from notices.models import Notice
+    from web.tasks import alerts, registry, reminders
+
+    today = timezone.localdate()
+    owed = [rows for code in ("complaints_to_refer", "complaint_leaks") for rows in registry.open_rows(code, today)]
+    with transaction.atomic():
+        before = list(Notice.objects.values_list("pk", flat=True))
+        reminders.send_all(today)
+        sent = Notice.objects.exclude(pk__in=before).filter(text__startswith=alerts.Kind.ARRIVAL.value)
+        found = [*sent, *(one for rows in owed for one in rows.filter(status=ComplaintStatus.ANSWERED))]
+        transaction.set_rollback(True)
+    return list(map(str, found))
+
+
 def restore(backup):
     before, said = {}, StringIO()
 
@@ -77,6 +96,7 @@ def restore(backup):
         "decrypted": contents.decrypted(json.loads(contents_file(backup).read_text())["decrypted"]),
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
+        "news": first_round(),
         "stranded": finishing.stranded(cases) if (cases := work_under_way(backup)) else {},  # last: it writes
     }
 

@@ -107,7 +107,7 @@ class _Delivery:
         return list({min(alert.keys): alert for alert in alerts if alert.keys - self.recorded.keys()}.values())
 
     def _is_known(self, alert: Alert) -> bool:
-        """Whether the user did it, had a notice of it, or had it before the upgrade that brought the reminders."""
+        """Whether the user did it, had a notice of it, or had it before an upgrade."""
         upgraded_on = self.recorded.get(Reminder.UPGRADE)
         if alert.deadline is None:
             return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))

@@ -8,12 +8,35 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
+from common import regime
 from common.municipality import localize
 from file_register.kinds import UNDECIDED
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.misfits.leftovers import Leftovers
+from registry.misfits.relations import FiledRelation
 from registry.misfits.rules import CHANGE, OFFICE, Misfit, Rule, register, remedy
+from registry.misfits.shapes import Among, Implies, SensitiveItems, Within
+from registry.misfits.sources import Source
 from registry.models import ActivityVersion
+
+# Before the Act the registers asked for 要注意情報, which is another thing.
+SENSITIVE_SINCE = next(one.first for one in regime.TABLE if one.regime is regime.Regime.ACT) or date.min
+ACTIVITIES_OF_FILE = Source(
+    "業務",
+    ActivityVersion,
+    "activity",
+    here="pk",
+    there="activity__file_links__version",
+    condition=Q(activity__file_links__is_linked=True),
+)
+FILES_OF_ACTIVITY = Source(
+    "個人情報ファイル",
+    PersonalFileVersion,
+    "file",
+    here="activity",
+    there="activity_links__activity",
+    condition=Q(activity_links__is_linked=True),
+)
 
 
 class FileRule(Rule):
@@ -112,3 +135,17 @@ class FilesLeftAbolished(FileRule):
             on=abolition.values("abolished_on"),
         )
         return undos.filter(Q(at__lt=F("file_at")) | Q(on=OuterRef("valid_to")), history_date__gt=F("file_at"))
+
+
+class FileRelation(FiledRelation, FileRule):
+    """Of a file, on its page."""
+
+    identity = "file"
+    revise, correct, correct_day = "revise_personal_file", "correct_personal_file", "correct_file_day"
+
+
+_ITSELF = Source("個人情報ファイル", PersonalFileVersion, "file", here="file", there="file")
+register(FileRelation, "within-activity-file", Within(ACTIVITIES_OF_FILE))
+register(FileRelation, "among-items-file", Among(["items"], ACTIVITIES_OF_FILE, "items"))
+register(FileRelation, "among-published-file", Among(["published_items"], _ITSELF, "items"))
+register(FileRelation, "implies-sensitive-file", Implies([SensitiveItems()], "has_sensitive", "含む", SENSITIVE_SINCE))

@@ -30,7 +30,7 @@ from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, register, remed
 from registry.models import ActivityVersion
 from registry.procedure.effects import named
 
-_AUDITED_IN = {
+AUDITED_IN = {
     OUTSOURCING.code: "outsourcings",
     LINKAGE.code: "linkages",
     OUT_OF_PURPOSE.code: "uses",
@@ -188,7 +188,7 @@ class MissingCertificates(RecordRule):
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
         book = PartnerBook()
         for row in rows:
-            goes_on = row.next_partner and partner_key(row.next_partner) in map(partner_key, _names(row, book))
+            goes_on = row.next_partner and partner_key(row.next_partner) in map(partner_key, partner_names(row, book))
             if goes_on or (row.partner_is_open and row.next_partner):
                 continue
             words = (
@@ -210,7 +210,7 @@ class MissingCertificates(RecordRule):
 register(MissingCertificates, OUTSOURCING)
 
 
-def _names(record: Any, book: PartnerBook) -> list[str]:
+def partner_names(record: Any, book: PartnerBook) -> list[str]:
     """Every name of the record's partner and of its successors."""
     partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
     return [record.partner_name, *(name for one in with_successors(partner, book) for name in names_of(one))]
@@ -268,7 +268,7 @@ class ChangedFacts(RecordRule):
 
     def __init__(self, kind: RecordKind) -> None:
         super().__init__(kind)
-        self.code, self.audited_in = f"facts-{kind.code}", _AUDITED_IN[kind.code]
+        self.code, self.audited_in = f"facts-{kind.code}", AUDITED_IN[kind.code]
 
     def rows(self, day: date) -> QuerySet:
         created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
@@ -336,7 +336,7 @@ class UnlistedRecipients(RecordRule):
         for link in links.select_related("version__file").order_by("version__file"):
             files[link.activity_id].append(link.version)
         for row in (one for one in rows if not is_made_once(one)):
-            its, names = files[row.activity_id], _names(row, book)
+            its, names = files[row.activity_id], partner_names(row, book)
             if not row.partner_is_open and not any(is_listed(name, one.recipients) for one in its for name in names):
                 yield self._misfit(row, its)
 
@@ -381,4 +381,4 @@ class UnmetConditions(Rule):
             yield Misfit(self, row, words, [row.all_conditions], timezone.localdate(row.attached_at), [report])
 
     def audit_registers(self, row: Any) -> Iterator[str]:
-        return (_AUDITED_IN[code] for code, is_there in row.kinds.items() if is_there)
+        return (AUDITED_IN[code] for code, is_there in row.kinds.items() if is_there)

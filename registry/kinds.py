@@ -1,6 +1,16 @@
 """記録の種別: the eight kinds of recorded items, shared by 業務登録 and the 記録票 (domain §1.5-9)."""
 
+import re
+
 from django.db import models
+
+# They only hint at the categories of 法第2条第3項 and 令第2条; the clerk decides.
+SENSITIVE_WORDS = re.compile(
+    "要配慮|人種|信条|信仰|宗教|社会的身分|病歴|病名|傷病|疾病|既往|障害|障がい|健康診断|健康診査|健診|検診|診療|診断|調剤"
+    "|レセプト|保健指導|犯罪|前科|逮捕|保護処分"
+)
+# Words that contain one of them, and say nothing of a person.
+NOT_SENSITIVE = re.compile("(?:システム|通信|電波)障害|障害物|(?:耐震|経営|省エネ)診断|診断士|診療所|宗教法人")
 
 
 class ItemKind(models.TextChoices):

@@ -23,6 +23,7 @@ from printing.errors import NoLayout
 from registry import sheets
 from registry.forms import FilingRegistrationForm
 from registry.kind_proposals import kinds_in
+from registry.misfits.relations import foreseen
 from registry.models import ActivityVersion
 from registry.procedure import filings
 from registry.procedure.views import FilingView, handed_on_message
@@ -69,8 +70,6 @@ def _doubts(parts: list[Version]) -> Iterator[str]:
         yield "探せる形で保有する業務ですが、ファイルがありません。業務登録票に「個人情報ファイル 無」と記載されます。"
     if isinstance(lead, PersonalFileVersion) and modules.is_on("activities") and not lead.activities:
         yield "ファイルを利用する業務が選択されていません。業務登録票には、このファイルが反映されません。"
-    if not lead.has_sensitive and any(one.has_sensitive for one in files):
-        yield "ファイルは要配慮個人情報を含みますが、業務の回答は「あり」ではありません。"
 
 
 class HandOnView(FilingView):
@@ -145,6 +144,7 @@ class HandOnView(FilingView):
                 part["may_edit"] = rules.may_on(self.user, f"edit_{kind_of(version).code}", version)
         context |= {"lead": lead, "label": label}
         context |= {"follows": localize(follows), "doubts": [] if lead.ends_on else list(_doubts(versions))}
+        context["foreseen"] = foreseen(versions, self.today)
         return context | {"may_add_file": rules.may(self.user, "create_personal_file")}
 
 

@@ -8,6 +8,7 @@ from common.tables.writing import csv_bytes
 from exchange import registers, services
 from exchange.exports import whole
 from history.writing import SYSTEM
+from home.demo.registers import categories
 from home.demo.scenario import ACTION, Scenario, token
 from organization.models import Role, Ward
 from organization.paper_approvals import PaperApproval
@@ -17,6 +18,7 @@ from records.proposals.services import drafting, settling, steps
 from records.register.services.amending import correct_record, revise_record
 from records.states import Status
 from registry.demo import MARK
+from registry.models import ActivityVersion
 
 
 def load_past(scenario: Scenario) -> None:
@@ -43,7 +45,8 @@ def _change(scenario: Scenario, record: LinkageVersion, values: dict[str, str], 
             starts_on=scenario.ago(item["days"] + item.get("days_late", 0)),
         )
         (draft,) = proposal.records()
-        drafting.edit_record(draft, values=values, lock=draft.lock, actor=actor)
+        answers = categories(ActivityVersion.objects.as_of(day).get(activity=record.activity_id))
+        drafting.edit_record(draft, values={**values, **answers}, lock=draft.lock, actor=actor)
         actor.paper_approval = PaperApproval(day, f"{MARK}総務部長")
         hand_on = steps.request_approval if role == Role.CLERK else steps.submit_proposal
         hand_on(proposal, actor=actor, late_reason=MARK + item["late_reason"] if "late_reason" in item else "")

@@ -93,12 +93,12 @@ def _outsourcings(scenario: Scenario) -> Iterator[Values]:
             "items": activity.items,
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
-            **(_categories(activity) if place % 10 else {}),  # some are left to confirm
+            **(categories(activity) if place % 10 else {}),  # some are left to confirm
             **(next(contracts, {}) if is_yearly else {}),
         }
 
 
-def _categories(activity: ActivityVersion) -> Values:
+def categories(activity: ActivityVersion) -> Values:
     return {
         "sensitive_data": "yes" if activity.has_sensitive or SENSITIVE_WORDS.search(activity.items) else "no",
         "number_data": "specific" if NUMBER_WORDS.search(activity.items) else "none",

@@ -10,16 +10,12 @@ from typing import Any
 
 from common import regime
 from records.sheets.kinds import kind_of
-from registry.kinds import ItemKind
+from registry.kinds import SENSITIVE_WORDS, ItemKind
 from registry.models import ActivityVersion
 
 FIELDS = ("sensitive_data", "number_data")
 UNCONFIRMED = "未確認"
 NUMBER_WORDS = re.compile(r"個人番号(?!カード)|マイナンバー(?!カード)|特定個人情報")
-SENSITIVE_WORDS = re.compile(
-    "要配慮|人種|信条|信仰|宗教|社会的身分|病歴|病名|傷病|疾病|既往|障害|障がい|健康診断|健康診査|健診|検診|診療|診断|調剤"
-    "|レセプト|保健指導|犯罪|前科|逮捕|保護処分"
-)
 _ITEMS = ("items", "provided_items", "received_items", "kinds_other")
 
 

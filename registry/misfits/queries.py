@@ -19,6 +19,7 @@ from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
 from registry.models import Dismissal
 
 _SUSPECTS: Memo[set[str]] = Memo()
+_SIFTED: Memo[set[int]] = Memo()
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
@@ -73,17 +74,23 @@ def _is_on(rule: Rule) -> bool:
 def of_user(user: User, day: date) -> list[Misfit]:
     """All for the office and the auditor, else those of the user's departments; the newest first."""
     sees_all = not user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR})
-    found = _in_effect(_asked(_kept_suspects(day), None if sees_all else own_departments(user), day), day, user)
+    trail: dict[int, Any] = {}
+    asked = []
+    for rule, rows in _asked(_kept_suspects(day, trail), None if sees_all else own_departments(user), day):
+        if not rule.is_sifted:
+            asked.append((rule, rows))
+        elif keys := _SIFTED.get((day, rule.code), partial(rule.sift, _rows(rule, day), day), trail):
+            asked.append((rule, rows.filter(pk__in=keys)))
+    found = _in_effect(asked, day, user)
     return sorted((one for one in found if one.is_visible), key=lambda one: one.since or day, reverse=True)
 
 
-def _kept_suspects(day: date) -> set[str]:
+def _kept_suspects(day: date, trail: dict[int, Any]) -> set[str]:
     """Of the whole ward, so that all users share the answer."""
     groups: dict[object, list[tuple[Rule, QuerySet]]] = defaultdict(list)
     for rule, rows in _asked(all_rules(), None, day):
-        groups[rule.model if rule.is_costly else None].append((rule, rows))
+        groups[rule.is_sifted, rule.model if rule.is_costly or rule.is_sifted else None].append((rule, rows))
     codes: set[str] = set()
-    trail: dict[int, Any] = {}
     for asked in groups.values():
         codes |= _SUSPECTS.get((day, *(rule.code for rule, _ in asked)), partial(_suspects, asked), trail)
     return codes

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 from hashlib import sha256
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
@@ -32,6 +32,13 @@ def remedy(label: str, action: str, row: Any, *before: Any, query: str = "") -> 
     return Remedy(label, action, row, reverse(action, args=[*before, row.pk]) + query)
 
 
+class Cause(NamedTuple):
+    """What the misfits of several rows have in common. `key` is a slug, and `title` names those rows."""
+
+    key: str
+    title: str
+
+
 @dataclass
 class Misfit:
     """One row that breaks one rule.
@@ -42,6 +49,7 @@ class Misfit:
     for_office    whether it is a task of the office too, beside the row's departments
     waits_for     who must act next, where the row's departments cannot: the OFFICE, or the steps of a CHANGE under way
     is_blocking   whether it bars a step of its case, which no dismissal would lift
+    cause         the misfits that share it are one row of the home
     """
 
     rule: "Rule"
@@ -55,6 +63,7 @@ class Misfit:
     waits_for: str = ""
     is_blocking: bool = False
     dismissal: Dismissal | None = None
+    cause: Cause | None = None
 
     @property
     def title(self) -> str:
@@ -102,6 +111,7 @@ class Rule:
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
     is_costly = False  # it searches a large register, so a write to another one must not ask it again
+    is_sifted = False  # most of its `rows` may fit, so the homes read only those that `sift` gives
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
     related: Sequence[str] = ()  # for `select_related`
 
@@ -115,6 +125,10 @@ class Rule:
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterable[Misfit]:
         """Of those rows that do not fit. Its queries must not grow with the rows."""
+        raise NotImplementedError
+
+    def sift(self, rows: QuerySet, day: date) -> set[int]:
+        """The keys of those rows that do not fit. It reads few columns, so that few writes renew it."""
         raise NotImplementedError
 
     def pages(self) -> Mapping[Any, str]:
@@ -156,5 +170,5 @@ def register(rule: Declared, *arguments: Any) -> Declared:
 @cache
 def all_rules() -> Mapping[str, Rule]:
     """By code; found on first use, as the task sources are."""
-    autodiscover_modules("misfits", "contracts.misfits", "review.misfits", "surveys.misfits")
+    autodiscover_modules("misfits", "contracts.misfits", "register.misfits", "review.misfits", "surveys.misfits")
     return _RULES

@@ -1,7 +1,8 @@
-"""The misfits on the home: a line for each row, and one for all that came in so from the former register."""
+"""The misfits on the home: a line for each row or cause, and one for all that came in so from the former register."""
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import NamedTuple
 
@@ -44,10 +45,13 @@ class Misfits(TaskSource):
             if one.dismissal is None:
                 is_own = any(department.pk in own for department in one.departments)
                 is_own |= is_office and (one.for_office or not one.departments)
-                together[is_own, "" if one.is_inherited else one.url].append(one)
+                together[is_own, _line_key(one)].append(one)
+        for (mine, key), its in list(together.items()):
+            if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the only row of its cause
+                together[mine, its[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
-            Line(mine, _task(its, self.day, waited_for), its[0].department_names) if url else Line(mine, _summary(its))
+            Line(mine, _task(its, self.day, waited_for), _department(its)) if url else Line(mine, _summary(its))
             for (mine, url), its in together.items()
         ]
         # The summary is never cut off, and the nearest deadlines follow it.
@@ -71,6 +75,18 @@ class WatchedMisfits(Misfits):
         return not item.is_own
 
 
+def _line_key(misfit: Misfit) -> str:
+    if misfit.is_inherited:
+        return ""
+    return reverse("misfit_list", query={"cause": misfit.cause.key}) if misfit.cause else misfit.url
+
+
+def _department(misfits: Sequence[Misfit]) -> str:
+    """Empty where they are of several."""
+    names = {one.department_names for one in misfits}
+    return names.pop() if len(names) == 1 else ""
+
+
 def _task(misfits: Sequence[Misfit], day: date, waited_for: set[str]) -> Task:
     first = misfits[0]
     detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
@@ -78,7 +94,11 @@ def _task(misfits: Sequence[Misfit], day: date, waited_for: set[str]) -> Task:
     due = min(dated) - timedelta(days=1) if dated else None
     state, countdown = ("submitted", first.rule.label), Countdown.to(due, day) if due else None
     is_awaited = all(one.waits_for in waited_for for one in misfits)
-    return Task(first.title, first.url, detail, state, due or first.since, countdown, is_awaited=is_awaited)
+    task = Task(first.title, first.url, detail, state, due or first.since, countdown, is_awaited=is_awaited)
+    if first.cause is None or (count := len({one.url for one in misfits})) == 1:
+        return task
+    detail = f"{_department(misfits)}　{first.title}　ほか{count - 1:,}件".strip()
+    return replace(task, title=f"{first.cause.title}（{count:,}件）", url=_line_key(first), detail=detail)
 
 
 def _summary(misfits: Sequence[Misfit]) -> Task:

@@ -15,7 +15,7 @@ from registry.misfits import queries, services
 from registry.misfits.rules import Misfit, Rule, all_rules
 from web.columns import DATE, Column
 from web.editing import ServiceFormView
-from web.filters import ChipFilter
+from web.filters import ChipFilter, ParameterFilter
 from web.forms import ReasonForm
 from web.lists import ListView
 from web.menu import in_menu
@@ -28,11 +28,19 @@ _STATES: dict[str, Callable[[Misfit], bool]] = {
 }
 
 
+class CauseFilter(ParameterFilter):
+    """Where a row of the home leads that stands for several misfits."""
+
+    def describe(self, value: str) -> str:
+        return "原因が同じもの"
+
+
 class MisfitListView(ListView):
     title = "台帳の点検"
     caption = "現在の状況に合わなくなった記録の一覧。新しい発生日の順。"
     filters = [
-        ChipFilter("state", choices=[("", "未対応"), ("migrated", "移行時からのもの"), ("dismissed", "対応不要")])
+        ChipFilter("state", choices=[("", "未対応"), ("migrated", "移行時からのもの"), ("dismissed", "対応不要")]),
+        CauseFilter("cause", "原因", pattern="[a-z0-9_-]{1,60}"),
     ]
 
     def get_columns(self) -> list[Column]:
@@ -49,6 +57,8 @@ class MisfitListView(ListView):
     def get_rows(self) -> list[Misfit]:
         key = self.today, permissions.reach(self.user), municipality.last_read()
         found = _FOUND.get(key, lambda: queries.of_user(self.user, self.today))
+        if cause := self.values.get("cause"):
+            found = [one for one in found if one.cause and one.cause.key == cause]
         self.counts = {("state", state): sum(map(holds, found)) for state, holds in _STATES.items()}
         return list(filter(_STATES[self.values.get("state", "")], found))
 

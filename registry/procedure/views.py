@@ -11,6 +11,7 @@ from history.approvals import approval_lines, change_reasons
 from organization.models import User
 from organization.paper_approvals import works_alone
 from registry.forms import FilingRegistrationForm
+from registry.misfits.relations import foreseen
 from registry.procedure import corrections, filings
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
@@ -103,6 +104,10 @@ class RegisterView(FilingView):
             self.submit_label, self.explanation = "廃止を登録", "所管課の申請のとおり廃止します。"
             self.success_message = "廃止を登録しました。"
         return version
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """With `foreseen`, for registry/_foreseen.html."""
+        return super().get_context_data(**kwargs) | {"foreseen": foreseen(self.get_parts(), self.today)}
 
     def get_next_url(self, result: Any) -> Any:
         return filings.landing_url(result)

@@ -118,7 +118,7 @@ def endings(user):
 def ending_on(last_day, department, **values):
     """A use in force whose 期間 ends on `last_day`."""
     days = {"period_from": format_date(last_day - timedelta(days=200)), "period_to": format_date(last_day)}
-    use = files.UNDER_THE_ACT["out-of-purpose"] | days | values
+    use = files.UNDER_THE_ACT["out-of-purpose"] | files.CONFIRMED | days | values
     return files.accepted_under_the_act(files.draft(OUT_OF_PURPOSE, department=department, **use))
 
 
@@ -196,7 +196,8 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
 
 
 # With nothing kept. Each app counts its sources by a query of its own, so that it can be kept apart.
-MOST = {Role.CLERK: 21, Role.HEAD: 17, Role.OFFICE: 27, Role.AUDITOR: 5}
+# For the same reason, the relations of each of the six registers have one.
+MOST = {Role.CLERK: 27, Role.HEAD: 23, Role.OFFICE: 33, Role.AUDITOR: 5}
 
 
 def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):

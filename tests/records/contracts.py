@@ -8,7 +8,7 @@ from common.wareki import PartialDate
 from records.contracts.services import renewals
 from records.contracts.yearly_contracts import contracts_of, open_batch
 from records.sheets.kinds import OUTSOURCING
-from tests.records.factories import migrated, the_record
+from tests.records.factories import CONFIRMED, migrated, the_record
 
 TODAY = timezone.localdate()
 LAST = TODAY + timedelta(days=60)
@@ -24,7 +24,7 @@ def contract(department, subject, last=LAST, **values):
         "contract_number": "旧第1号",
     }
     given["contract_to"] = PartialDate.of(last) if last else ""
-    return the_record(migrated(OUTSOURCING, department=department, **given | values))
+    return the_record(migrated(OUTSOURCING, department=department, **given | CONFIRMED | values))
 
 
 def marked(department, actor, choices=None):

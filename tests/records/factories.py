@@ -73,6 +73,8 @@ PROVISION_VALUES: dict[str, Any] = {
     "demanded_measures": "目的のほかに使わないこと",
     "responsible": "高齢社会対策課長",
 }
+# Without them, a sheet of the last year or of a later day is a misfit.
+CONFIRMED = {"sensitive_data": "no", "number_data": "none"}
 FOR_COUNCIL = {"grounds": ["council"], "criterion_article": None, "criterion_type": None, "applied_on": ""}
 # From 2023-04-01: grounds of 法第69条 and a period under it.
 UNDER_THE_ACT: dict[str, dict[str, Any]] = {

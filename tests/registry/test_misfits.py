@@ -56,7 +56,7 @@ GOES_ON = {"period_from": "", "period_to": "", "continues_from": "令和5年4月
 
 
 def in_force(kind, department, **values):
-    values = made.UNDER_THE_ACT.get(kind.code, {}) | ({} if kind is LINKAGE else GOES_ON) | values
+    values = made.UNDER_THE_ACT.get(kind.code, {}) | ({} if kind is LINKAGE else GOES_ON) | made.CONFIRMED | values
     return made.the_record(notified(made.draft(kind, department=department, **values)))
 
 

@@ -34,6 +34,7 @@ from records.review.services.completeness import missing_fields, require_complet
 from records.review.services.contradictions import contradictions
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
+from registry.misfits.relations import foreseen
 from web.obstacles import Obstacle
 from web.steps import Link
 
@@ -104,6 +105,7 @@ class CheckedStepView(CommentedStepView):
             "related": related_procedures(self.proposal, self.records, self.today),
             "submission": [] if may_edit else self.get_submission(),
             "checks": self.checks,
+            "foreseen": foreseen(self.records, self.today),
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),

@@ -13,7 +13,7 @@ from records.states import Route
 from registry.misfits import services as misfits
 from registry.services import withdraw_activity
 from tests.councils.factories import internal_meeting
-from tests.records.factories import UNDER_THE_ACT, VALUES, token
+from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, token
 from tests.records.paper_factories import TEXTS, layout
 from tests.registry.factories import VALUES as ACTIVITY
 from tests.registry.factories import registered_activity
@@ -41,7 +41,7 @@ def create(w, actor=None):
 def write_draft(w, actor, kind=LINKAGE, **values):
     w.proposal = create(w, actor)
     (record,) = drafting.add_records(w.proposal, kind=kind, activities=[w.activity], token=token(), actor=actor)
-    values = VALUES[kind.code] | {"activity_name": w.activity.name} | values
+    values = VALUES[kind.code] | CONFIRMED | {"activity_name": w.activity.name} | values
     w.record = drafting.edit_record(record, values=values, lock=record.lock, actor=actor)
 
 

@@ -85,4 +85,4 @@ def release(action: str, changing: models.Model | None = None) -> None:
 
 def _set_lock(row: models.Model, lock: int) -> None:
     if any(column.name == "lock" for column in row._meta.concrete_fields):
-        vars(row)["lock"] = lock
+        row.lock = lock  # type: ignore[attr-defined]

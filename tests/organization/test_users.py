@@ -81,7 +81,7 @@ def test_only_the_administrator_adds_people_and_gives_charges():
 def test_the_trail_says_who_set_somebody_elses_password(client, password, told):
     user, admin = UserFactory(username="shuno"), person(Role.ADMIN, name="管理者")
     client.force_login(admin)
-    typed = {"username": "shuno", "name": user.name, "is_active": "on", "change_reason": "異動"}
+    typed = {"username": "shuno", "name": "収納 次郎", "is_active": "on", "change_reason": "異動"}
     client.post(reverse("admin:organization_user_change", args=[user.pk]), typed | {"new_password": password})
     last = user.history.latest()
     assert (last.actor_name, last.history_change_reason) == ("管理者", told)

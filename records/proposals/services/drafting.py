@@ -7,7 +7,8 @@ from uuid import UUID, uuid5
 
 from django.db import IntegrityError, transaction
 
-from history import side_effects
+from common.text import looks_same
+from history import side_effects, unchanged
 from history.errors import DomainError, StaleEdit, in_words
 from history.once import once, sent_before
 from history.writing import Actor
@@ -188,8 +189,10 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
     for name, value in values.items():
         setattr(record, name, value)
     kind_of(record).derive(record)
-    if _columns(record) == before:
+    if (after := _columns(record)) == before:
         return
+    if not all(map(looks_same, before.values(), after.values())):
+        unchanged.release("edit_record")  # else `save_as` would read the row again to find a change
     # The database asks each constraint once, when it writes.
     record.full_clean(validate_constraints=False)
     record.lock += 1

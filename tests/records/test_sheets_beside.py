@@ -23,6 +23,7 @@ from tests.records.factories import (
     the_record,
     token,
 )
+from tests.registry.factories import registered_activity
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 OTHER_ACTIVITY = "見本の別の業務"
@@ -81,6 +82,22 @@ def test_a_second_providing_department_leaves_the_first_sheet_alone(client, tick
     said = send(client, editor(second), **second_provider(), **tick)
     assert (columns_of(stored(first)), stored(first).lock) == (columns_of(first), first.lock)
     assert (stored(second).providing_department.name, CHANGED in said) == ("税務課", False)
+
+
+@pytest.mark.parametrize("is_registered", [True, False])
+def test_a_second_provider_replaces_the_copied_link_to_an_activity_without_a_number(client, is_registered):
+    one = registered_activity(section("戸籍住民課"), name="戸籍に関する業務", number_as_printed="")
+    tax = section("税務課")
+    other = registered_activity(tax, name="見本の課税業務", number_as_printed="").activity if is_registered else None
+    provider = {"providing_department": one.department, "providing_activity_name": one.name}
+    values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | provider | {"providing_activity": one.activity}
+    second = add_sheet(draft(OUT_OF_PURPOSE, **values), OUT_OF_PURPOSE, **values)
+    sign_in(client, second)
+    send(client, editor(second), providing_activity_name="戸籍の業務")
+    assert stored(second).providing_activity == one.activity  # other words for the same activity
+    send(client, editor(second), providing_department=tax.pk, providing_activity_name="見本の課税業務")
+    assert [use.providing_activity for use in second.proposal.records()] == [one.activity, other]
+    steps.request_approval(second.proposal, actor=SYSTEM)
 
 
 def test_an_item_that_one_of_two_providers_declines_is_dropped_from_its_sheet_alone(client):

@@ -20,7 +20,8 @@ from records.sheets.kinds.base import (
     own_activity,
 )
 from records.sheets.regimes import derive_criterion, provisional_route
-from registry.models import ActivityVersion
+from records.states import Status
+from registry.models import Activity, ActivityVersion
 
 
 def _derive(record: OutOfPurposeUseVersion) -> None:
@@ -29,8 +30,23 @@ def _derive(record: OutOfPurposeUseVersion) -> None:
     # A migrated record may be tied to a business that has no number to find it by.
     if record.providing_number.strip() or (provider is not None and provider.number is not None):
         record.providing_activity = find_activity(record.providing_number)
+    elif provider is not None and record.status == Status.DRAFT:
+        _follow_typed_provider(record, provider)
     record.route = provisional_route(record)
     derive_criterion(record, CriterionScope.USE)
+
+
+def _follow_typed_provider(record: OutOfPurposeUseVersion, provider: Activity) -> None:
+    """An activity without a number cannot be unlinked by clearing one, so the typed name and department decide."""
+    known = list(provider.versions.values_list("name", "department"))
+    if record.providing_activity_name in {name for name, _ in known}:
+        return
+    in_force = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity")
+    named = list(in_force.filter(department=record.providing_department_id, name=record.providing_activity_name))
+    if len(named) == 1:
+        record.providing_activity, record.providing_number = named[0].activity, named[0].activity.number or ""
+    elif record.providing_department_id not in {department for _, department in known}:
+        record.providing_activity = None
 
 
 def _also_missing(use: OutOfPurposeUseVersion) -> Iterator[str]:

@@ -26,6 +26,7 @@ from organization.models.changes import SPLIT_WAITS
 from organization.moves import undo_log
 from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
+from organization.renaming import with_name
 from organization.services import succeed
 from organization.signals import work_moved
 
@@ -196,7 +197,9 @@ def _succeed(before: Sequence[Department], after: list[Department], change: _Cha
     succeed(list(before), after, on=change.on, actor=change.actor, reason=change.reason)
     change.followers |= {one.pk: after for one in before}
     for child in below:
-        again = NewDepartment(child.name, after[0], child.head_title, child.is_medical, child.is_assembly)
+        # 区民部収納課長 names the 部 too.
+        title = with_name(child.head_title, [one.name for one in before], after[0].name)
+        again = NewDepartment(child.name, after[0], title, child.is_medical, child.is_assembly)
         _succeed([child], [_create(again, child.kind, change)], change)
 
 

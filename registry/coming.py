@@ -14,7 +14,7 @@ from history.versions import too_early
 from history.writing import Actor
 from registry import collecting
 from registry.models import ActivityStatus, ActivityTransfer, ActivityVersion
-from registry.moving import ACTION, OWN_FIELDS
+from registry.moving import ACTION, OWN_FIELDS, retitled
 from registry.version_names import version_name
 
 # What a coming version takes over from a change: all but what it has for itself, and its own end.
@@ -103,8 +103,9 @@ def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, 
     transfers = ActivityTransfer.objects.standing().filter(activity=change.activity_id, on__gt=change.valid_from)
     for version in versions:
         # After a transfer the 責任者 is the new department's.
-        own = {"responsible"} if transfers.filter(on__lte=version.valid_from).exists() else set()
-        for name in set(CARRIED) - own:
+        if not transfers.filter(on__lte=version.valid_from).exists():
+            version.responsible = retitled(before.responsible, before.department, version.department)
+        for name in set(CARRIED) - {"responsible"}:
             setattr(version, name, getattr(change, name))
         version.store_as(actor, action=ACTION, reason=reason, replaces=before, activity=change.activity)
         collecting.take_out_forms(version, actor=actor, reason=reason)

@@ -15,6 +15,7 @@ from registry import collecting, departments, reading, services
 from registry.collecting import FormEntry
 from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
+from registry.moving import retitled
 from registry.procedure import corrections, withdrawals
 from registry.procedure.effects import Effect
 from registry.procedure.registers import Register
@@ -78,6 +79,7 @@ class Activities(Register):
         if ActivityTransfer.objects.standing().filter(activity=version.activity_id, on=old).exists():
             version.department, version.responsible = before.department, before.responsible
         elif before.department.valid_to == old:
+            version.responsible = retitled(version.responsible, version.department, before.department)
             version.department = before.department
 
     def before_new_end(self, last: Any, on: date, write: Write) -> Any:

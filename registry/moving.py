@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db.models import Q, QuerySet
 
+from common.text import name_key
 from exchange.states import by_number
 from history.writing import Actor
 from organization import reassignment
@@ -68,10 +69,11 @@ def move_activity(
     if successor is None:
         return None
     version = ActivityVersion.objects.select_for_update(of=("self",)).get(pk=version.pk)
+    responsible = responsible or retitled(version.responsible, version.department, successor)
     if version.valid_from is not None and version.valid_from >= on:
-        return version.store_as(actor, action=action, reason=reason, department=successor)
+        return version.store_as(actor, action=action, reason=reason, department=successor, responsible=responsible)
     values = {field.name: getattr(version, field.name) for field in version._meta.concrete_fields}
-    values["responsible"] = responsible or version.responsible
+    values["responsible"] = responsible
     moved = ActivityVersion(
         **{name: value for name, value in values.items() if name not in OWN_FIELDS},
         department=successor,
@@ -88,6 +90,20 @@ def move_activity(
     for follower in followers:
         follower.store_as(actor, action=action, reason=reason, replaces=moved)
     return moved
+
+
+def retitled(responsible: str, old: Department, new: Department) -> str:
+    """The 責任者 under `new`: its head where that was the head of `old`, with or without the 部; any other as it is."""
+    if old == new or not (old.head_title and new.head_title):
+        return responsible
+    titles = {with_division(old.head_title, old): with_division(new.head_title, new), old.head_title: new.head_title}
+    return {name_key(before): after for before, after in titles.items()}.get(name_key(responsible), responsible)
+
+
+def with_division(title: str, unit: Department) -> str:
+    """「区民部収納課長」 for 「収納課長」."""
+    above = unit.full_name.removesuffix(unit.name).strip()
+    return above + title.removeprefix(above)
 
 
 def _drafts_of(activity: int, departments: Collection[int], on: date) -> QuerySet:

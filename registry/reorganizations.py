@@ -12,6 +12,7 @@ from django.db.models import Q
 from history.writing import Write
 from organization.models import Department
 from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.moving import retitled
 from registry.procedure.corrections import drop_move
 from registry.procedure.steps import store
 
@@ -26,8 +27,7 @@ def move_back(successors: Mapping[int, set[int]], on: date, write: Write) -> Non
         transfers = ActivityTransfer.objects.standing().filter(activity=version.activity_id, on__gte=on)
         if former is None or transfers.filter(target=successor, on__lte=version.valid_from or date.max).exists():
             continue
-        is_retitled = former.head_title and version.responsible == successor.head_title
-        store(version, write, department=former, responsible=former.head_title if is_retitled else version.responsible)
+        store(version, write, department=former, responsible=retitled(version.responsible, successor, former))
         before: Any = version.replaces
         if version.moved and version.valid_from == on and before.department == former:
             drop_move(version, write)

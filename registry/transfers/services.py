@@ -174,7 +174,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
     # The new department may have begun a change before the day, which no log has.
     begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
     for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
-        is_retitled = version.responsible == transfer.target.head_title
+        is_retitled = version.responsible in (transfer.target.head_title, version.department.head_title)
         # One that begins after the day may have named another 責任者 than the version before the transfer.
         own = version.history.filter(department=transfer.source).order_by("-history_id").first()
         former = own.responsible if own else transfer.former_responsible

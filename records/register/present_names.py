@@ -64,6 +64,8 @@ def name_changes(record: Any) -> list[str]:
         return found
     if partner_key(partner.name) != partner_key(record.partner_name):
         found.append(f"相手方「{record.partner_name}」の現在の名称は、「{partner}」です。")
+    if partner.address and record.partner_address and name_key(partner.address) != name_key(record.partner_address):
+        found.append(f"相手方「{partner}」の現在の住所は、「{partner.address}」です。")
     return found + [succession_words(one) for one in with_successors(partner) if one.successor_id]
 
 

@@ -151,3 +151,11 @@ def test_whoever_was_told_of_a_new_name_is_told_of_its_undo(ward):
     change = register_activity(submitted_change_of(business, name="車両課税に関する業務"), on=DAY, actor=office)
     undo_activity_registration(change, reason=REASON, actor=office)
     assert "名称の変更が取り消されました" in notices(user)[-1]
+
+
+def test_a_records_page_gives_the_partners_new_address(ward, client):
+    record, contractor, _, clerk, office = ward
+    record.store_as(SYSTEM, action="edit_record", partner_address="練馬区豊玉北1-1")
+    partners.edit_partner(contractor, values={"address": "練馬区光が丘2-2"}, lock=contractor.lock, on=DAY, actor=office)
+    client.force_login(clerk)
+    assert f"相手方「{OLD}」の現在の住所は、「練馬区光が丘2-2」です。" in client.get(record.get_absolute_url()).text

@@ -9,6 +9,12 @@ from typing import Literal
 
 Fact = Literal["place", "hours"]
 _SOURCES: dict[Fact, list[Callable[[date], str]]] = {"place": [], "hours": []}
+PLACE_TRAILS: list[Callable[[], list[str]]] = []  # each gives all places that its app has saved, the present one last
+
+
+def places() -> list[str]:
+    """Every place that the counter has had, the present one last."""
+    return [place for trail in PLACE_TRAILS for place in trail()]
 
 
 def register(fact: Fact, source: Callable[[date], str]) -> None:

@@ -19,7 +19,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
         from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
-        from disclosures.letters.defaults import counter_place
+        from disclosures.letters.defaults import counter_place, counter_places
         from disclosures.letters.paper_kind import LETTERS
         from disclosures.letters.sheets.letters import register_letters
         from disclosures.models import ClosedDay, TermPolicy
@@ -36,6 +36,7 @@ class DisclosuresConfig(AppConfig):
 
         modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
         counter.register("place", counter_place)
+        counter.PLACE_TRAILS.append(counter_places)
         rows_written.connect(recount_all, sender=TermPolicy)
         rows_written.connect(recount_rolling, sender=ClosedDay)
         post_migrate.connect(after_migrate, sender=self)

@@ -8,6 +8,7 @@ class FileRegisterConfig(AppConfig):
     verbose_name = "個人情報ファイル"
 
     def ready(self) -> None:
+        from file_register import copies  # noqa: F401  declares its sources
         from file_register.impact import register_impact
         from file_register.links import register_links
         from file_register.resources import register_resource

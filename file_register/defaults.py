@@ -6,12 +6,13 @@ from datetime import date
 from django.db.models import QuerySet
 
 from common import counter
-from common.municipality import current
+from common.municipality import Municipality, current
 from common.text import name_key
 from file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 from organization import municipality
 from organization.models import Department
 
+COUNTERS = ("request_office", "proposal_office", "anonymised_office")  # of a file and of the policy alike
 _LABEL = re.compile("[（(]?(?:名称|所在地)[）):：]")
 _ADDRESS = re.compile(r"〒|丁目|\d番(?!窓口)|[市区町村].*\d[-－−ー]\d")
 
@@ -21,8 +22,7 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
     values = {"organ_name": organ_name(department), "section_name": department.full_name}
     policy = FilePolicy.objects.as_of(day).first()
     if policy is not None:
-        texts = ("request_office", "proposal_office", "anonymised_office")
-        values |= {name: getattr(policy, name) for name in texts}
+        values |= {name: getattr(policy, name) for name in COUNTERS}
     return values | {"request_office": values.get("request_office") or _request_office(_files_on(day), day)}
 
 
@@ -45,7 +45,12 @@ def _request_office(files: QuerySet, day: date) -> str:
     ours, typed = current(), _common_office(files)
     if not ours.address or name_key(ours.address) in name_key(typed):
         return typed
-    place, name = counter.given("place", day), f"{ours.name} {ours.office}"
+    return settings_office(ours, counter.given("place", day))
+
+
+def settings_office(ours: Municipality, place: str) -> str:
+    """Item 10 from the municipality's settings and the place of its counter."""
+    name = f"{ours.name} {ours.office}"
     if place:
         name = place if ours.office in place else f"{name}（{place}）"
     return f"{name}\n{ours.address}"

@@ -8,12 +8,14 @@ from django.urls import reverse, reverse_lazy
 
 from common.municipality import localize
 from file_register import duties
-from file_register.duties import Duty
+from file_register.copies import SectionNames, TransferredNames
+from file_register.duties import Duty, DutyKind
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.publication import Outcome
 from organization import modules, rules
 from organization.models import Role
+from registry.copies.queries import taken_care_of
 from web.tasks import Drafts, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
 
@@ -43,7 +45,13 @@ class FileDuties(Files):
 
     def read(self, rows: QuerySet) -> list[Owed]:
         versions = super().read(duties.with_facts(rows, self.day).filter(duties.waiting(self.day)))
-        return [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
+        owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
+        # What one cause has outdated is one task of the office's.
+        for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):
+            if any(duty.kind == kind for _, duty in owed):
+                together = taken_care_of(self.day, [source])
+                owed = [(one, duty) for one, duty in owed if duty.kind != kind or one.file_id not in together]
+        return owed
 
     def is_pressing(self, item: Owed) -> bool:
         return rules.may(self.user, item[1].kind.value)
@@ -51,7 +59,7 @@ class FileDuties(Files):
     def task(self, row: Owed) -> Task:
         version, duty = row
         detail = f"{version.department.full_name}　{duty.words}"
-        label, pk = duty.kind.label, version.pk if duty.kind == duties.DutyKind.RENAME else version.file_id
+        label, pk = duty.kind.label, version.pk if duty.kind == DutyKind.RENAME else version.file_id
         step = {"verb": f"ファイル簿の{label}を行う", "button": label, "step_url": reverse(duty.kind.value, args=[pk])}
         return self.line(version, detail=detail, state=("submitted", label), **step)
 

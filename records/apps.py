@@ -12,6 +12,7 @@ class RecordsConfig(AppConfig):
 
         from history import actions
         from organization.signals import cancellation_shown, work_moved
+        from records.contracts import recipient_names  # noqa: F401  declares its source
         from records.contracts.services.supervision_files import register_purpose
         from records.importing.registration import register_resources
         from records.models.proposals import register_kind

@@ -13,14 +13,16 @@ class RegistryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils import timezone
 
-        from notices import auth, housekeeping
+        from history.signals import rows_written
+        from notices import auth, housekeeping, jobs
         from organization.models import OrganizationChange
         from organization.models.municipality import ward_validating
         from organization.moves import cancellations
         from organization.signals import work_moved
+        from registry.copies import departments, middleware, services  # noqa: F401  the first declares its source
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
-        from registry.models import ActivityTransfer
+        from registry.models import ActivityTransfer, EntryUpdate
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
         from registry.procedure import effects, filings
@@ -49,3 +51,7 @@ class RegistryConfig(AppConfig):
         housekeeping.register(lambda now: follow_splits(timezone.localdate(now)), "課の分割の反映")
         auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.waiting_splits().values("on")[:1])
         auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])
+        auth.ANNOTATIONS["next_update_on"] = Subquery(EntryUpdate.objects.due(date.max).values("on")[:1])
+        housekeeping.register(lambda now: services.complete_due_updates(timezone.localdate(now)), "変更の一括反映")
+        jobs.register(services.JOB, services.work, name="変更の一括反映", repeatable=True)
+        rows_written.connect(middleware.note_saved)

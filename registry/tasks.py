@@ -4,6 +4,7 @@ from typing import Any
 
 from django.urls import reverse_lazy
 
+from registry.copies.tasks import OutdatedCopies
 from registry.misfits.tasks import Misfits, WatchedMisfits
 from registry.models import ActivityStatus, ActivityVersion
 from web.tasks import Drafts, Task, TaskSource, register
@@ -45,3 +46,4 @@ class ActivityDrafts(Activities, Drafts):
 
 register(Misfits)
 register(WatchedMisfits)
+register(OutdatedCopies)

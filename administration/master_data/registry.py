@@ -54,6 +54,7 @@ class Master:
     can_end      False where another procedure ends a row
     create_page  a route that creates more than the bare row, for those who may open it
     after_create where a new row leads, in place of the list
+    after_save   where any save leads the user, unless it gives an empty URL
     listed       narrows the rows of its list
     links        labels and URLs on a row's page
     """
@@ -79,6 +80,7 @@ class Master:
     can_end: bool = True
     create_page: str = ""
     after_create: Callable[[Any], str] | None = None
+    after_save: Callable[[User], str] | None = None
     listed: Callable[[QuerySet], QuerySet] = QuerySet.all
     links: Callable[[Any], Sequence[tuple[str, str]]] | None = None
 

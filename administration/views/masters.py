@@ -171,7 +171,9 @@ class EditMasterView(MasterMixin, ServiceFormView):
         if result is not None:
             messages.warning(self.request, result.pending_message)
             return go_to(self.request, "access_change_list")
-        return super().succeed(result)
+        response = super().succeed(result)
+        url = self.master.after_save(self.user) if self.master.after_save else ""
+        return go_to(self.request, url) if url else response
 
     def get_success_message(self, result: Any) -> str:
         return self.success_message.format(master=self.master.title, row=self.row)

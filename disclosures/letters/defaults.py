@@ -67,6 +67,11 @@ def counter_place(day: date) -> str:
     return ExecutionPolicy.objects.values_list("place", flat=True).first() or ""
 
 
+def counter_places() -> list[str]:
+    """For `common.counter.PLACE_TRAILS`."""
+    return list(ExecutionPolicy.history.order_by("history_id").values_list("place", flat=True))
+
+
 def counter_hours() -> str:
     """The hours that the letters name, as a sentence for the public; empty where there are none."""
     times = ExecutionPolicy.objects.exclude(opens="").exclude(closes="").values_list("opens", "closes").first()

@@ -177,7 +177,9 @@ def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> No
 
 
 def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
-    if version.replaced_by.filter(status=FileStatus.REGISTERED).exists():
+    # What a 一括反映 wrote goes with the registration, and is the office's task again where it is still needed.
+    later = FILES.versions(version).filter(valid_from__gt=version.valid_from)
+    if PersonalFileVersion.history.filter(id__in=later, history_type="+").exclude(action="update_entries").exists():
         yield Effect("この後に、業務とともに移管されています。先に業務の移管を取り消してください。")
     if version.replaces_id is None and version.file.public_entries.open_on(timezone.localdate()).exists():
         yield Effect("このファイルは公表中です。先に消除を記録してください。")

@@ -4,6 +4,8 @@ What is written down has happened: no day lies ahead of today. A day that was wr
 `file_register.services.entry_days`.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -11,7 +13,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from file_register import duties
+from file_register import duties, sheets
 from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from file_register.publication import Decision, Outcome
@@ -26,7 +28,7 @@ from file_register.services.errors import (
     SectionGone,
 )
 from history.errors import ReasonRequired
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 
@@ -115,6 +117,32 @@ def record_due(file: PersonalFile, *, actor: Actor) -> None:
     elif duty.kind == duties.DutyKind.REMOVE:
         remove_file_entry(file, on=today, reason=file.abolition_reason or decision.outcome.label, actor=actor)
         record_due(file, actor=actor)  # it may belong in the other register
+
+
+@contextmanager
+def entry_following(file: int, write: Write) -> Iterator[None]:
+    """The file's entry says from today what the block leaves in force (`registry.copies`).
+
+    Not one that waits for the 修正 of another change, which the office has not seen here, or for its removal.
+    """
+    today = timezone.localdate()
+    entries = PublicEntry.objects.as_of(today).filter(file=file).exclude(corrected_on__gt=today)
+    held = PersonalFileVersion.objects.as_of(today).filter(file=file)
+    entry = entries.select_related("version").first()
+    before = held.first() if entry else None
+    follows = entry and before and _own_words(entry.version) == _own_words(before)
+    yield
+    if not follows:
+        return
+    entry, version = entries.get(), duties.with_facts(held, today).get()
+    if entry.version_id != version.pk and not duties.judged(version, day=today)[0].forbids:
+        entry.store_as(write.actor, action=write.action, reason=write.reason, version=version, corrected_on=today)
+        _says(entry, since=today, actor=write.actor, action=write.action, reason=write.reason)
+
+
+def _own_words(version: PersonalFileVersion) -> tuple[object, ...]:
+    """But for the names that a transfer writes."""
+    return {**sheets.values(version), "organ_name": "", "section_name": ""}, sorted(version.withheld_parts)
 
 
 def refuse_ahead(field: str, day: date | None) -> None:

@@ -1,4 +1,4 @@
-"""名称を改める: after a reorganisation a registered file gets the names of the department that does its work now."""
+"""名称を改める: one file gets a successor and names that a person chooses. All others follow in `registry.copies`."""
 
 from datetime import date
 

@@ -1,6 +1,6 @@
 """How a file goes with a business that is transferred. A published one then has the duty 修正, as after any change."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date
 
 from django.db.models import Q, QuerySet
@@ -30,9 +30,14 @@ def serves_another(version: PersonalFileVersion, activity: int, departments: Col
 
 
 def move_file(version: PersonalFileVersion, transferring: Transferring) -> None:
+    """To the target, under its names."""
+    change_from(version, {"department_id": transferring.target.pk, **names_of(transferring.target)}, transferring)
+
+
+def change_from(version: PersonalFileVersion, values: Mapping[str, object], transferring: Transferring) -> None:
     """Split the version on the day; one that begins then or later, or is under way, changes in place."""
     on, write = transferring.on, transferring.write
-    values = {"department_id": transferring.target.pk, **names_of(transferring.target)}
+    values = {"department_id": version.department_id, **values}
     if version.valid_from is None or version.valid_from >= on:
         transferring.change(version, **values)
         return

@@ -93,6 +93,7 @@ MIDDLEWARE = [
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
     "registry.transfers.middleware.DueTransfersMiddleware",
+    "registry.copies.middleware.CopiesMiddleware",
     "dispatches.middleware.LapsedApprovalsMiddleware",
     "web.menu_counts.MenuCountsMiddleware",
     "home.middleware.DomainErrorMiddleware",

@@ -127,6 +127,15 @@ REGISTRY = {
     "transfer_activity": Rule("業務の移管", _CORRECT, needs_reason=True, reverse="undo_activity_transfer"),
     "complete_activity_transfer": Rule("業務の移管の実施", _TRANSFER, reverse="undo_activity_transfer"),
     "undo_activity_transfer": Rule("業務の移管の取消し", _TRANSFER, needs_reason=True, reverse="transfer_activity"),
+    "entry_update_list": page("変更の一括反映の一覧", Role.OFFICE),
+    "update_entries": Rule(
+        "変更の一括反映",
+        _TRANSFER,
+        needs_reason=True,
+        reverse="undo_entry_update",
+        caution="取り消した場合も、公表した事実は残ります。公表している記載は、取消しの日に再び修正します。",
+    ),
+    "undo_entry_update": Rule("変更の一括反映の取消し", _TRANSFER, needs_reason=True, reverse="update_entries"),
     # 台帳の点検: asked of the row that no longer fits, of whichever register.
     "misfit_list": page("台帳の点検の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "dismiss_misfit": Rule("対応不要の登録", _DISMISS, needs_reason=True, reverse="undo_dismissal"),

@@ -21,7 +21,7 @@ from registry.procedure.steps import Status, empty_fields, rewrite, store
 from registry.version_names import version_name
 
 _PARTS = "parts"
-_BY_MOVE = "この版は、組織改正または移管によるものです。その前の版を訂正するか、移管を取り消してください。"
+_BY_MOVE = "この版は、組織改正、移管または一括反映によるものです。前の版を訂正するか、元の操作を取り消してください。"
 _NOT_ABOLISHED = "廃止されていません。廃止が既に取り消されていないか、確認してください。"
 
 
@@ -169,6 +169,7 @@ def drop_move(move: Any, write: Write) -> None:
     """A version that changed only the 所管課 never was: the one before it lasts as long as it did."""
     move.refresh_from_db()
     ending = {"valid_to": None, "abolished_on": None, "abolition_reason": ""}
+    ending = {name: value for name, value in ending.items() if hasattr(move, name)}  # a file has its own 廃止
     store(move.replaces, write, **{name: getattr(move, name) for name in ending})
     store(move, write, status=Status.WITHDRAWN, valid_from=None, **ending)
     for follower in move.replaced_by.exclude(status=Status.WITHDRAWN):

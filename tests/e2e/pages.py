@@ -49,6 +49,8 @@ from records.register.services import record_ends
 from records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.surveys.services import surveying
+from registry.copies import queries
+from registry.copies.services import update_entries
 from registry.models import ActivityVersion
 from registry.scans import attach_activity_scan
 from registry.services import withdraw_activity
@@ -84,6 +86,7 @@ from tests.e2e.drafts import (
 from tests.e2e.page import Page
 from tests.exchange.conftest import table as register_file
 from tests.file_register.factories import awaiting_file, counted, file_draft, published, registered_file, submitted_file
+from tests.organization.factories import DepartmentFactory
 from tests.records.factories import migrated
 from tests.registry.factories import abolished_activity, awaiting_activity, registered_activity
 
@@ -445,6 +448,22 @@ def files():
     ]
 
 
+def entry_updates():
+    """A title that is edited in place: one activity has taken it, and one waits."""
+    department = DepartmentFactory(name="見本の一括課", parent=Department.objects.get(name="収納課").parent)
+    for name in ("見本の給付に関する業務", "見本の相談に関する業務"):
+        registered_activity(department, name=name, responsible=department.head_title)
+    department.store_as(SYSTEM, action="edit_organization", head_title="見本の担当課長")
+    today = timezone.localdate()
+    cause, entries = queries.of_cause(queries.waiting(today), "organization")
+    done = update_entries(cause=cause.key, chosen=[entries[-1].key], on=today, reason="見本", actor=SYSTEM)
+    return [
+        Page("entry_update_list", "kokai-tanto"),
+        Page("update_entries", "kokai-tanto"),
+        Page("undo_entry_update", "kokai-tanto", [done.pk]),
+    ]
+
+
 def drafts():
     """A draft and its editors."""
     draft = collection_draft(["軽自動車税に関する業務"])
@@ -743,6 +762,7 @@ PARTS = [
     masters,
     activities,
     files,
+    entry_updates,
     drafts,
     papers,
     on_the_way,

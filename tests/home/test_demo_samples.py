@@ -30,6 +30,7 @@ from records.models import Proposal, Survey, SurveyStatus
 from records.papers.sheets import PAPER
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED
+from registry.copies.queries import outdated
 from registry.demo import MARK
 from reports.annual import annual_report
 from reports.corrections import corrections
@@ -74,6 +75,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     assert stocks_on(today)[today] == {"activities": 500, "files": 297, "outsourcings": 611, "linkages": 75}
     numbered = SheetLayout.objects.as_of(today).exclude(form_label="")
     assert [str(one) for one in numbered] == ["第５号様式 電算結合記録票", "第３号様式 目的外利用記録票"]
+    assert outdated(today) == {}
     check_open_cases(today)
     check_the_past(today)
     check_homes(today)

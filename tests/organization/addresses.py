@@ -104,6 +104,7 @@ OF_THE_WARD = {
     "council/papers/#",
     "council/terms/#",
     "departments/changes/#",
+    "entry-updates/#",
     "impact/department/#",
     "incidents/years/#",
     "masters",

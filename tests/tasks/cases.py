@@ -188,7 +188,13 @@ def one_of_its_activities_abolished(w):
     abolish_activity(w.other, on=YESTERDAY, reason=REASON, actor=w.office)
 
 
+@start(file)
+def counter_moved(w):
+    files.policy(publishes_small=False, request_office="見本の新しい窓口")
+
+
 REGISTERS = [
+    Case("registry.OutdatedCopies", counter_moved, "office"),
     Case("registry.ActivityDrafts", drafts, "clerk", typed={"keeping": "none"}),
     Case("registry.ActivitiesToRegister", submissions, "office"),
     Case("registry.Misfits", its_only_activity_abolished, "office", press=["ファイルを廃止"]),

@@ -76,6 +76,14 @@ def first_round():
     return list(map(str, found))
 
 
+def outdated_copies():
+    """By cause, each old text with its new one."""
+    from registry.copies.queries import outdated
+
+    found = outdated(timezone.localdate())
+    return {cause.title: sorted({line for one in entries for line in one.lines}) for cause, entries in found.items()}
+
+
 def restore(backup):
     before, said = {}, StringIO()
 
@@ -97,6 +105,7 @@ def restore(backup):
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
         "news": first_round(),
+        "outdated": outdated_copies(),
         "stranded": finishing.stranded(cases) if (cases := work_under_way(backup)) else {},  # last: it writes
     }
 

@@ -18,7 +18,7 @@ TASKS = [
 ]
 JOB_KINDS = [
     *("check_import", "apply_import", "slow-request", "first-passwords", "batch-print", "trail-check"),
-    *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet"),
+    *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet", "entry-update"),
 ]
 PATHS = [
     "home.health.log_lines.JsonLine",

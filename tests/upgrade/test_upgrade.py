@@ -111,6 +111,7 @@ def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
         assert {"letter", "incident-notice", "convocation"} <= {paper.split()[0] for paper in now["pdfs"]}
         assert now["figures"] == figures_of(backup)
         assert now["news"] == []
+        assert now["outdated"] == {}
         assert not now["stranded"], "\n".join(f"{name}\n{pages}" for name, pages in now["stranded"].items())
         check_schema(tmp_path / "var" / "test.sqlite3")
 

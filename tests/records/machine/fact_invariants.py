@@ -1,12 +1,15 @@
-"""A sheet and the facts of its first day, worked out from the rows and not with the product's comparison."""
+"""Sheets and public entries against the facts that they copy, worked out from the rows."""
 
 from datetime import date
 
+from django.urls import reverse
 from django.utils import timezone
 
 from common.text import name_key
 from records.models import Partner
 from registry.models import ActivityVersion
+from tests.file_register.factories import VALUES as FILE
+from tests.home.dashboards import tasks
 from tests.records.machine.contract_steps import CORRECTED, is_marked
 from tests.records.machine.rows import has_effect, identity
 
@@ -50,3 +53,28 @@ def nothing_comes_into_force_that_differs_without_a_task(ward, rows):
         found &= set(differences(rows, sheet, max(sheet.valid_from, rows.today)))
         if found and (sheet.valid_to or date.max) > rows.today and was_so_before_its_first_day(sheet):
             assert is_marked(rows, sheet), (sheet, sheet.pk, found)
+
+
+def outdated_words(rows, said, held):
+    """The machine types no counter of its own, and no name of a department but the factory's."""
+    if any(policy.request_office != said.request_office for policy in rows.policies):
+        yield "counter"
+    (section,) = (one for one in rows.sections if one.pk == rows.heir(held.department_id, rows.today))
+    if said.section_name not in (FILE["section_name"], section.full_name):
+        yield "section"
+    if any(one.name == said.recipients and (one.succeeded_on or date.max) <= rows.today for one in rows.partners):
+        yield "recipient"
+
+
+def a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task(ward, rows):
+    """Or while the office has entered the day on which it follows."""
+    versions = {one.pk: one for one in rows.files}
+    held = {one.file_id: one for one in rows.files if one.in_force(rows.today)}
+    coming = [key for one in rows.updates if not (one.is_undone or one.completed_on) for key in one.chosen]
+    for entry in (one for one in rows.entries if one.removed_on is None and one.file_id in held):
+        if found := list(outdated_words(rows, versions[entry.version_id], held[entry.file_id])):
+            page = reverse("view_personalfile", args=[entry.file_id])
+            urls = {page, *(cause.url for cause, its in rows.outdated.items() if page in [one.url for one in its])}
+            is_coming = any(key.startswith(f"file-{entry.file_id}-") for key in coming)
+            own = (task for code in ("outdated_copies", "file_duties") for task in tasks(ward.office, code))
+            assert is_coming or any(task.url in urls for task in own), (entry.file_id, found)

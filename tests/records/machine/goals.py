@@ -14,6 +14,7 @@ from tests.records.machine import (  # noqa: F401
     move_steps,
     proposal_steps,
     register_steps,
+    source_steps,
 )
 from tests.records.machine.meeting_steps import AHEAD
 from tests.records.machine.rows import has_effect

@@ -12,7 +12,10 @@ from registry import links
 from registry.misfits import queries
 from tests.home.dashboards import groups
 from tests.records.machine import owners
-from tests.records.machine.fact_invariants import nothing_comes_into_force_that_differs_without_a_task
+from tests.records.machine.fact_invariants import (
+    a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task,
+    nothing_comes_into_force_that_differs_without_a_task,
+)
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
 
 DAY = timedelta(days=1)
@@ -248,6 +251,7 @@ INVARIANTS = [
     the_sheets_are_where_their_proposal_is,
     a_sheet_says_how_it_was_settled,
     nothing_comes_into_force_that_differs_without_a_task,
+    a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task,
     a_proposal_and_its_meetings_agree,
     a_meeting_has_results_only_of_its_own_day,
     a_closed_meeting_that_no_longer_fits_is_a_task,

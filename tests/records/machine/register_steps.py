@@ -7,7 +7,7 @@ from file_register.kinds import PublicRegister
 from registry import corrections
 from registry import services as activities
 from registry.misfits import services as misfits
-from registry.models import UNDECIDED, ActivityStatus
+from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer
 from registry.procedure import filings
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
@@ -62,6 +62,10 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         return partial(correct_day, row, on=row.valid_from, registered_on=row.registered_on, reason=REASON)
 
     def old_end(row, result):
+        """A later end may complete a transfer that the activity had missed; the way back begins with its undo."""
+        missed = ActivityTransfer.objects.completed().filter(activity=getattr(row, "activity_id", 0))
+        if missed.filter(on__gte=row.valid_to or result.valid_to, on__lt=result.valid_to).exists():
+            return None
         return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
 
     def unregister(row, result):

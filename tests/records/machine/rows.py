@@ -6,13 +6,14 @@ from functools import cached_property
 from django.utils import timezone
 
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
-from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
+from file_register.models import FileActivity, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
 from history.writing import SYSTEM
 from records.models import Paper, Partner, Proposal, RenewalBatch
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import SETTLED, WAITING, Route, Status
+from registry.copies.queries import waiting
 from registry.misfits import queries
-from registry.models import ActivityTransfer, ActivityVersion
+from registry.models import ActivityTransfer, ActivityVersion, EntryUpdate
 from tests.records.machine.owners import OrganizationRows
 
 
@@ -44,6 +45,8 @@ def route_of(item):
 class Rows(OrganizationRows):
     activities = table(ActivityVersion.objects.select_related("activity"))
     transfers = table(ActivityTransfer.objects.all())
+    updates = table(EntryUpdate.objects.all())
+    policies = table(FilePolicy.objects.all())
     files = table(PersonalFileVersion.objects.all())
     personal_files = table(PersonalFile.objects.all())
     links = table(FileActivity.objects.filter(is_linked=True))
@@ -98,6 +101,10 @@ class Rows(OrganizationRows):
     def misfits(self):
         """Sorted, because the rules have the order in which their modules happened to be imported."""
         return sorted(queries.of_departments(None, self.today, SYSTEM), key=lambda one: one.rule.code)
+
+    @cached_property
+    def outdated(self):
+        return waiting(self.today)
 
     @property
     def versions(self):

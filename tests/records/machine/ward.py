@@ -60,8 +60,11 @@ class Ward:
             values = {"name": f"業務{number}", "number_as_printed": f"1303-0{number}"}
             activity = registered_activity(department, since, responsible=department.head_title, **values).activity
             if number < 3:
-                file = files.registered_file(department, since, activities=[activity], name=f"ファイル{number}")
+                names = {"name": f"ファイル{number}", "section_name": department.full_name, "recipients": PARTNERS[2]}
+                file = files.registered_file(department, since, activities=[activity], **names)
                 files.counted(file, "2,000人", since)
+                if number == 1 and self.first_day == UNDER_THE_ACT:
+                    files.published(file, since)
         for name in PARTNERS:
             create_partner(values={"name": name}, token=self.token(), actor=SYSTEM)
         ensure_criteria()

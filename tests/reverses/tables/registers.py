@@ -13,12 +13,14 @@ from organization.reorganizing import reorganize
 from records.sheets.kinds import OUTSOURCING
 from registry import corrections
 from registry import services as activities
+from registry.copies import queries as copies
+from registry.copies.services import undo_entry_update, update_entries
 from registry.models import ActivityStatus
 from registry.procedure import filings
 from registry.scans import attach_activity_scan, remove_activity_scan
 from registry.transfers import services as transfers
 from tests.file_register.factories import VALUES as FILE
-from tests.file_register.factories import counted, published
+from tests.file_register.factories import counted, policy, published, registered_file
 from tests.files.conftest import SAMPLES
 from tests.records.factories import migrated, token
 from tests.registry.factories import VALUES as ACTIVITY
@@ -189,6 +191,18 @@ def undo_renaming(w):
     files.withdraw_personal_file(change, reason=REASON, actor=w.office)
 
 
+@start(on=DAY)
+def counter_moved(w):
+    """Of a file that is not published: tests/registry/test_copies.py follows the further 修正 of one that is."""
+    counted(registered_file(w.department, SINCE), "10人", SINCE)
+    policy(publishes_small=False, request_office="見本の新しい窓口")
+
+
+def update_all(w):
+    ((cause, entries),) = copies.waiting(DAY).items()
+    return update_entries(cause=cause.key, chosen=[one.key for one in entries], on=DAY, reason=REASON, actor=w.office)
+
+
 def head_pairs(model, create, approve, request, registered):
     """With the head's approval, and the department's request for 廃止."""
 
@@ -232,6 +246,14 @@ PAIRS = [
         rename_section,
         undo_renaming,
         stays=withdrawn_version("PersonalFile"),
+    ),
+    Pair(
+        "update_entries",
+        counter_moved,
+        update_all,
+        lambda w: undo_entry_update(w.result, reason=REASON, actor=w.office),
+        stays=withdrawn_version("PersonalFile"),
+        stays_again={"EntryUpdate * cause=counter *": "its undo log names the keys of its own versions"},
     ),
     Pair(
         "remove_file_entry",

@@ -1,0 +1,32 @@
+"""One task for each change of a source. In a module of its own, so that no other task is read again with it."""
+
+from django.db.models import QuerySet
+from django.urls import reverse_lazy
+
+from registry.copies import queries
+from registry.copies.sources import Cause, Entry
+from registry.models import EntryUpdate
+from web.tasks import Task, TaskSource
+
+Item = tuple[Cause, list[Entry]]
+
+
+class OutdatedCopies(TaskSource):
+    """The page that saves the source tells the office (`middleware`), so the task does not announce itself."""
+
+    code, title, order = "outdated_copies", "変更の一括反映", 89
+    verb, button, assumed_days = "変更を台帳に反映する", "反映", 7
+    actions, counted_in, list_url = ("update_entries",), "misfit_list", reverse_lazy("entry_update_list")
+    is_computed, announces_arrival = True, False
+    queryset, has_rows = EntryUpdate.objects.none(), False  # the sources have the rows
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def read(self, rows: QuerySet) -> list[Item]:
+        return list(queries.waiting(self.day, self.shared("trail", dict)).items())
+
+    def task(self, row: Item) -> Task:
+        cause, entries = row
+        detail = f"{queries.counted(entries)}が、変更前の記載のままです。"
+        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=cause.since)

@@ -53,11 +53,12 @@ def once(*, ignoring: Collection[str] = ()) -> Callable[[Callable[Arguments, Res
         def run(*args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
             call = signature.bind(*args, **kwargs)
             call.apply_defaults()
-            token = call.arguments["token"]
+            token = call.arguments.get("token", kwargs.get("token"))  # it may be among the `**` arguments
             if token in (None, _running.get()):  # a service that passes its token on has compared what was typed
                 return service(*args, **kwargs)
             call.arguments |= {name: list(one) for name, one in call.arguments.items() if isinstance(one, Iterator)}
-            typed = _plain({name: one for name, one in call.arguments.items() if name not in skipped})
+            given = dict(zip(signature.parameters, call.args, strict=False)) | call.kwargs
+            typed = _plain({name: one for name, one in given.items() if name not in skipped})
             # Of two clicks at the same moment, the second waits here until the first is committed.
             submission, _ = Submission.objects.select_for_update().get_or_create(token=token)
             outer = _running.set(token)

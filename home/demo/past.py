@@ -1,6 +1,7 @@
 """What the demo's users did to the sample 電算結合 in the last month, among it each kind of 要確認操作."""
 
 from collections.abc import Mapping
+from datetime import timedelta
 from typing import Any
 
 from common import fiscal_year
@@ -47,7 +48,8 @@ def _change(scenario: Scenario, record: LinkageVersion, values: dict[str, str], 
         (draft,) = proposal.records()
         answers = categories(ActivityVersion.objects.as_of(day).get(activity=record.activity_id))
         drafting.edit_record(draft, values={**values, **answers}, lock=draft.lock, actor=actor)
-        actor.paper_approval = PaperApproval(day, f"{MARK}総務部長")
+        approved_on = day - timedelta(days=item.get("days_on_paper", 0))
+        actor.paper_approval = PaperApproval(approved_on, f"{MARK}総務部長")
         hand_on = steps.request_approval if role == Role.CLERK else steps.submit_proposal
         hand_on(proposal, actor=actor, late_reason=MARK + item["late_reason"] if "late_reason" in item else "")
     _choose_one_officer(False)

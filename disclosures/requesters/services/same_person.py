@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from common import fiscal_year
 from common.wareki import format_date
@@ -13,7 +12,6 @@ from disclosures.letters.naming import key_of
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from history.errors import DomainError
 from history.once import once
-from history.writing import Actor
 
 
 class PerhapsSame(DomainError):
@@ -27,20 +25,19 @@ class PerhapsSame(DomainError):
 
 
 @once()
-def receive_asking(
-    received: Received, *, is_same: bool | None, token: UUID, on: date, actor: Actor, **given: Any
-) -> DisclosureRequest:
+def receive_asking(received: Received, *, is_same: bool | None, **given: Any) -> DisclosureRequest:
     """請求の受付 by a person: `is_same` None lets them say whether it is the same one who asked before.
 
     Raises PerhapsSame, and as `receive_request`.
     """
-    is_repeated = DisclosureRequest.objects.filter(token=token).exists()  # it would be taken for an earlier request
+    # A page that is sent again would be taken for an earlier request.
+    is_repeated = DisclosureRequest.objects.filter(token=given["token"]).exists()
     if received.same_as is None and is_same is not False and not is_repeated:
         earlier = same_person(received.person, received.values["received_on"])
         if earlier is not None and is_same is None:
             raise PerhapsSame(earlier)
         received = replace(received, same_as=earlier)
-    return receive_request(received, token=token, on=on, actor=actor, **given)
+    return receive_request(received, **given)
 
 
 def same_person(person: Mapping[str, str], day: date) -> DisclosureRequest | None:

@@ -91,6 +91,8 @@ class Stopwatch:
             )
 
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
+        if hasattr(config, "workerinput"):  # it has seen only a part of the tests
+            return
         if terminalreporter.stats.keys() & {"failed", "error"}:
             terminalreporter.write_line("不合格のテストの時間は比べられません。先に修正してください。")
             return

@@ -97,6 +97,6 @@ def test_a_new_test_is_quick_until_it_is_measured_and_the_quick_tier_counts_what
 
     said = run("--tier=quick")
     assert ("test_long PASSED" in said, "test_cheap" in said, "1 件は bin/test --slow" in said) == (True, False, True)
-    assert "s tests/test_a.py::test_long\n" in run("--tiers", "--write")
+    assert "s tests/test_a.py::test_long\n" in run("--tiers", "--write", "-p", "xdist.plugin", "-n", "2")
     lines = (tmp_path / "tests/slow.txt").read_text().splitlines()
     assert ("  test_long" in lines, "  test_renamed" in lines) == (True, False)

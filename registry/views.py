@@ -3,6 +3,7 @@
 from copy import copy
 from typing import Any
 
+from django.forms import model_to_dict
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -74,7 +75,7 @@ class EditActivityView(VersionFormView):
     def perform(self, form: Any) -> Any:
         values = form.values()
         if self.object.status == ActivityStatus.DRAFT:  # not in a correction, which nobody checks afterwards
-            values = with_proposed_kinds(vars(self.object), values, "item_kinds")
+            values = with_proposed_kinds(model_to_dict(self.object, ["items", "item_kinds"]), values, "item_kinds")
         return self.call_service(values=values, lock=form.cleaned_data["lock"])
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:

@@ -5,6 +5,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import transaction
+from django.forms import model_to_dict
 
 from file_register import services as files
 from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
@@ -122,7 +123,7 @@ def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) ->
 
 
 def _edit_activity(draft: ActivityVersion, values: Facts, lock: int, actor: Actor) -> ActivityVersion:
-    values = with_proposed_kinds(vars(draft), values, "item_kinds")
+    values = with_proposed_kinds(model_to_dict(draft, ["items", "item_kinds"]), values, "item_kinds")
     return activities.edit_activity(draft, values=values, lock=lock, actor=actor)
 
 

@@ -7,6 +7,7 @@ from datetime import date
 from typing import cast
 
 from django import forms
+from django.forms import model_to_dict
 from django.http import QueryDict
 
 from common.forms import WardForm
@@ -198,7 +199,9 @@ class PageForm:
             self.values["partner_address"] = partner.address
         self.answers = {one: self._answer(one, is_strict) for one in self.choices}
         draft = copy(self.record)
-        for name, value in with_proposed_kinds(vars(self.record), self.values, "kinds").items():
+        for name, value in with_proposed_kinds(
+            model_to_dict(self.record, ["items", "kinds"]), self.values, "kinds"
+        ).items():
             setattr(draft, name, value)
         missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
         for name in [name for name in missing if is_strict and name in self.names]:

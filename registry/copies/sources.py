@@ -129,8 +129,8 @@ class Source:
             return {}
         columns, days = [*self.fields, *self.reads], sorted({today, *(day for day in self.days if day > today)})
         rows = self.rows(today).order_by()
-        said = (Row(**values) for values in rows.values(*columns).distinct())
-        suspects = {tuple(vars(held).values()) for held in said if any(self._found(held, days))}
+        said = rows.values(*columns).distinct()
+        suspects = {tuple(values.values()) for values in said if any(self._found(Row(**values), days))}
         if not suspects:
             return {}
         own = ["pk", self.register.identity, "name", "department_id", "valid_from", "valid_to"]

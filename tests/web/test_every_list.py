@@ -89,7 +89,8 @@ ELSEWHERE = {
     "tests/records/test_supervision.py": {"supervision_list"},
     "tests/records/test_survey_pages.py": {"survey_list", "survey_row_list", "survey_sheet_list"},
 }  # fmt: skip
-NOT_PAGED = {"closed_day_list", "criterion_list", "master_list"}  # these stand on one page whatever there are
+# These stand on one page whatever there are.
+NOT_PAGED = {"closed_day_list", "criterion_list", "entry_update_list", "master_list"}
 
 
 def one_more(office, number):

@@ -134,7 +134,7 @@ class EditWorkForm(AssessedWorkForm):
 
     def clean_departments(self) -> list[str]:
         """The names, each once."""
-        names = listed(self.cleaned_data["departments"])
+        names = [name for line in self.cleaned_data["departments"].splitlines() for name in listed(line)]
         if long := next((name for name in names if len(name) > _LONGEST_NAME), None):
             raise ValidationError(f"課の名称は{_LONGEST_NAME}文字以内で入力してください（「{long[:20]}…」）。")
         return list(dict.fromkeys(names))

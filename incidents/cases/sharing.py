@@ -25,7 +25,7 @@ class Shared(NamedTuple):
 def parse(text: str) -> list[Shared]:
     """A department for each line or comma. Raises ValueError in Japanese: a name too long, or with two parts."""
     found: dict[str, Shared] = {}
-    for line in listed(text):
+    for line in (item for typed in text.splitlines() for item in listed(typed)):  # a bracket ends with its line
         match = _LINE.fullmatch(line)
         one = Shared(match["name"], _PARTS[match["part"]]) if match else Shared(line)
         if len(one.name) > LONGEST:

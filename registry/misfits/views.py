@@ -36,6 +36,7 @@ class CauseFilter(ParameterFilter):
 
 
 class MisfitListView(ListView):
+    template_name = "registry/misfit_list.html"
     title = "台帳の点検"
     caption = "現在の状況に合わなくなった記録の一覧。新しい発生日の順。"
     filters = [

@@ -21,7 +21,7 @@ from tests.audits.factories import AuditItemFactory, eight_items, trained
 from tests.file_register.factories import counted, published, registered_file
 from tests.incidents.factories import answered, known, reported
 from tests.organization.factories import DepartmentFactory, person
-from tests.records.factories import accepted_under_the_act, draft, the_record, token
+from tests.records.factories import CONFIRMED, accepted_under_the_act, draft, the_record, token
 from tests.records.survey_factories import answered as answered_sheet
 from tests.registry.factories import registered_activity, written_abolition
 from tests.wards import shared
@@ -40,7 +40,7 @@ def in_force(kind, department, *, route=Route.NOTIFICATION, **values):
     """A record of the department under the Act."""
     if kind is OUT_OF_PURPOSE:
         values = {"criterion_article": None, "criterion_type": None, "applied_on": ""} | BY_LAW | values
-    proposal = accepted_under_the_act(draft(kind, department=department, **values), route)
+    proposal = accepted_under_the_act(draft(kind, department=department, **CONFIRMED | values), route)
     return the_record(proposal)
 
 

@@ -120,6 +120,7 @@ def file_collection(page: Page, **changes: str) -> None:
     """The 案件 of 収納課 with its three sheets, to its page; `changes` replace what is typed."""
     create_proposal(page, COLLECTION_TITLE)
     add_records(page, "電算結合記録票", list(COLLECTION_SHEETS))
+    page.get_by_label("も同じ内容にする").check()
     fill(page, COLLECTION | changes)
     save(page)
     page.get_by_role("button", name="保存して案件に戻る").click()

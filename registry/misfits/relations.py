@@ -69,9 +69,10 @@ class Relation(Rule):
             first, row.valid_to = self.period(row, reading.day)
             row.valid_from = first or reading.day
         others = self._depending_on(reading, but=[row.serializable_value(self.identity) for row in own])
-        known = {one.row: {*one.fact} for one in self.shape.breaches(others, Reading(reading.day))} if others else {}
         rows = [*(row for row in own if not row.ends_on), *others]
-        found = self.shape.breaches(rows, reading) if rows else ()
+        found = list(self.shape.breaches(rows, reading)) if rows else []
+        broken = [row for row in others if row in {one.row for one in found}]
+        known = {one.row: {*one.fact} for one in self.shape.breaches(broken, Reading(reading.day))} if broken else {}
         return [one for one in found if not known.get(one.row, set()).issuperset(one.fact)]
 
     def _depending_on(self, reading: Reading, but: Sequence[int]) -> list[Version]:

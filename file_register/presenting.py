@@ -53,7 +53,7 @@ _FILE_ACTIONS = [*_PUBLIC_BUTTONS, "count_personal_file", "correct_entry_days"]
 def version_buttons(version: PersonalFileVersion, actions: list[str], open_now: set[str]) -> list[Button]:
     """Those of `actions` on `version` that are `open_now`."""
     return [
-        Button(label_of(label), reverse(action, args=[version.pk]), look, icon)
+        Button(label_of(action, label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
         for label, look, icon in [_VERSION_BUTTONS[action]]
         if action in open_now

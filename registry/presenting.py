@@ -33,9 +33,9 @@ class Button:
     icon: str
 
 
-def label_of(label: str) -> str:
+def label_of(action: str, label: str) -> str:
     """A button's words in this municipality; an only officer hands nothing to their own office."""
-    town, is_submission = municipality.last_read(), label == "情報公開課へ提出"
+    town, is_submission = municipality.last_read(), action in ("submit_activity", "submit_personal_file")
     if is_submission and town.has_one_officer:
         return "内容を確定"
     return "確認して提出" if is_submission and town.head_approves_filings else municipality.localize(label)
@@ -66,7 +66,7 @@ def buttons(user: User, version: ActivityVersion, actions: list[str]) -> list[Bu
     """Those of `actions` that `user` may take on `version`; one statement."""
     open_now = rules.allowed(user, actions, version)
     return [
-        Button(label_of(label), reverse(action, args=[version.pk]), look, icon)
+        Button(label_of(action, label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
         for label, look, icon in [_BUTTONS[action]]
         if action in open_now

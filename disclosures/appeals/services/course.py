@@ -113,10 +113,15 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
 def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date, actor: Actor) -> Appeal:
     """審査会への諮問 with its number. Raises OutOfTurn, WrongDay, ValidationError."""
     row = running(appeal, actor, "consult_appeal")
-    if row.reported_on is not None:
-        raise OutOfTurn("答申の後は、諮問を修正できません。")
-    require_day(row.case, "諮問した日", consulted_on, on)
+    require_consultable(row, consulted_on, on)
     return write(row, actor, "consult_appeal", {"consulted_on": consulted_on, "consultation_number": number}, {})
+
+
+def require_consultable(appeal: Appeal, consulted_on: date, on: date) -> None:
+    """Raise as `consult_appeal` does."""
+    if appeal.ruled_on or appeal.reported_on:
+        raise OutOfTurn("裁決済みの審査請求です。" if appeal.ruled_on else "答申の後は、諮問を修正できません。")
+    require_day(appeal.case, "諮問した日", consulted_on, on)
 
 
 @transaction.atomic

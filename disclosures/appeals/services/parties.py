@@ -119,6 +119,13 @@ def edit_address(row: ThirdParty | AppealParty, *, address: str, actor: Actor) -
 def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, actor: Actor) -> AppealParty:
     """関係人への通知: when each notice went out, by its field (NOTICES). Raises WrongDay, ValidationError."""
     party = locked_row(party, actor, "notify_party")
+    require_party_days(party, days, on)
+    write(party, actor, "notify_party", days, {})
+    return party
+
+
+def require_party_days(party: AppealParty, days: Mapping[str, date], on: date) -> None:
+    """Raise as `notify_party` does."""
     due = {} if party.appeal.is_removed else owed(party)
     if not days:
         raise ValidationError("通知した日を入力してください。" if due else "この関係人に必要な通知はありません。")
@@ -128,5 +135,3 @@ def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, acto
         require_day(party.case, "通知した日", day, on)
         if day < due[name]:
             raise ValidationError(f"「{NOTICES[name]}」の日は、{format_date(due[name])}以後の日にしてください。")
-    write(party, actor, "notify_party", days, {})
-    return party

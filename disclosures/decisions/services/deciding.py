@@ -216,6 +216,14 @@ def withdraw_request(
 def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Actor) -> Outcome:
     """決定の通知: on which day the person was told. Raises NothingToNotify, OutcomeInUse, WrongDay, ValidationError."""
     outcome = locked_row(outcome, actor, "notify_outcome")
+    require_notifiable(outcome, notified_on, on)
+    outcome.store_as(actor, action="notify_outcome", notified_on=notified_on)
+    follow_notice(outcome.case, actor, "notify_outcome")
+    return outcome
+
+
+def require_notifiable(outcome: Outcome, notified_on: date, on: date) -> None:
+    """Raise as `notify_outcome` does."""
     if outcome.kind == OutcomeKind.WITHDRAWN:
         raise NothingToNotify
     if notified_on >= (outcome.case.death_known_on or date.max):
@@ -225,9 +233,6 @@ def notify_outcome(outcome: Outcome, *, notified_on: date, on: date, actor: Acto
         raise ValidationError({"notified_on": "通知した日が、この決定を見直した決定の日より後です。"})
     require_day(outcome.case, "通知した日", notified_on, on)
     require_conferred(outcome)
-    outcome.store_as(actor, action="notify_outcome", notified_on=notified_on)
-    follow_notice(outcome.case, actor, "notify_outcome")
-    return outcome
 
 
 def follow_notice(case: DisclosureRequest, actor: Actor, action: str) -> None:

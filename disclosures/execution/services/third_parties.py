@@ -78,6 +78,12 @@ def tell_third_party(
     Raises NothingShown, WrongDay, ValidationError.
     """
     row = locked_row(third_party, actor, "tell_third_party")
+    require_shown(row, outcome, told_on, on)
+    return write(row, actor, "tell_third_party", {"told_on": told_on}, {})
+
+
+def require_shown(row: ThirdParty, outcome: Outcome | None, told_on: date, on: date) -> None:
+    """Raise as `tell_third_party` does."""
     outcomes = [one for one in row.case.outcomes.standing() if outcome in (None, one)]
     decided = [one.decided_on for one in outcomes if concerns(row, one)]
     if not decided:
@@ -85,7 +91,6 @@ def tell_third_party(
     require_day(row.case, "通知した日", told_on, on)
     if told_on < min(decided):
         raise ValidationError({"told_on": "通知した日が、開示を決定した日より前です。"})
-    return write(row, actor, "tell_third_party", {"told_on": told_on}, {})
 
 
 def concerns(third_party: ThirdParty, outcome: Outcome) -> bool:

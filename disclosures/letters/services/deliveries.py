@@ -2,26 +2,33 @@
 
 from contextlib import suppress
 from datetime import date
+from typing import cast
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.services.course import consult_appeal
-from disclosures.appeals.services.parties import notify_party
+from disclosures.appeals.services.course import consult_appeal, require_consultable
+from disclosures.appeals.services.parties import notify_party, require_party_days
+from disclosures.cases import related_rows
 from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import require
 from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term
 from disclosures.deadlines.services.notices import set_left_on
 from disclosures.deadlines.terms import WrongTerm
-from disclosures.decisions.services.deciding import follow_notice, notify_outcome
-from disclosures.execution.services.third_parties import tell_third_party
+from disclosures.decisions.services.deciding import follow_notice, notify_outcome, require_notifiable
+from disclosures.execution.services.third_parties import require_shown, tell_third_party
 from disclosures.letters import sendings
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, Outcome, RequestStatus, ThirdParty
 from history.writing import Actor
+
+_STEPS = {
+    ThirdParty: "tell_third_party", Outcome: "notify_outcome", Appeal: "consult_appeal", AppealParty: "notify_party",
+}  # fmt: skip
 
 
 def follow_sending(letter: Letter, before: date | None, now: date | None, on: date, actor: Actor) -> None:
@@ -64,6 +71,23 @@ def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None
         return  # the decision was made within that term
     with suppress(ValidationError, WrongTerm), transaction.atomic():
         follow_sending(letter, sent_on, None, on, actor)
+
+
+def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
+    """Raise what its sending on `day` would; nothing is written."""
+    told, name = sendings.told_field(letter)
+    row = related_rows.copied(cast(Outcome | ThirdParty | Appeal | AppealParty, told), letter.case)
+    require(actor, _STEPS[type(row)], letter.case, letter.case)
+    if isinstance(row, ThirdParty):
+        require_shown(row, letter.outcome, day, on)
+    elif isinstance(row, Outcome):
+        require_notifiable(row, day, on)
+    elif isinstance(row, Appeal):
+        require_consultable(row, day, on)
+    else:
+        require_party_days(row, {name: day}, on)
+    setattr(row, name, day)
+    row.full_clean()
 
 
 def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:

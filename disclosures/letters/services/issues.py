@@ -16,7 +16,7 @@ from disclosures.letters import drafting, sendings, sources
 from disclosures.letters.gaps import gaps_of, why_outdated
 from disclosures.letters.naming import telling
 from disclosures.letters.services.decisions import decide_with
-from disclosures.letters.services.deliveries import take_step
+from disclosures.letters.services.deliveries import require_step
 from disclosures.letters.services.drafts import locked_draft, move_day, open_offer
 from disclosures.letters.services.errors import (
     Incomplete,
@@ -56,7 +56,7 @@ def issue_letter(
     is_sent_as_dated = not particulars.sends_later and particulars.sent_on in (None, row.paper_day)
     _require_fit(row, on)
     reason = _checked(row, harmless, actor)
-    _require_tellable(row, on, actor, tries_step=not is_sent_as_dated)
+    _require_tellable(row, on, actor, checks_step=not is_sent_as_dated)
     with issues.issue(Letter.PAPER_KIND, row, issued_on=row.paper_day, on=on, actor=actor, particulars=particulars):
         row.store_as(actor, action="issue_letter", reason=reason, status=LetterStatus.ISSUED, issued_on=row.paper_day)
     issued.keep(SHEET, row, actor=actor, key=row.case.key)
@@ -67,7 +67,7 @@ def require_ready(letter: Letter, on: date, actor: Actor) -> None:
     """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
     row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
     _require_fit(row, day)
-    _require_tellable(row, day, actor, tries_step=True)
+    _require_tellable(row, day, actor, checks_step=True)
     if row.kind in ACTS:
         sendings.require_timely(row, words_of(row), day)
 
@@ -174,17 +174,15 @@ def _check_day(letter: Letter) -> None:
         raise ValidationError(f"書類の日付が、延長または期限の特例を登録した日（{format_date(entered)}）より前です。")
 
 
-def _require_tellable(letter: Letter, on: date, actor: Actor, *, tries_step: bool) -> None:
-    """`tries_step`: refuse also what the page of the told step would refuse about the letter's own day."""
+def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
+    """`checks_step`: refuse also what the page of the told step would refuse about the letter's own day."""
     _check_day(letter)
     if is_of_earlier_term(letter.case, letter):
         raise NothingToTell
     if letter.outcome and letter.outcome.is_draft:  # which can be told only after its 決裁
         return
-    if tries_step and letter.kind not in ACTS and sendings.sets_day(letter) and sendings.registered_day(letter) is None:
-        with transaction.atomic():
-            take_step(letter, letter.paper_day, on, actor)
-            transaction.set_rollback(True)
+    if checks_step and letter.kind not in ACTS and sendings.sets_day(letter) and not sendings.registered_day(letter):
+        require_step(letter, letter.paper_day, on, actor)
 
 
 def _issued(letter: Letter) -> QuerySet[Letter]:

@@ -25,8 +25,9 @@ _LOCK = 4_207_135_901  # any number that no other advisory lock of the database 
 _BATCH = 500
 
 
+@cache
 def tables() -> dict[str, Any]:
-    """The history models by the name of their table."""
+    """The history models by the name of their table. Callers must not modify the result."""
     return {model._meta.db_table: model for model in apps.get_models() if hasattr(model, "tracked_fields")}
 
 

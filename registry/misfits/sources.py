@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, TypeAlias
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from registry.models import ActivityVersion, FiledVersion
 
@@ -66,10 +66,13 @@ class Reading:
     pending: Sequence[Version] = ()
 
     def entries(self, source: Source, rows: Sequence[Version], columns: Sequence[str] | None) -> list[Entries]:
-        """For each row. One query, which reads `columns` beside names and periods, or with None whole versions."""
+        """For each row. It reads `columns` beside names and periods, or with None whole versions."""
         keys = [row.serializable_value(source.here) for row in rows]
         found: dict[int, dict[str, list[Version]]] = defaultdict(lambda: defaultdict(list))
-        for version in self._versions(source, {*keys} - {None}, columns):
+        stored = list(self._versions(source, {*keys} - {None}, columns))
+        ending = self._ending(source, stored)
+        for version in stored:
+            version.is_ending = version.pk in ending
             earlier = found[version.linked_to][source.key(version)]
             if version.ends_on is None:
                 version.valid_from = version.valid_from or self.day
@@ -83,13 +86,20 @@ class Reading:
         """Of one that `entries` gave. A period that merely runs out may yet be renewed, so it gets no notice."""
         return version.valid_to is not None and (version.valid_to <= self.day or version.is_ending)
 
+    def _ending(self, source: Source, versions: Sequence[Version]) -> set[int]:
+        """Those whose accepted end is near. Mostly none can be, and then no step of a proposal renews the result."""
+        near = [one.pk for one in versions if one.valid_to and self.day < one.valid_to <= self.day + NOTICE]
+        if not (source.ends and near):
+            return set()
+        ends = source.model.objects.filter(source.ends, replaces__in=near, ends_on__lt=self.day + NOTICE)
+        return set(ends.values_list("replaces", flat=True))
+
     def _versions(self, source: Source, keys: set[int], columns: Sequence[str] | None) -> QuerySet:
         stored = source.model.objects
         pending = [one.pk for one in self.pending if isinstance(one, source.model)]
         counts = Q(valid_from__isnull=False) | Q(pk__in=pending)
         versions: QuerySet = stored.filter(Q((f"{source.there}__in", keys)), source.condition or Q(), counts)
-        ends = stored.filter(source.ends or Q(), replaces=OuterRef("pk"), ends_on__lt=self.day + NOTICE)
-        versions = versions.annotate(linked_to=F(source.there), is_ending=Exists(ends) if source.ends else Value(False))
+        versions = versions.annotate(linked_to=F(source.there))
         if columns is not None:
             versions = versions.only(source.identity, "valid_from", "valid_to", "ends_on", *source.title, *columns)
         return versions.exclude(valid_to=F("valid_from")).order_by(F("valid_from").asc(nulls_last=True), "pk")

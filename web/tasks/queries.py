@@ -20,6 +20,7 @@ from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
 _EMPTY: Memo[set[Hashable]] = Memo(room=USERS_A_DAY)
+_PROBES: Memo[list[Exists]] = Memo(room=USERS_A_DAY)  # putting them together takes as long as asking them
 _FEW = 2  # sources of a module that are not worth a query of their own
 
 
@@ -91,15 +92,20 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     empty: set[Hashable] = set()
     for its in filter(None, asked_together.values()):
         key = its[0].day, municipality.last_read(), *(source.key for source in its)
-        empty |= _EMPTY.get(key, partial(_empty, its), trail=its[0].shared("trail", dict))
+        empty |= _EMPTY.get(key, partial(_empty, its, key), trail=its[0].shared("trail", dict))
     left = {module: [source for source in its if source.key not in empty] for module, its in by_module.items()}
     return {module: its for module, its in left.items() if its}
 
 
-def _empty(sources: list[TaskSource]) -> set[Hashable]:
-    """Their keys, by one query. It is built by copies that have no user and have read nothing yet."""
+def _probes(sources: list[TaskSource]) -> list[Exists]:
+    """Built by copies that have no user and have read nothing yet."""
     shared: dict[Any, Any] = {}
-    probes = [Exists(type(one)(User(), one.day, shared, **one.options).probe()) for one in sources]
+    return [Exists(type(one)(User(), one.day, shared, **one.options).probe()) for one in sources]
+
+
+def _empty(sources: list[TaskSource], key: Hashable) -> set[Hashable]:
+    """Their keys, by one query."""
+    probes = _PROBES.get(key, partial(_probes, sources), trail=sources[0].shared("trail", dict))
     (found,) = User.objects.order_by().values_list(*probes)[:1]
     return {source.key for source, has_any in zip(sources, found, strict=True) if not has_any}
 

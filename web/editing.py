@@ -1,7 +1,11 @@
-"""Pages that write: find the row, bind a form, call one service, show a refusal or redirect."""
+"""Steps that write: find the row, bind a form, call one service. Their own pages show a refusal or redirect.
+
+A step makes no response, so the desk of its case (web.desk) can take it as well.
+"""
 
 import inspect
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from functools import cached_property, partial
 from operator import attrgetter
 from typing import Any
@@ -9,9 +13,10 @@ from typing import Any
 from django.contrib import messages
 from django.db.models import Model, QuerySet
 from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import render, resolve_url
 from django.views import generic
+from django.views.generic.edit import FormMixin
 
 from common.municipality import localize
 from common.views import answer_form, go_to
@@ -29,7 +34,7 @@ from web.refusals import refusals_as_message, refusals_in
 from web.side_effects import side_effects_as_message
 
 
-class ServiceView(PageMixin, generic.View):
+class ServiceStep(PageMixin):
     """Calls `service(row, actor=user, …)`. A service that requires `on`, and gets none from the form, gets today.
 
     queryset         where the URL's `pk` is looked up; without one the service gets no row
@@ -55,16 +60,6 @@ class ServiceView(PageMixin, generic.View):
         """The row that the service acts on."""
         return None if self.queryset is None else self.find(self.queryset.all(), self.permission)
 
-    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """The row is found first, so that 403 and 404 are not taken for refusals of the service."""
-        if (request.method or "").lower() in self.http_method_names:
-            self.object = self.get_object()
-            try:
-                self.check_version()
-            except StalePage as stale:
-                return self.respond_stale(stale)
-        return super().dispatch(request, *args, **kwargs)
-
     def get_shown_rows(self) -> list[Model]:
         """The rows whose version the page carries."""
         return [self.object]
@@ -73,6 +68,15 @@ class ServiceView(PageMixin, generic.View):
         """The present values of the page's own version fields, which its service checks too."""
         return {}
 
+    @property
+    def url_query(self) -> QueryDict:
+        """That of its route's URL, also at a desk."""
+        return QueryDict(self.route.query) if self.route else self.request.GET
+
+    def prepare(self) -> None:
+        """Once the row is found, before the form is built. Raises StalePage."""
+        self.check_version()
+
     def check_version(self) -> None:
         """Before validation: a page with errors carries the present version, and would hide the change."""
         if page_versions.is_sent(self.request, self.route):
@@ -80,14 +84,6 @@ class ServiceView(PageMixin, generic.View):
         sent = self.request.POST
         if sent and any(sent.get(name) not in (None, "", now) for name, now in self.get_own_versions().items()):
             raise StalePage
-
-    def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """409: the differences, and the button again."""
-        sent = dict(self.request.POST.lists()) | {name: [now] for name, now in self.get_own_versions().items()}
-        fields = [(name, one) for name, values in sent.items() for one in values if name not in _RENEWED]
-        heading = localize(RULES[self.url_name].label)
-        context = {"view": self, "heading": heading, "stale_page": stale, "fields": fields}
-        return render(self.request, "web/stale_action.html", context, status=409)
 
     @property
     def subject(self) -> Any:
@@ -121,11 +117,37 @@ class ServiceView(PageMixin, generic.View):
         """The service's first argument; None where it has none."""
         return self.object
 
-    def succeed(self, result: Any) -> HttpResponse:
-        """Message and redirect."""
+    def finish(self, result: Any) -> Any:
+        """Leave the message for the next page, and give `get_next_url`."""
         if message := self.get_success_message(result):
             messages.success(self.request, "変更はありません。" if held_rows() else message)
-        return go_to(self.request, self.get_next_url(result))
+        return self.get_next_url(result)
+
+
+class ServiceView(ServiceStep, generic.View):
+    """A step at its own route."""
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """The row is found first, so that 403 and 404 are not taken for refusals of the service."""
+        if (request.method or "").lower() in self.http_method_names:
+            self.object = self.get_object()
+            try:
+                self.prepare()
+            except StalePage as stale:
+                return self.respond_stale(stale)
+        return super().dispatch(request, *args, **kwargs)
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        """409: the differences, and the button again."""
+        sent = dict(self.request.POST.lists()) | {name: [now] for name, now in self.get_own_versions().items()}
+        fields = [(name, one) for name, values in sent.items() for one in values if name not in _RENEWED]
+        heading = localize(RULES[self.url_name].label)
+        context = {"view": self, "heading": heading, "stale_page": stale, "fields": fields}
+        return render(self.request, "web/stale_action.html", context, status=409)
+
+    def succeed(self, result: Any) -> HttpResponse:
+        """Message and redirect."""
+        return go_to(self.request, self.finish(result))
 
 
 class ActionView(ServiceView):
@@ -149,8 +171,8 @@ class ActionView(ServiceView):
         return self.call_service()
 
 
-class ServiceFormView(ServiceView, generic.FormView):
-    """A page with one form: 200 when fresh, 422 with what was typed when refused, 303 after the service.
+class FormStep(ServiceStep, FormMixin):
+    """A step with one form. Where it is about a paper, its `page_context` has that paper's sheet as `fragment`.
 
     The form opens with `form_class.of(row)`, and the service gets `form.arguments()`, where the form has these; else
     it opens empty and the service gets its cleaned data.
@@ -170,13 +192,13 @@ class ServiceFormView(ServiceView, generic.FormView):
     context_object_name = "object"
     form_takes: Mapping[str, str] = {}
     error_fields: Mapping[type[DomainError], str] = {}
-    http_method_names = ["get", "head", "post"]
 
     differences: list[conflicts.Difference] = []
+    stale: StalePage | None = None
 
-    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """A 課 that the form adds is saved with the step, or not at all."""
-        return self.new_sections.run(partial(super().dispatch, request, *args, **kwargs))
+    def __init__(self, **attributes: Any) -> None:
+        for name, value in attributes.items():
+            setattr(self, name, value)
 
     @cached_property
     def new_sections(self) -> NewSections:
@@ -208,18 +230,23 @@ class ServiceFormView(ServiceView, generic.FormView):
         kwargs = super().get_form_kwargs() | self.form_options()
         return {name: value for name, value in kwargs.items() if name not in _OPTIONAL or value}
 
-    def form_valid(self, form: BaseForm) -> HttpResponse:
-        """Call the service."""
+    def validate(self, form: Any) -> bool:
+        """Whether the step can be taken with what was sent."""
+        return bool(form.is_valid())
+
+    def take(self, form: Any) -> Any:
+        """`perform`, unless the page was outdated."""
+        with side_effects_as_message(self.request), page_versions.guard(self.request, self.get_shown_rows, self.route):
+            return self.perform(form)
+
+    @contextmanager
+    def refusals_in(self, form: BaseForm) -> Iterator[None]:
+        """A refusal ends the block, and stands in `form` or in `stale`."""
         with refusals_in(form):
             try:
-                with (
-                    side_effects_as_message(self.request),
-                    page_versions.guard(self.request, self.get_shown_rows, self.route),
-                ):
-                    result = self.perform(form)
-                return self.succeed(result)
+                yield
             except StalePage as stale:
-                return self.respond_stale(stale)
+                self.stale = stale
             except StaleEdit as conflict:
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
@@ -227,22 +254,20 @@ class ServiceFormView(ServiceView, generic.FormView):
                 if not field or isinstance(refusal, AlreadySent):  # which needs a new token
                     raise
                 form.add_error(field, str(refusal))
-        return self.form_invalid(form)
 
     def perform(self, form: Any) -> Any:
         """The service's result for the valid `form`."""
         return self.call_service(**(form.arguments() if hasattr(form, "arguments") else form.cleaned_data))
 
-    def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """409: the page as it is now, with the differences and what was typed."""
+    def renewed_form(self) -> Any:
+        """For an outdated page: what was typed, with the present versions."""
         form = self.get_form()
         form.data = self.request.POST.copy()
         for name in form.fields.keys() & form.initial.keys():
             if name.endswith(("lock", "version", "seen")) and form[name].is_hidden:
                 form.data[name] = form.initial[name]
         form.is_valid()
-        context = self.get_context_data(form=form, stale_page=stale)
-        return render(self.request, self.get_template_names()[0], context, status=409)
+        return form
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[conflicts.Difference]:
         """Refuse the form, and list where it differs from the one that would open now."""
@@ -270,6 +295,31 @@ class ServiceFormView(ServiceView, generic.FormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         """What the page's own template shows besides the form."""
         return {}
+
+
+class ServiceFormView(FormStep, ServiceView, generic.FormView):
+    """A step's own page: 200 when fresh, 422 with what was typed when refused, 303 after the service."""
+
+    http_method_names = ["get", "head", "post"]
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """A 課 that the form adds is saved with the step, or not at all."""
+        return self.new_sections.run(partial(super().dispatch, request, *args, **kwargs))
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        form = self.get_form()
+        return self.form_valid(form) if self.validate(form) else self.form_invalid(form)
+
+    def form_valid(self, form: BaseForm) -> HttpResponse:
+        """Call the service."""
+        with self.refusals_in(form):
+            return self.succeed(self.take(form))
+        return self.respond_stale(self.stale) if self.stale else self.form_invalid(form)
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        """409: the page as it is now, with the differences and what was typed."""
+        context = self.get_context_data(form=self.renewed_form(), stale_page=stale)
+        return render(self.request, self.get_template_names()[0], context, status=409)
 
     def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
         """Rendered at once, so that a fault in the template is the view's."""

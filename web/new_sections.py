@@ -23,6 +23,7 @@ from organization.services import section_named
 
 Form = TypeVar("Form", bound=forms.BaseForm)
 Response = TypeVar("Response", bound=HttpResponseBase)
+Result = TypeVar("Result")
 PREFIX = "new_"
 NOTE = localize_lazy("区長の下の課として追加します。他の実施機関の課は、先に「組織」で登録します。")
 
@@ -36,6 +37,10 @@ def may_add(user: User) -> bool:
     return rules.may(user, "edit_organization") and Role.OFFICE in user.roles_today
 
 
+def _is_redirect(response: HttpResponseBase) -> bool:
+    return response.has_header("Location") or response.has_header("HX-Redirect")
+
+
 class NewSections:
     """For one request: `run` its handler, and build its form with `form`."""
 
@@ -43,13 +48,13 @@ class NewSections:
         self.request = request
         self.added: dict[str, Department] = {}  # by their values in a list
 
-    def run(self, handler: Callable[[], Response]) -> Response:
-        """What was added stays only if the step is taken, which a redirect says."""
+    def run(self, handler: Callable[[], Result], is_taken: Callable[[Any], bool] = _is_redirect) -> Result:
+        """What was added stays only if the step is taken."""
         if not any(name.startswith(PREFIX) and text for name, text in self.request.POST.items()):
             return handler()
         with transaction.atomic():
             response = handler()
-            if self.added and not (response.has_header("Location") or response.has_header("HX-Redirect")):
+            if self.added and not is_taken(response):
                 transaction.set_rollback(True)
                 return response
         for section in self.added.values():

@@ -20,12 +20,13 @@ class Route(NamedTuple):
 
     path: str
     match: ResolverMatch
+    query: str = ""
 
     @classmethod
     def of(cls, url: str) -> "Route":
         """Raises Resolver404."""
-        path = urlsplit(url).path
-        return cls(path, resolve("/" + path.removeprefix(get_script_prefix())))
+        parts = urlsplit(url)
+        return cls(parts.path, resolve("/" + parts.path.removeprefix(get_script_prefix())), parts.query)
 
     @property
     def name(self) -> str:

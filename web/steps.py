@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 
 from common.countdown import Countdown
 
@@ -39,6 +40,7 @@ class Step:
     count     counts the days left, where the national closed days do not hold
     body      safe HTML under its title, in place of its button
     code      by which code tells it from other steps; the title is for people
+    paper     the stored paper that it writes, approves or sends
     """
 
     title: str
@@ -52,6 +54,7 @@ class Step:
     is_event: bool = False
     body: str = ""
     code: str = ""
+    paper: Any = None
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
 
     @property

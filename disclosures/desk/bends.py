@@ -1,27 +1,18 @@
 """「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
 
-from collections.abc import Callable, Iterable
-from typing import NamedTuple
-
+from django.db.models import Model
 from django.urls import reverse
 
 from disclosures.cases.steps.progress import Progress
-from disclosures.decisions.outcomes import is_decided_in_full, outcomes_of, under_revision, words_of
-from disclosures.desk.embedded_steps import CHANGE
-from disclosures.desk.letter_step import KIND
+from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
 from dispatches.models import UNDELIVERED
+from web.desk import Bend
 
-
-class Bend(NamedTuple):
-    """`when` says whether it is possible now. For a route that takes a row, it gives the rows: each gets a link."""
-
-    action: str
-    sentence: str
-    term: str
-    when: Callable[[Progress], bool | Iterable[Outcome | Referral | Letter]] = lambda now: True
+# A further decision has no term to extend or to stop.
+OF_THE_TERM = {"extend_request", "notify_mass", "take_back_extension", "ask_request_correction"}
 
 
 def _is_extended(now: Progress) -> bool:
@@ -101,29 +92,13 @@ BENDS = (
     Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),
     Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
 )  # fmt: skip
-# A further decision has no term to extend or to stop.
-_OF_THE_TERM = ("extend_request", "notify_mass", "take_back_extension", "ask_request_correction")
 
 
-def offered(now: Progress) -> list[tuple[str, str, str]]:
-    """Sentence, term and URL of each that the user can take now."""
-    found = []
-    for action, sentence, term, when in BENDS:
-        rows = action in now.may and not (action in _OF_THE_TERM and is_decided_in_full(now.case)) and when(now)
-        if rows is True:
-            found.append((sentence, term, reverse(action, args=[now.case.pk])))
-        for row in () if isinstance(rows, bool) else rows:
-            name, url = _link(action, row)
-            found.append((sentence, f"{term}（{name}）", url))
-    if "decide_request" in now.may and OutcomeKind.DISMISSED in outcomes_of(now.case):  # it waits for no other step
-        url = f"{now.case.get_absolute_url()}?{CHANGE}=1&{KIND}={OutcomeKind.DISMISSED}"
-        found.append(("補正がされないなど、請求が不適法である", "却下", url))
-    return found
-
-
-def _link(action: str, row: Outcome | Referral | Letter) -> tuple[str, str]:
+def link_to(action: str, row: Model) -> tuple[str, str]:
+    """The name and the URL of a bend's row."""
     if isinstance(row, Referral):
         return row.department.name, reverse(action, args=[row.pk])
     if isinstance(row, Letter):  # whoever issues it records its return
         return f"{row.get_kind_display()}　{row.number}".strip(), reverse("record_return", args=[row.dispatch_key])
-    return words_of(row), reverse(action, args=[row.case_id, row.pk])
+    name = words_of(row) if isinstance(row, Outcome) else str(row)
+    return name, reverse(action, args=[row.case_id, row.pk])  # type: ignore[attr-defined]

@@ -10,7 +10,7 @@ from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request
-from disclosures.cases.views.closing import CloseRequestView
+from disclosures.cases.views.closing import usual_years
 from disclosures.execution.forms.afterwards import POSTING, ExecuteDisclosureForm
 from disclosures.execution.views.afterwards import ExecuteDisclosureView
 from disclosures.models import Execution, Method
@@ -18,7 +18,7 @@ from disclosures.models import Execution, Method
 _UNUSUAL = ("applied_on", "is_late_excused", "waived", "file")
 
 
-class ExecuteAndCloseView(ExecuteDisclosureView):
+class ExecuteAndClose(ExecuteDisclosureView):
     submit_label = "実施を登録"
 
     def get_form(self, form_class: object = None) -> ExecuteDisclosureForm:
@@ -28,11 +28,10 @@ class ExecuteAndCloseView(ExecuteDisclosureView):
             fields["method"].initial = case.wished_method or Method.COPY
         fields["paid_on"].initial = self.today if fields["fee"].initial else None
         related_rows.prefetch([case], "outcomes", "appeals")
-        usual_years = CloseRequestView(object=case).get_initial()["retention_years"]
         if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) == 1:
             fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
             fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])
-            years.required, years.initial = False, usual_years
+            years.required, years.initial = False, usual_years(case)
             form.optional_notes = form.optional_notes | {"retention_years": "終了するときは必須"}
         form.SECTIONS = (POSTING, ("申出、減免、PDFの検査", _UNUSUAL))  # type: ignore[assignment]
         form.opens_all = case.wished_method == Method.ONLINE and not form.offers

@@ -21,7 +21,8 @@ from disclosures.decisions.services.documents import undecided_rows
 from disclosures.desk import senders
 from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults
-from disclosures.letters.carrying import SET_ASIDE
+from disclosures.letters.carrying import FACTS, SET_ASIDE
+from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.services import words_of
@@ -153,7 +154,8 @@ class RowsForm(LetterForm):
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)
-        self.fixed_cost = "copy_cost" in words.get("fixed", {})
+        self.fixed_cost = words[FACTS]["copy_cost"][1] if "copy_cost" in words.get("fixed", {}) else None
+        self.office = "{hall}　{office}".format_map(senders_of(letter)) if self.is_new and self.lines else None
         self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
         self.asks_settings = known.policy.pk is None and bool(self.blanks)
         self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
@@ -189,13 +191,13 @@ class RowsForm(LetterForm):
 
     def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
         line, name = self.lines[place], f"line_{place}"
-        label, said = _split(line)
+        said = _split(line)[1]
         for blank in blanks.blanks_of(line):
             self.fields[name := next(names)].initial = known.of(blank)
             yield name
-        if TO_FILL not in line and not (self.fixed_cost and "写しの作成に要する費用" in label):  # it follows the sheets
+        if TO_FILL not in line and said != self.fixed_cost:  # it follows the sheets
             self.drafted[name] = line
-            initial = (known.place() or said) if self.is_new and label == "・場所　" else said
+            initial = (known.place() or said) if said == self.office else said
             self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
             self.needed |= {name}
             yield name
@@ -214,8 +216,8 @@ class RowsForm(LetterForm):
         names = ((self.cleaned_data.get(f"purpose_{one.pk}"), found) for one, found in self.purposes.items())
         return {name: found[name] for name, found in names if name}
 
-    def rows(self, gaps: Sequence[Obstacle]) -> list[Row]:
-        """利用目的, the lines of 開示の実施, and every other field with a gap."""
+    def rows(self, gaps: Sequence[Obstacle], *, has_all: bool) -> list[Row]:
+        """利用目的, the lines of 開示の実施, and every other field with a gap; with `has_all`, every section."""
         given, found = self.cleaned_data, []
         if _PURPOSE in self.fields:
             names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
@@ -224,7 +226,10 @@ class RowsForm(LetterForm):
             found.append(self._row(_heading(line), _split(line)[1], defaults.source_of(_heading(line)), names))
         others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields and gap.code != IN_CASE)
         shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
-        return found + [self._row(str(self[name].label), "", "", [name]) for name in others if name not in shown]
+        texts = {f"text_{key}": "" for key in self.keys if has_all} | others
+        for name in (name for name in texts if name not in shown):
+            found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", [name]))
+        return found
 
     def _row(self, label: str, value: str, source: str, names: Sequence[str]) -> Row:
         fields = [self[name] for name in names]
@@ -250,4 +255,4 @@ def _split(line: str) -> tuple[str, str]:
 
 
 def _heading(line: str) -> str:
-    return _split(line)[0].strip("・　") or ("請求者の希望" if "ご希望" in line else "開示の実施")
+    return _split(line)[0].strip("・　") or "その他"

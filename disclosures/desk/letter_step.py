@@ -1,19 +1,17 @@
-"""The decision, its documents and its letter as one form. Only a button saves; the preview is of unsaved rows."""
+"""A letter as one form, with its decision and documents. Only a button saves; the preview is of unsaved rows."""
 
 from collections.abc import Iterator
 from copy import copy
-from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
+from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.forms import BaseForm
 from django.http import QueryDict
-from django.template.loader import render_to_string
-from django.urls import reverse
-from django.utils import timezone
 
-from common import municipality
 from disclosures.cases.related_rows import UNSAVED
 from disclosures.decisions import cautions as decision_cautions
 from disclosures.decisions.services.documents import edit_documents, preview_documents
@@ -27,85 +25,52 @@ from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services.decisions import compose_notice, draft_notice
 from disclosures.letters.services.drafts import apply_edits, preview_letter
 from disclosures.letters.views import gaps_to_mend
-from disclosures.models import DisclosureRequest, Letter
+from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind
 from disclosures.requesters.services.people import note_visit, person_of
 from dispatches.models import Mode, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.rows import of_draft
 from dispatches.steps import SUBMIT
-from history.conflicts import Difference, tell
-from history.errors import DomainError, StaleEdit, StalePage
-from organization.http import SignedInRequest
-from web import page_versions, typed_texts
-from web.inline_steps import InlineResult
+from history.conflicts import Difference
+from history.errors import StaleEdit, StalePage
+from web import typed_texts
+from web.editing import FormStep
 from web.refusals import refusals_in
-from web.routes import Route
 
 KIND = "kind"  # in the desk's query: the decision with which the form opens, whichever step is next
 _WEAK_REASON = "理由の記載に注意点があります。通知書の欄の注意を確認し、このままでよいときは、もう一度押してください。"
 
 
-@dataclass
-class LetterStep:
-    """For a `stored` draft or a new letter `about` a decision; with `decides`, for the decision's draft too."""
+class LetterStep(FormStep):
+    """For a `stored` draft or a new letter `about` something; with `decides`, for the decision's draft too."""
 
-    request: SignedInRequest
-    case: DisclosureRequest
-    posts_to: str
-    stored: Letter | None = None
-    about: str = ""
-    decides: bool = False
+    template_name = "disclosures/desk/letter_step.html"
+    object: DisclosureRequest
+    stored: Letter | None
+    about: str
+    paper_day: date
+    decides: bool
 
-    def __post_init__(self) -> None:
-        self.today, self.sent, self.actor = timezone.localdate(), self.request.POST, self.request.user
-        self.route = Route.of(reverse("decide_request", args=[self.case.pk])) if self.decides else None
-        self.paper = self.why = ""
-        self.ours = municipality.current()  # as stored: a saving that is refused leaves what was typed in its place
-        self.sender_fields = {} if self.stored else senders.fields_for(self.actor)
+    def prepare(self) -> None:
+        self.case, self.sent, self.mode = self.object, self.request.POST, approval_mode()
+        self.sender_fields = {} if self.stored else senders.fields_for(self.user)
         self.opened = self._form(None, {"kind": kind} if (kind := self.request.GET.get(KIND)) else None)
         self.form = self._form(self.sent or {one.name: one.value() for one in self.opened})
         self.found = FoundForm(self.sent, case=self.case) if self.decides else None
+        self.lock = str(self.stored.lock) if self.stored else ""
         # Another user has saved the letter since this page was opened.
         self.is_overtaken = self.sent.get("lock", self.lock) != self.lock
+        super().prepare()
+        if self.is_overtaken:
+            raise StalePage(refusal=str(StaleEdit(self.stored)))
 
-    @property
-    def lock(self) -> str:
-        """Of the stored letter."""
-        return str(self.stored.lock) if self.stored else ""
+    def get_form(self, form_class: None = None) -> NumberForm:
+        return self.form
 
-    @cached_property
-    def mode(self) -> Mode:
-        """How the municipality approves."""
-        return approval_mode()
+    renewed_form = get_form
 
-    def respond(self) -> InlineResult:
-        """The form with its preview, unless a button was pressed and all could be saved."""
-        is_final, stale, refusal = bool(self.sent) and "preview" not in self.sent, None, None
-        try:
-            page_versions.check(self.request, [self.case], self.route)
-            if self.is_overtaken:
-                raise StalePage(refusal=str(StaleEdit(self.stored)))
-            if is_final and self._is_valid() and self._save():
-                messages.success(self.request, "決裁を依頼しました。" if SUBMIT in self.sent else "保存しました。")
-                return InlineResult(status=303, next_url=self.case.get_absolute_url())
-        except StalePage as changed:
-            stale = changed
-        except (DomainError, ValidationError) as refused:
-            refusal = refused
-        context = self._preview(refusal)
-        if not is_final:  # what is not typed yet is no error
-            self.why = "".join(str(words) for form in self._forms() for one in form.errors.values() for words in one)
-            self.form = self._form(None, {one.name: one.data for one in self.form})
-        context |= {
-            "form": self.form, "found": self.found, "letter": self.stored, "lock": self.lock, "inline": self.posts_to,
-            "route": self.route, "stale_page": stale, "differences": list(self._differences()) if stale else [],
-            "special_notes": decision_cautions.notes_on(self.case) if self.decides else [],
-            "asks_approval": self.mode == Mode.IN_APPLICATION,
-            "dispatch": self.stored and of_draft(LETTERS, self.stored),
-            "carried": [(name, text) for name, text in self.sent.items() if name.startswith(ROW_PREFIXES)],
-        }  # fmt: skip
-        html = render_to_string("disclosures/desk/letter_step.html", context, self.request)
-        return InlineResult(html, 409 if stale else 422 if is_final else 200)
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        raise conflict
 
     def _form(self, data: object, initial: dict[str, object] | None = None) -> NumberForm:
         initial = {"number": self.stored.number if self.stored else "", **(initial or {})}
@@ -120,27 +85,37 @@ class LetterStep:
     def _forms(self) -> list[NumberForm | FoundForm]:
         return [self.form, self.found] if self.found and self.found.is_bound else [self.form]
 
-    def _is_valid(self) -> bool:
-        return all([form.is_valid() for form in self._forms()])  # noqa: C419  each shows its errors
-
     def _rows(self, letter: Letter, sent: QueryDict) -> RowsForm:
         return RowsForm(sent, letter, stored=self.stored, is_overtaken=self.is_overtaken)
 
-    def _save(self) -> bool:
-        """All or nothing. The errors of the letter's fields are left to the preview, which finds the same."""
-        with page_versions.guard(self.request, lambda: [self.case], self.route), transaction.atomic():
-            if self.sender_fields:
-                senders.remember_sender(self.form.cleaned_data, actor=self.actor)
-            rows = self._rows(letter := self._saved_letter(), self.sent)
-            if not rows.is_valid():
-                transaction.set_rollback(True)
-                return False
-            # A preview that arrives just before the click is not read, so only a whole page counts as seen.
-            if (doubts := self._doubts(letter)) and self.sent.get("doubts_seen", doubts) != doubts:
-                raise ValidationError(_WEAK_REASON)
-            edits, blanks = rows.arguments(), rows.filled_blanks
-            finish_letter(letter, edits, blanks, submits=SUBMIT in self.sent, on=self.today, actor=self.actor)
-        return True
+    @cached_property
+    def letter(self) -> Letter | None:
+        """As it would be saved, but for its own fields; None where the decision is incomplete or refused."""
+        if all([form.is_valid() for form in self._forms()]):  # noqa: C419  each shows its errors
+            with refusals_in(self.form), senders.previewed(self.form.cleaned_data):
+                letter = self._unsaved_letter()
+                senders.preview_signer(letter, self.form.cleaned_data)
+                return letter
+        return None
+
+    def validate(self, form: BaseForm) -> bool:
+        return self.letter is not None and self._rows(self.letter, self.sent).is_valid()
+
+    @transaction.atomic
+    def perform(self, form: BaseForm) -> None:
+        # A preview that arrives just before the click is not read, so only a whole page counts as seen.
+        if self.letter and (doubts := self._doubts(self.letter)) and self.sent.get("doubts_seen", doubts) != doubts:
+            raise ValidationError(_WEAK_REASON)
+        if self.sender_fields:
+            senders.remember_sender(form.cleaned_data, actor=self.user)
+        rows = self._rows(letter := self._saved_letter(), self.sent)
+        if not rows.is_valid():  # it is no longer the letter that was validated
+            raise StalePage
+        edits, blanks = rows.arguments(), rows.filled_blanks
+        finish_letter(letter, edits, blanks, submits=SUBMIT in self.sent, on=self.today, actor=self.user)
+
+    def finish(self, result: None) -> None:
+        messages.success(self.request, "決裁を依頼しました。" if SUBMIT in self.sent else "保存しました。")
 
     def _doubts(self, letter: Letter) -> str:
         """A digest of the warnings about the decision's reasons; empty where there are none."""
@@ -150,48 +125,55 @@ class LetterStep:
     def _saved_letter(self) -> Letter:
         if not self.found:
             return self.stored or services.draft_letter(
-                self.case, about=self.about, paper_day=self.today, actor=self.actor
+                self.case, about=self.about, paper_day=self.paper_day, actor=self.user
             )
         if self.found.is_bound:
-            edit_documents(self.case, found=self.found.cleaned_data["found"], lock=self.case.lock, actor=self.actor)
-        draft = draft_decision(self.case, on=self.today, actor=self.actor, **self.form.arguments())
-        return draft_notice(draft, lock=self.stored.lock if self.stored else None, on=self.today, actor=self.actor)
+            edit_documents(self.case, found=self.found.cleaned_data["found"], lock=self.case.lock, actor=self.user)
+        draft = draft_decision(self.case, on=self.today, actor=self.user, **self.form.arguments())
+        return draft_notice(draft, lock=self.stored.lock if self.stored else None, on=self.today, actor=self.user)
 
     def _unsaved_letter(self) -> Letter:
         """What `_saved_letter` would give."""
         if not self.found:
-            return copy(self.stored) or preview_letter(self.case, self.about, person_of(self.case), self.today)
+            return copy(self.stored) or preview_letter(self.case, self.about, person_of(self.case), self.paper_day)
         case = preview_documents(self.case, self.found.cleaned_data["found"]) if self.found.is_bound else self.case
         draft = compose_decision(case, on=self.today, **self.form.arguments())
         draft.pk = draft.pk or UNSAVED
         return compose_notice(draft, person_of(self.case), self.today)
 
-    def _preview(self, refusal: DomainError | ValidationError | None) -> dict[str, object]:
-        """The letter's part of the template's context. `refusal`: why it was not saved."""
-        letter = None
-        if self._is_valid():
-            with refusals_in(self.form), senders.previewed(self.form.cleaned_data, self.ours):
-                letter = self._unsaved_letter()
-        if letter is None:
-            return {}
-        note_visit(self.case, purpose=f"{letter.get_kind_display()}の作成", actor=self.actor)
-        senders.preview_signer(letter, self.form.cleaned_data)
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        preview = self._preview(self.letter) if self.letter else {}
+        if (is_typing := not self.sent or "preview" in self.sent) and not preview:
+            preview["why"] = "".join(
+                str(words) for one in self._forms() for each in one.errors.values() for words in each
+            )
+        return preview | {
+            "form": self._form(None, {one.name: one.data for one in form}) if is_typing else form,
+            "found": self.found, "letter": self.stored, "lock": self.lock,
+            "differences": list(self._differences()) if self.stale else [],
+            "special_notes": decision_cautions.notes_on(self.case) if self.decides else [],
+            "asks_approval": self.mode == Mode.IN_APPLICATION,
+            "dispatch": self.stored and of_draft(LETTERS, self.stored),
+            "carried": [(name, text) for name, text in self.sent.items() if name.startswith(ROW_PREFIXES)],
+        }  # fmt: skip
+
+    def _preview(self, letter: Letter) -> dict[str, object]:
+        note_visit(self.case, purpose=f"{letter.get_kind_display()}の作成", actor=self.user)
         rows, gaps = self._rows(letter, self.sent), gaps_to_mend(letter, services.words_of(letter))
         if rows.is_valid():
             with refusals_in(rows):
                 apply_edits(letter, **{name: one for name, one in rows.arguments().items() if name != "lock"})
-        if refusal and not rows.errors:
-            tell(self.form, refusal)
         words = services.words_of(letter)
-        left, self.paper = gaps_to_mend(letter, words), LETTERS.page(letter, {})
-        warnings = list(cautions.warnings_of(letter, words))
-        if self.decides:
-            day = self.form.cleaned_data.get("decided_on", self.today)
-            warnings += decision_cautions.warnings_of(letter.case, self.form.cleaned_data["kind"], day)
+        left, warnings = gaps_to_mend(letter, words), list(cautions.warnings_of(letter, words))
+        if self.decides and (draft := letter.outcome):
+            warnings += decision_cautions.warnings_of(letter.case, draft.kind, draft.decided_on)
         return {
+            "fragment": LETTERS.page(letter, {}),
+            "appeal": letter.appeal and appellants_case(letter.appeal),
+            "title": letter.get_kind_display(),
             "rows_form": rows,
             "twin": with_same_number(LETTERS, letter, {}),
-            "rows": rows.rows([*gaps, *left]),
+            "rows": rows.rows([*gaps, *left], has_all=letter.kind != LetterKind.DECISION),
             "gaps": [one for one in left if one.code != BLANK],
             "warnings": warnings,
             "doubts_seen": self._doubts(letter),
@@ -210,3 +192,9 @@ class LetterStep:
             is_of_table = self.found and name.startswith(f"{self.found.prefix}-")
             if before.split() != text.split() and (not is_of_table or name in saved):
                 yield Difference(label, before, text)
+
+
+def appellants_case(appeal: Appeal) -> list[tuple[str, str]]:
+    """What an appeal's letter answers, by its label."""
+    said = {"審査請求の趣旨": "claim", "審査請求の理由": "grounds", "答申の要旨": "report_summary"}
+    return [(label, text) for label, name in said.items() if (text := appeal.opened(name))]

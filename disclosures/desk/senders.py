@@ -50,8 +50,9 @@ def remember_sender(given: Mapping[str, str], *, actor: User) -> None:
 
 
 @contextmanager
-def previewed(given: Mapping[str, str], ours: municipality.Municipality) -> Iterator[None]:
-    """Inside the block the municipality has the typed address and telephone; after it, it is `ours` again."""
+def previewed(given: Mapping[str, str]) -> Iterator[None]:
+    """Inside the block the municipality has the typed address and telephone."""
+    ours = municipality.current()
     municipality.remember(replace(ours, **_contact(given)))  # type: ignore[arg-type]
     try:
         yield

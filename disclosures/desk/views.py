@@ -1,14 +1,11 @@
-"""The desk's page. The next step's own view runs inside it, and so does the form of the decision."""
+"""The desk's page: which form a request's next step shows, and which letter stands beside it."""
 
-from dataclasses import replace
-from urllib.parse import urlencode
+from datetime import date
+from typing import Any
 
-from django.contrib import messages
-from django.db import connection
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
-from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
@@ -22,29 +19,34 @@ from disclosures.cases.steps.progress import Progress
 from disclosures.cases.views import case as panels
 from disclosures.cases.views.answering import find_request
 from disclosures.cases.wording import present_subject
-from disclosures.decisions.outcomes import draft_of
+from disclosures.decisions.outcomes import draft_of, is_decided_in_full, outcomes_of
 from disclosures.decisions.services.drafts import is_changeable, reopen_decision
 from disclosures.desk import bends
-from disclosures.desk.embedded_steps import CHANGE, Embedded, embed
-from disclosures.desk.letter_step import KIND
+from disclosures.desk.execution import ExecuteAndClose
+from disclosures.desk.letter_step import KIND, LetterStep
+from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import SHEET, words_of
 from disclosures.letters.subjects import letter_of
+from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
-from dispatches.models import Dispatch
+from dispatches.desk import PaperDesk, leading
+from dispatches.models import Approval
+from dispatches.services.approvals import Standing
 from organization import rules
 from organization.http import SignedInRequest
-from web import typed_texts
-from web.inline_steps import InlineResult
+from web.desk import CHANGE
+from web.editing import FormStep
 from web.refusals import refusals_as_message
+from web.routes import Route
 from web.sheets import sheet_html
 from web.steps import Button, Step, awaited, current
 
-_MOVED_ON = "画面を開いた後に、この請求の手順が変わりました。保存していません。現在の手順を確認してください。"
 _IN_SUMMARY = (StepCode.RECEIPT, StepCode.REFER, StepCode.DOCUMENTS)
+_DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
 _DONE_IN_VIEW = 3
 
 
@@ -52,7 +54,7 @@ _DONE_IN_VIEW = 3
 @require_GET
 @shares_reads
 def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
-    """開示等請求. `?letter=` opens the approval or issue of that letter, and `?tab=` one of the folded parts."""
+    """開示等請求. `?letter=` opens that letter's next step, and `?tab=` one of the folded parts."""
     return _respond(request, find_request(request, "view_disclosurerequest", pk))
 
 
@@ -60,7 +62,8 @@ def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
 @require_POST
 def advance_request(request: SignedInRequest, pk: int) -> HttpResponse:
     """The desk's form. `?step=` names the step that the page showed; `reopen` a decision that is to be changed."""
-    case = find_request(request, "advance_request", pk)
+    case = find_request(request, "view_disclosurerequest", pk)
+    rules.require_action(request.user, "view_letter")
     if "reopen" not in request.POST:
         return _respond(request, case)
     with refusals_as_message(request):
@@ -76,90 +79,111 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
     related_rows.prefetch([case])
-    if not rules.may(request.user, "view_request_outcome"):  # a department sees nothing of the decision
-        own = panels.read(request, case, panels.SUMMARY)
-        steps = answering(own["referrals"], case.status == RequestStatus.OPEN)
-        return render(request, "disclosures/request.html", context | own | {"steps": steps})
-    progress = Progress(case, may, timezone.localdate())
-    steps = _with_paper(request, progress, steps_of(case, may, progress.today))
-    now, embedded, typed = current(steps), Embedded(), []
-    key = now.button.url if now and now.button else ""
-    is_stale = request.method == "POST" and (not key or request.GET.get("step") != key)
-    if now and now.button and not (is_stale or _is_standby()):
-        kind = {KIND: request.GET[KIND]} if KIND in request.GET else {}
-        query = urlencode({"step": key, "letter": request.GET.get("letter", ""), **kind}, safe="/")
-        embedded = embed(request, progress, now.button, f"{reverse('advance_request', args=[case.pk])}?{query}")
-    form = embedded.form
-    if request.method == "POST" and not (form.html or form.next_url):
-        messages.error(request, _MOVED_ON)
-        typed = typed_texts.typed_in(request.POST)
-        form = InlineResult(status=409) if typed else InlineResult(next_url=case.get_absolute_url())
-    if form.next_url == case.get_absolute_url():
-        return HttpResponse(status=303, headers={"Location": form.next_url})  # htmx follows it in place
-    if form.next_url:
-        return go_to(request, form.next_url)
-    context |= panels.read(request, case, (*panels.SUMMARY, *panels.COURSE))
-    asked = {"subject": context["subject"] and present_subject(case)}
-    body = render_to_string("disclosures/desk/_summary.html", context | asked)
-    summary = Step("請求と所管課の回答", done=True, body=body)
-    done = [one for one in steps if one.done and one.code not in _IN_SUMMARY]
-    earlier = [one for one in done[:-_DONE_IN_VIEW] if one.code != StepCode.DECIDED]
-    listed = [one for one in steps if one.is_open or (one in done and one not in earlier)]
-    context |= _beside(request, progress, embedded, awaited(steps)) | {
-        "steps": [summary, *(replace(one, body=form.html) if one is now else one for one in listed)],
-        "earlier": earlier,
-        "bends": bends.offered(progress),
-        "tab": request.GET.get("tab", ""),
-        "sees_course": True,
-        "typed": typed,
-        "offers_change": "decide_request" in may and draft_of(case) and not embedded.is_letter_step,
-        "changeable": next(filter(is_changeable, reversed(progress.outcomes)), None)
-        if "remove_outcome" in may
-        else None,
-    }
-    return render(request, "disclosures/request.html", context, status=form.status_for(request))
+    if rules.may(request.user, "view_request_outcome"):
+        return RequestDesk(request, case, may).respond()
+    own = panels.read(request, case, panels.SUMMARY)  # a department sees nothing of the decision
+    steps = answering(own["referrals"], case.status == RequestStatus.OPEN)
+    return render(request, "disclosures/request.html", context | own | {"steps": steps})
 
 
-def _is_standby() -> bool:
-    """There no look can be logged, and no form be saved."""
-    return bool(getattr(connection, "is_read_only", False))
+class RequestDesk(PaperDesk):
+    advance_route, template_name = "advance_request", "disclosures/request.html"
+    kind, parameter = LETTERS, "letter"
+    link_to = staticmethod(bends.link_to)
+
+    def get_steps(self) -> list[Step]:
+        self.progress = Progress(self.case, self.may, timezone.localdate())
+        self.papers, draft = self.progress.letters, draft_of(self.case)
+        steps, change = (
+            steps_of(self.case, self.may, self.progress.today),
+            self.progress.button("変更", "decide_request"),
+        )
+        is_asked = CHANGE in self.query and (draft or KIND in self.query)
+        if is_asked and change and self.query.get("step", change.url) == change.url:
+            step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
+            return leading(steps, step, change)
+        if led := self.with_paper(steps, may_issue="issue_letter" in self.may and self.asked != letter_of(draft)):
+            return led
+        is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # which waits for no other step
+        return sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
+
+    def form_step(self, step: Step, button: Button) -> FormStep | None:
+        name, letter = Route.of(button.url).name, step.paper
+        decides = name == "decide_request"
+        if name == "execute_disclosure":
+            return self.step_at(button.url, ExecuteAndClose)
+        if decides:
+            letter = letter_of(draft_of(self.case))
+        if letter and letter.status == LetterStatus.DRAFT and name != "approve_dispatch":
+            if not (CHANGE in self.query or _is_being_written(letter, decides=decides)):
+                return self.step_at(self.issue_url(letter))
+        elif not (decides or name == "draft_letter"):
+            return super().form_step(step, button)
+        self.query[CHANGE] = "1"
+        day = date.fromisoformat(str(button.fields.get("paper_day", self.progress.today)))
+        given = {"stored": letter, "about": button.fields.get("about"), "paper_day": day, "decides": decides}
+        return LetterStep(
+            request=self.request, route=Route.of(button.url) if decides else None, object=self.case, **given
+        )
+
+    def url_after(self, step: Step) -> str:
+        """A letter that has just been issued is yet to be printed."""
+        letter, url = step.paper, super().url_after(step)
+        is_issued = letter and letter.status == LetterStatus.DRAFT and self.case.letters.issued().filter(pk=letter.pk)
+        return f"{url}?letter={letter.pk}" if is_issued else url
+
+    def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
+        case, is_writing = self.case, isinstance(shown.get("view"), LetterStep)
+        context = panels.read(self.request, case, (*panels.SUMMARY, *panels.COURSE)) | {"case": case, "may": self.may}
+        asked = {"subject": context["subject"] and present_subject(case)}
+        body = render_to_string("disclosures/desk/_summary.html", context | asked)
+        done = [one for one in steps if one.done and one.code not in _IN_SUMMARY]
+        earlier = [one for one in done[:-_DONE_IN_VIEW] if one.code != StepCode.DECIDED]
+        listed = [one for one in steps if one.is_open or (one in done and one not in earlier)]
+        changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
+        return context | self._beside(steps, shown) | {
+            "steps": [Step("請求と所管課の回答", done=True, body=body), *listed],
+            "earlier": earlier,
+            "bends": self._bends(),
+            "tab": self.request.GET.get("tab", ""),
+            "sees_course": True,
+            "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
+            "changeable": next(changeable, None),
+            "issued": self.asked if self.asked and self.asked.status == LetterStatus.ISSUED else None,
+            "next_approval": None if shown else next(iter(self.waiting), None),
+        }  # fmt: skip
+
+    def _bends(self) -> list[tuple[str, str, str]]:
+        barred = bends.OF_THE_TERM if is_decided_in_full(self.case) else ()
+        found = list(self.bends([one for one in bends.BENDS if one.action not in barred], self.progress))
+        if "decide_request" in self.may and OutcomeKind.DISMISSED in outcomes_of(self.case):
+            url = f"{self.case.get_absolute_url()}?{CHANGE}=1&{KIND}={OutcomeKind.DISMISSED}"
+            found.append(("補正がされないなど、請求が不適法である", "却下", url))
+        return found
+
+    def _beside(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, object]:
+        """The letter of the step; else one that is under way, or the decision's until the closing. A logged look."""
+        if "view_letter" not in self.may or self.is_standby:
+            return {}
+        own = now.paper if (now := current(steps)) else None
+        if "fragment" in shown or "why" in shown:  # the step has logged its own look
+            return {"has_paper": True, "letter": own, "paper": shown.get("fragment"), "why": shown.get("why", "")}
+        if (letter := own or offered_letter(self.case, self.papers)) is None:
+            return {}
+        title = step.name if (step := awaited(steps)) else "処理の経過"
+        note_visit(self.case, purpose=f"{letter.get_kind_display()}の表示（{title}）", actor=self.request.user)
+        letter.opened_words = words_of(letter)
+        paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
+        return {"has_paper": True, "letter": letter, "paper": paper}
 
 
-def _with_paper(request: SignedInRequest, progress: Progress, steps: list[Step]) -> list[Step]:
-    """With the approval that waits for the user, or what a link has led to, as the next step."""
-    drafts = {str(one.pk): one for one in progress.letters if one.status == LetterStatus.DRAFT}
-    asked, draft = drafts.get(request.GET.get("letter", "")), draft_of(progress.case)
-    change = progress.button("変更" if draft else "作成", "decide_request")
-    is_asked = CHANGE in request.GET and (draft or KIND in request.GET)
-    waiting = Dispatch.objects.to_approve().filter(kind=Letter.PAPER_KIND, row__in=[asked.pk] if asked else [*drafts])
-    if one := rules.permitted(waiting.exclude(requested_by=request.user), request.user, "approve_dispatch").first():
-        letter, button = drafts[str(one.row)], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
-    elif is_asked and change and request.GET.get("step", change.url) == change.url:
-        letter, button = None, change
-    elif asked and asked != letter_of(draft) and (issue := progress.button("発出", "issue_letter", asked.pk)):
-        letter, button = asked, issue
-    elif draft and draft.kind == OutcomeKind.DISMISSED:
-        return sorted(steps, key=lambda one: one.is_open and one.code not in (StepCode.DECIDE, StepCode.APPROVAL))
-    else:
-        return steps
-    others = [one for one in steps if not (one.button and one.button.url == button.url)]
-    if letter in (None, letter_of(draft)):
-        others = [one for one in others if one.code != StepCode.APPROVAL]
-    first = Step(f"{letter.get_kind_display() if letter else '決定案'}の{button.label}", button=button)
-    return [*(one for one in others if not one.is_open), first, *(one for one in others if one.is_open)]
+def _is_being_written(letter: Letter, *, decides: bool) -> bool:
+    """Whether a draft has gaps, or is yet to be submitted; else its next step is its issue.
 
-
-def _beside(request: SignedInRequest, progress: Progress, embedded: Embedded, step: Step | None) -> dict[str, object]:
-    """The letter of the step; else one that is under way, or the decision's until the closing. A logged look."""
-    if "view_letter" not in progress.may or _is_standby():
-        return {}
-    if embedded.is_letter_step:
-        return {"has_paper": True, "letter": embedded.letter, "paper": embedded.paper, "why": embedded.why}
-    if (letter := embedded.letter or offered_letter(progress.case, progress.letters)) is None:
-        return {}
-    if embedded.letter is None:  # the pages of approval and issue log their own
-        title = step.name if step else "処理の経過"
-        note_visit(progress.case, purpose=f"{letter.get_kind_display()}の表示（{title}）", actor=request.user)
-        vars(letter)["opened_words"] = words_of(letter)
-    paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
-    return {"has_paper": True, "letter": letter, "paper": paper}
+    That also explains an outdated letter, unless the decision is a draft: then the letter follows it here.
+    """
+    words, standing = words_of(letter), Standing.of(LETTERS, letter)
+    if why_outdated(letter, words) or (not decides and why_barred(letter.case, letter.kind)):
+        return decides
+    is_to_submit = (standing.may_submit and not standing.may_record) or letter.stage == Approval.RETURNED
+    return is_to_submit or bool(gaps_to_mend(letter, words))

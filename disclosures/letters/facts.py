@@ -64,14 +64,14 @@ _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", 
 
 def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = True) -> Facts:
     """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
-    case, holders, organ, day = letter.case, Holders(letter.case), letter.organ, letter.paper_day
+    case, holders = letter.case, Holders(letter.case)
     for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party):
         if row is not None:
             row.case = case
     paged = with_pages(letter) if names_pages else _without_pages
     return dict.fromkeys(PLACES, "") | {
         **_request(letter, person, holders),
-        **related_rows.once(case, (organ, day), lambda: senders(organ, day)),
+        **senders_of(letter),
         **_times(letter),
         **_decision(letter, holders, paged),
         **_request_to_correct(letter),
@@ -91,6 +91,12 @@ def apply_by(case: DisclosureRequest, day: date) -> str:
     if case.kind != RequestKind.DISCLOSURE:
         return ""
     return _day(application_deadline(policy_of(case), day))
+
+
+def senders_of(letter: Letter) -> Facts:
+    """`senders`, read once for a page."""
+    key = letter.organ, letter.paper_day
+    return related_rows.once(letter.case, key, lambda: senders(*key))
 
 
 def senders(organ: Organ, day: date) -> Facts:

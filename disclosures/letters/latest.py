@@ -23,8 +23,3 @@ def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter
         issued = {last: issued[last]}
     drafts = [one for one in live if one.status == LetterStatus.DRAFT]
     return max([*issued.values(), *drafts], key=lambda one: one.pk, default=None)
-
-
-def is_only_paper(letter: Letter, letters: Sequence[Letter]) -> bool:
-    """Whether no other could take its place beside the desk once it is issued."""
-    return all(one == letter or (one.sent_on and one.pk < letter.pk) for one in letters)

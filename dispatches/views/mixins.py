@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -19,11 +20,10 @@ from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
 from dispatches.steps import AS_OFFERED, SUBMIT
-from history.errors import StalePage
 from web import page_versions
 from web.editing import ServiceFormView
 from web.paper_approvals import show_confirmation
-from web.refusals import refusals_as_message, refusals_in
+from web.refusals import refusals_as_message
 
 _SUBMITTED = "決裁を依頼しました。決裁されると、お知らせが届きます。"
 
@@ -83,47 +83,50 @@ class IssueMixin(ServiceFormView):
             return "この実施機関で決裁を受けた場合に入力します。"
         return "決裁の前に発出する場合は、空欄にして後で記録します。" if self.standing.may_go_first else ""
 
+    def prepare(self) -> None:
+        """An approval lapses outside the service, whose refusal would roll the notifications back."""
+        super().prepare()
+        standing = Standing.of(kinds.get(self.paper_kind), self.object) if self.request.method == "POST" else None
+        if standing and standing.dispatch.approval == Approval.APPROVED and standing.is_void:
+            lapse_if_changed(standing.dispatch)
+
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        # Outside the service, whose refusal would roll the notifications back.
-        if self.standing.dispatch.approval == Approval.APPROVED and self.standing.is_void:
-            lapse_if_changed(self.standing.dispatch)
-            del self.standing
-        if request.POST.get(SUBMIT) == AS_OFFERED:
-            is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
-            return go_to(request, self.get_back_url() if is_asked else request.path)
-        form = self.get_form()
+        if request.POST.get(SUBMIT) != AS_OFFERED:
+            return super().post(request, *args, **kwargs)
+        is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
+        return go_to(request, self.get_back_url() if is_asked else request.path)
+
+    def validate(self, form: Any) -> bool:
         if not form.is_valid():
-            return self.form_invalid(form)
+            return False
         self.particulars = take_particulars(form.cleaned_data)
         if self.printed_fields:
             self.typed_options = self._printed(form.cleaned_data)
             del self.standing
-        return self.form_valid(form)
+        return True
 
     def _printed(self, values: Mapping[str, Any]) -> Options:
         given = {name: values[name] for name in self.printed_fields if name in values}
         return {name: str(one) if isinstance(one, date) else one for name, one in given.items()}
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def take(self, form: Any) -> Any:
         data = self.request.POST
         if SUBMIT in data:
-            with refusals_in(form):
-                if "lock" in form.cleaned_data:
-                    self.object.check_lock(form.cleaned_data["lock"])
-                kind, options = self.paper_kind, self.typed_options
-                try:
-                    with page_versions.guard(self.request, self.get_shown_rows, self.route):
-                        submit_paper(kind, self.object, options=options, on=self.today, actor=self.user)
-                except StalePage as stale:
-                    return self.respond_stale(stale)
-                messages.success(self.request, _SUBMITTED)
-                return go_to(self.request, self.get_back_url())
-            return self.form_invalid(form)
+            if "lock" in form.cleaned_data:
+                self.object.check_lock(form.cleaned_data["lock"])
+            with page_versions.guard(self.request, self.get_shown_rows, self.route):
+                submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
+            return self.object
         # A released POST has no `sending`, and is not asked.
         if "sending" in data and "number_checked" not in data and self._question_number(form):
-            form.add_error("number_checked", "文書番号を改めるか、同じ番号でよいことを確認してください。")
-            return self.form_invalid(form)
-        return super().form_valid(form)
+            raise ValidationError({"number_checked": "文書番号を改めるか、同じ番号でよいことを確認してください。"})
+        return super().take(form)
+
+    def finish(self, result: Any) -> Any:
+        if SUBMIT not in self.request.POST:
+            return super().finish(result)
+        messages.success(self.request, _SUBMITTED)
+        return self.get_back_url()
 
     def _question_number(self, form: Any) -> bool:
         if self.twin is not None and self.standing.may_issue:
@@ -148,11 +151,11 @@ class SubmitMixin(ServiceFormView):
 
     paper_kind: str
 
-    def succeed(self, result: Any) -> HttpResponse:
-        response = super().succeed(result)
+    def finish(self, result: Any) -> Any:
+        url = super().finish(result)
         if SUBMIT in self.request.POST:
             ask_approval(self.request, self.paper_kind, result)
-        return response
+        return url
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(**kwargs) | {"asks_approval": approval_mode() == Mode.IN_APPLICATION}

@@ -299,20 +299,12 @@ class Progress:
             ]
         return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
 
-    @staticmethod
-    def code_of(kind: str, law: str) -> str:
-        """Of the step that a paper is to take."""
-        return f"{kind} {law}"
-
     def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
-        return replace(self._paper_step(title, note, kind, law), code=self.code_of(kind, law))
-
-    def _paper_step(self, title: str, note: str, kind: StatementKind, law: str) -> Step:
         begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
         for row in begun[-1:]:
             issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
             shown = {"paper": _PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
-            step = paper_step(Step(title, note=note), row.stage, row.dispatch_key, **shown)
+            step = paper_step(Step(title, note=note, paper=row), row.stage, row.dispatch_key, **shown)
             return replace(step, links=[replace(link, url=paper_url(self.incident, row)) for link in step.links])
         if "draft_statement" not in self.may:
             return Step(title, note=f"{note}{self._waiting}")
@@ -321,9 +313,8 @@ class Progress:
             return Step(title, note=note, button=self._button("報告義務を判定", "answer_duties"))
         if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
-            return Step(
-                title, note=f"{note}下書きは作成済みです。", button=Button(f"{_PAPERS[kind]}を確認して発出", url)
-            )
+            button = Button(f"{_PAPERS[kind]}を確認して発出", url)
+            return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])
         today = format_date(self.duties.day)
         fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
         button = Button(f"{_PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)

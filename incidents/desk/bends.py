@@ -1,39 +1,34 @@
 """「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
 
-from collections.abc import Collection
+from collections.abc import Mapping
+from typing import Any
 
-from django.urls import reverse
-
-from incidents.models import Audience, Incident, IncidentStatus, StatementKind
+from incidents.models import Audience, IncidentStatus, StatementKind
 from organization.modules import is_on
+from web.desk import Bend
 
-_TO_COUNCIL = f"?kind={StatementKind.COUNCIL_REPORT}"
-# The action, what has happened, the term for it, and the rest of the URL.
+
+def _may_report(page: Mapping[str, Any]) -> bool:
+    return is_on(StatementKind.COUNCIL_REPORT) and page["incident"].status != IncidentStatus.CANCELLED
+
+
 BENDS = (
-    ("edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", "#id_recovery"),
-    ("edit_incident", "人数、項目または原因が変わった", "事故の編集", ""),
-    ("edit_timeline", "新しい経過があった", "経緯の編集", ""),
-    ("answer_duties", "報告が必要かどうかが変わった", "報告義務の判定", ""),
-    ("edit_tellings", "電話や訪問で知らせた、通知が戻ってきた", "報告・通知先の登録", f"?audience={Audience.PERSONS}"),
-    ("exempt_notice", "本人に通知できない", "通知しない場合", ""),
-    ("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策", ""),
-    ("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要", ""),
-    ("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定", ""),
-    ("draft_statement", "審議会に報告する", "審議会への報告", _TO_COUNCIL),
-    ("draft_statement", "続報や追加の通知を出す、他の事故と併せて発表する", "書類を作成", ""),
-    ("open_spread", "他の課でも起きていないか確認する", "横展開の照会", ""),
-    ("reopen_incident", "終了した後に新しい事実が分かった", "終了の取消し", ""),
-    ("undo_incident_acceptance", "誤って受け付けた", "受付の取消し", ""),
-    ("cancel_incident", "事故ではなかった、二重に報告された", "事故の取消し", ""),
-    ("undo_incident_cancellation", "誤って取り消した", "事故を復元", ""),
-)
-
-
-def offered(incident: Incident, may: Collection[str]) -> list[tuple[str, str, str]]:
-    """Sentence, term and URL of each that the user can take now."""
-    may_report = is_on(StatementKind.COUNCIL_REPORT) and incident.status != IncidentStatus.CANCELLED
-    return [
-        (sentence, term, reverse(action, args=[incident.pk]) + rest)
-        for action, sentence, term, rest in BENDS
-        if action in may and (rest != _TO_COUNCIL or may_report)
-    ]
+    Bend("edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", query="#id_recovery"),
+    Bend("edit_incident", "人数、項目または原因が変わった", "事故の編集"),
+    Bend("edit_timeline", "新しい経過があった", "経緯の編集"),
+    Bend("answer_duties", "報告が必要かどうかが変わった", "報告義務の判定",
+         lambda page: not page.get("duties") or bool(page["duties"].answerable)),
+    Bend("edit_tellings", "電話や訪問で知らせた、通知が戻ってきた", "報告・通知先の登録",
+         query=f"?audience={Audience.PERSONS}"),
+    Bend("exempt_notice", "本人に通知できない", "通知しない場合"),
+    Bend("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策"),
+    Bend("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要"),
+    Bend("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定"),
+    Bend("draft_statement", "審議会に報告する", "審議会への報告", _may_report, f"?kind={StatementKind.COUNCIL_REPORT}"),
+    Bend("draft_statement", "続報や追加の通知を出す、他の事故と併せて発表する", "書類を作成"),
+    Bend("open_spread", "他の課でも起きていないか確認する", "横展開の照会"),
+    Bend("reopen_incident", "終了した後に新しい事実が分かった", "終了の取消し"),
+    Bend("undo_incident_acceptance", "誤って受け付けた", "受付の取消し"),
+    Bend("cancel_incident", "事故ではなかった、二重に報告された", "事故の取消し"),
+    Bend("undo_incident_cancellation", "誤って取り消した", "事故を復元"),
+)  # fmt: skip

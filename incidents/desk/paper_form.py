@@ -8,9 +8,7 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse
 
-from common.views import answer_form
 from dispatches.steps import SUBMIT
 from incidents.models import Statement, Strand
 from incidents.statements.checks import drafted_from, finished_page, missing_parts, sections_to_edit, wording_of
@@ -31,19 +29,10 @@ from incidents.statements.views import CompleteStatementView
 from incidents.timeline.printed_rows import Entry, in_order
 
 
-class WritePaperView(CompleteStatementView):
-    """For a draft, or for a `statement` that is not saved yet and then takes `token`. It leaves `paper`."""
+class WritePaper(CompleteStatementView):
+    """For a draft, or for one that is not saved yet and then takes `token`."""
 
     token: UUID
-    paper = ""
-
-    def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
-        if "preview" not in request.POST:
-            return super().post(request, *args, **kwargs)
-        typed = self.get_form()
-        context = self.get_context_data(form=typed)
-        typed.errors.clear()  # what is not typed yet is no error
-        return answer_form(request, self.template_name, context, invalid=False)
 
     def perform(self, form: CompleteStatementForm) -> Statement:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
@@ -63,8 +52,8 @@ class WritePaperView(CompleteStatementView):
 
     def page_context(self, form: CompleteStatementForm) -> dict[str, Any]:
         form.is_valid()
-        self.paper = preview(self.object, form.arguments() if form.is_bound else {})
-        return {"statement": self.object, "standing": self.standing}
+        fragment = preview(self.object, form.arguments() if form.is_bound else {})
+        return {"statement": self.object, "fragment": fragment, "standing": self.standing}
 
 
 def preview(statement: Statement, typed: Mapping[str, Any]) -> str:

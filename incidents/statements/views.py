@@ -173,10 +173,9 @@ class StatementView(ServiceView):
     """About the statement of the URL; the permission is asked about its case."""
 
     list_page = LIST_PAGE
-    statement: Statement | None = None  # where the desk has read it, and checked the permission
 
     def get_object(self) -> Statement:
-        return self.statement or _find(self.request, self.url_name, **self.kwargs)
+        return _find(self.request, self.url_name, **self.kwargs)
 
 
 class EditStatementView(StatementView, ServiceFormView):

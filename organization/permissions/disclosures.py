@@ -41,7 +41,7 @@ DISCLOSURES: dict[str, Rule] = {
         final=finals.DESTROYED,
     ),
     # Each step that is taken there asks its own rule as well.
-    "advance_request": Rule("開示等請求の処理", _office(), only=EDITS),
+    "advance_request": Rule("開示等請求の処理", {Role.HEAD: own(), **_office()}, only=EDITS),
     "edit_request": Rule("開示等請求の編集", _office(OPEN), only=EDITS),
     "correct_request_day": Rule("請求のあった日の訂正", _office(), needs_reason=True, only=EDITS),
     "look_at_requester": Rule("請求者の閲覧", _office(), only=READS),

@@ -20,7 +20,7 @@ from home.inbox import inbox_of
 from organization.models import Department, Role
 from organization.permissions import RULES
 from tests.disclosures.factories import PERSON, received, reference
-from tests.disclosures.letters import drafted, edited, on_the_way, text, ward
+from tests.disclosures.letters import edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified, remedied
@@ -83,7 +83,7 @@ def test_the_preview_saves_nothing_and_is_a_look_that_nobody_else_gets(desk):
     for user in (person(Role.AUDITOR), person(Role.CLERK, desk.case.referrals.get().department)):
         assert PERSON["name"] not in browser(user).get(url).text
         assert browser(user).post(action, values).status_code == 403
-    assert desk.head.post(action, values).status_code == 403
+    assert (desk.head.post(action, values | SUBMIT).status_code, Letter.objects.count()) == (409, 0)
 
 
 def test_a_refused_button_saves_no_part_and_keeps_what_was_typed(desk):
@@ -173,10 +173,14 @@ def test_a_correction_with_approval_on_paper_takes_the_same_desk(desk):
     assert "決定（訂正する）" in [one.title for one in desk.clerk.get(case.get_absolute_url()).context["steps"]]
 
 
-def test_another_letter_is_issued_there_and_printed_from_its_own_page(desk):
+def test_another_letter_is_written_and_issued_there_and_then_offered_for_printing(desk):
     choose(Mode.NONE)
-    letter = edited(drafted(on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22)), LetterKind.EXTENSION))
-    assert press(desk.clerk, letter.case)["Location"] == letter.get_absolute_url()
+    case = on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22))
+    page = press(desk.clerk, case, number="8総第4号", preview="1")
+    assert ("8総第4号" in page.context["paper"], case.letters.count()) == (True, 0)
+    press(desk.clerk, page)
+    page, letter = desk.clerk.get(press(desk.clerk, case)["Location"]), case.letters.issued().get()
+    assert (letter.number, reverse("print_letter", args=[case.pk, letter.pk]) in page.text) == ("8総第4号", True)
 
 
 def bends(client, case):

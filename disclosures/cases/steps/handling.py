@@ -200,7 +200,8 @@ def decision(progress: Progress) -> Iterator[Step]:
 
 def _drafted(progress: Progress, step: Step, draft: Outcome) -> Step:
     """The decision's step until its 決裁."""
-    step, letter = replace(step, title=f"{step.title}（{words_of(draft)}の案）"), letter_of(draft)
+    letter = letter_of(draft)
+    step = replace(step, title=f"{step.title}（{words_of(draft)}の案）", paper=letter)
     stage = present_stage(letter.stage, letter.dispatch_key if progress.compares else None) if letter else ""
     if stage == Approval.REQUESTED:
         return replace(

@@ -109,7 +109,7 @@ class Progress:
                 return self._under_way(Step(title), draft, paper)
             action, then = ("issue_letter", "") if draft.number else ("edit_letter", TO_ISSUE)
             button = self.button(f"{paper}を確認して発出", action, draft.pk, then=then)
-            return replace(step, note="下書きを作成済みです。", button=button)
+            return replace(step, note="下書きを作成済みです。", button=button, paper=draft)
         if "draft_letter" not in self.may:
             return step
         fields = {"about": subject.key, "paper_day": (paper_day or self.today).isoformat()}
@@ -127,6 +127,7 @@ class Progress:
     def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:
         url = self._url("issue_letter", letter.pk) if "issue_letter" in self.may else ""
         dispatch = letter.dispatch_key if self.compares or letter.status != LetterStatus.DRAFT else None
+        step = replace(step, paper=letter)
         return paper_step(step, letter.stage, dispatch, paper=paper, url=letter.get_absolute_url(), issue_url=url)
 
     def _url(self, action: str, *rows: int, then: str = "") -> str:

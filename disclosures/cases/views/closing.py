@@ -19,6 +19,16 @@ from web.forms import ReasonForm, text_box
 from web.sheets import sheet_pdf
 
 
+def usual_years(case: DisclosureRequest) -> int | None:
+    """The retention period of the last closed request of the same kind; one with an appeal is a kind of its own."""
+    is_appealed = Exists(Appeal.objects.standing().filter(case=OuterRef("pk")))
+    like = is_appealed if related_rows.standing(case, "appeals") else ~is_appealed
+    closed = DisclosureRequest.objects.filter(like, kind=case.kind, closed_on__isnull=False)
+    return (
+        case.retention_years or closed.order_by("-closed_on", "-pk").values_list("retention_years", flat=True).first()
+    )
+
+
 class CloseRequestView(RequestFormView):
     form_class = CloseForm
     service = closing.close_request
@@ -44,12 +54,7 @@ class CloseRequestView(RequestFormView):
         return form
 
     def get_initial(self) -> dict[str, Any]:
-        """The years of the last closed request of the same kind; one with an appeal is a kind of its own."""
-        is_appealed = Exists(Appeal.objects.standing().filter(case=OuterRef("pk")))
-        like = is_appealed if related_rows.standing(self.object, "appeals") else ~is_appealed
-        closed = DisclosureRequest.objects.filter(like, kind=self.object.kind, closed_on__isnull=False)
-        last = closed.order_by("-closed_on", "-pk").first()
-        return {"retention_years": self.object.retention_years or (last.retention_years if last else None)}
+        return {"retention_years": usual_years(self.object)}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"refusals": [*refusals(self.object), *closing.unfinished(self.object, self.today)]}

@@ -133,7 +133,7 @@ class EditIncidentView(IncidentFormView):
     @cached_property
     def asked(self) -> list[str]:
         """The fields that the step named by `?only=` lacks; none for the whole form."""
-        purpose = self.request.GET.get("only")
+        purpose = self.url_query.get("only")
         if purpose not in (lacking.DUTIES, lacking.CLOSING):
             return []
         find = lacking.for_duties if purpose == lacking.DUTIES else lacking.for_closing

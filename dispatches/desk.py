@@ -1,0 +1,62 @@
+"""The desk of a case whose steps send papers: each is written, approved and issued there."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any, ClassVar
+
+from django.urls import reverse
+
+from dispatches.kinds import PaperKind
+from dispatches.models import Dispatch
+from dispatches.papers import PaperStatus
+from organization import rules
+from web.desk import Desk
+from web.steps import Button, Step
+
+_NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
+
+
+class PaperDesk(Desk):
+    """`parameter`: that of the query which asks for one of the `papers`."""
+
+    kind: ClassVar[PaperKind]
+    parameter: ClassVar[str]
+    papers: Sequence[Any]
+
+    @cached_property
+    def asked(self) -> Any:
+        return next((one for one in self.papers if str(one.pk) == self.request.GET.get(self.parameter)), None)
+
+    @cached_property
+    def waiting(self) -> list[Dispatch]:
+        """All that the user has to approve, of whichever case."""
+        rows = Dispatch.objects.to_approve().exclude(requested_by=self.request.user).order_by("pk")
+        return list(rules.permitted(rows, self.request.user, "approve_dispatch"))
+
+    def with_paper(self, steps: list[Step], *, may_issue: bool) -> list[Step] | None:
+        """With the approval that waits for the user, or the draft that a link has led to, as the next step."""
+        own = {(self.kind.code, one.pk): one for one in ([self.asked] if self.asked else self.papers)}
+        if one := next((one for one in self.waiting if (one.kind, one.row) in own), None):
+            paper, button = own[one.kind, one.row], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
+        elif may_issue and self.asked and self.asked.status == PaperStatus.DRAFT:
+            paper, button = self.asked, Button("発出", self.issue_url(self.asked))
+        else:
+            return None
+        step = next((one for one in steps if one.is_open and one.paper == paper), None)
+        return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
+
+    def issue_url(self, paper: Any) -> str:
+        return reverse(self.kind.action, args=[self.case.pk, paper.pk])
+
+    def key_of(self, button: Button) -> str:
+        return " ".join([button.url, *(str(button.fields[name]) for name in _NAMING if name in button.fields)])
+
+
+def leading(steps: list[Step], step: Step, button: Button) -> list[Step]:
+    """With `step`, which may be a new one, as the only next step."""
+    first = replace(step, button=button, optional=False)
+    led = [first if one is step else replace(one, optional=True) for one in steps]
+    if step not in steps:
+        led.insert(next((at for at, one in enumerate(steps) if one.is_open), len(steps)), first)
+    return led

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Generic, TypeVar
 
 from django.urls import reverse
 
@@ -14,18 +14,19 @@ from organization import rules
 from web.desk import Desk
 from web.steps import Button, Step
 
+Paper = TypeVar("Paper", bound=Any)
 _NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
 
 
-class PaperDesk(Desk):
+class PaperDesk(Desk, Generic[Paper]):
     """`parameter`: that of the query which asks for one of the `papers`."""
 
     kind: ClassVar[PaperKind]
     parameter: ClassVar[str]
-    papers: Sequence[Any]
+    papers: Sequence[Paper]
 
     @cached_property
-    def asked(self) -> Any:
+    def asked(self) -> Paper | None:
         return next((one for one in self.papers if str(one.pk) == self.request.GET.get(self.parameter)), None)
 
     @cached_property
@@ -46,7 +47,7 @@ class PaperDesk(Desk):
         step = next((one for one in steps if one.is_open and one.paper == paper), None)
         return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
 
-    def issue_url(self, paper: Any) -> str:
+    def issue_url(self, paper: Paper) -> str:
         return reverse(self.kind.action, args=[self.case.pk, paper.pk])
 
     def key_of(self, button: Button) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Any, ClassVar, NamedTuple
+from urllib.parse import urlencode
 
 from django.contrib import messages
 from django.db import connection
@@ -145,7 +146,7 @@ class Desk:
                 step.finish(step.take(form))
                 return None
         form = step.renewed_form() if step.stale else form
-        posts_to = reverse(self.advance_route, args=[self.case.pk], query=self.query)
+        posts_to = f"{reverse(self.advance_route, args=[self.case.pk])}?{urlencode(self.query, safe='/')}"
         context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
         if not self._is_final:  # what is not typed yet is no error
             context["form"].errors.clear()

@@ -86,7 +86,7 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     return render(request, "disclosures/request.html", context | own | {"steps": steps})
 
 
-class RequestDesk(PaperDesk):
+class RequestDesk(PaperDesk[Letter]):
     advance_route, template_name = "advance_request", "disclosures/request.html"
     kind, parameter = LETTERS, "letter"
     link_to = staticmethod(bends.link_to)

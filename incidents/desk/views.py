@@ -61,7 +61,7 @@ def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     return IncidentDesk(request, pk).respond()
 
 
-class IncidentDesk(PaperDesk):
+class IncidentDesk(PaperDesk[Statement]):
     advance_route, template_name = "advance_incident", "incidents/incident.html"
     kind, parameter = STATEMENTS, "paper"
 

@@ -81,7 +81,7 @@ class Desk:
     @cached_property
     def query(self) -> dict[str, str]:
         """What the form's URL carries on."""
-        return {name: text for name, text in self.request.GET.items() if name != "tab"}
+        return {name: str(text) for name, text in self.request.GET.items() if name != "tab"}
 
     def url_after(self, step: Step) -> str:
         return str(self.case.get_absolute_url())

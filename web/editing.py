@@ -182,7 +182,7 @@ class FormStep(ServiceStep, FormMixin):
     error_fields         the field beside which a kind of DomainError stands; the first that fits holds, "" for none
     """
 
-    template_name = "web/form.html"
+    template_name: Any = "web/form.html"
     form_class: Any = StepForm
     heading = ""
     explanation = ""

@@ -45,7 +45,7 @@ class LetterStep(FormStep):
     """For a `stored` draft or a new letter `about` something; with `decides`, for the decision's draft too."""
 
     template_name = "disclosures/desk/letter_step.html"
-    object: DisclosureRequest
+    case: DisclosureRequest
     stored: Letter | None
     about: str
     paper_day: date
@@ -64,7 +64,7 @@ class LetterStep(FormStep):
         if self.is_overtaken:
             raise StalePage(refusal=str(StaleEdit(self.stored)))
 
-    def get_form(self, form_class: None = None) -> NumberForm:
+    def get_form(self, form_class: object = None) -> NumberForm:
         return self.form
 
     renewed_form = get_form

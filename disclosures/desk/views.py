@@ -168,7 +168,8 @@ class RequestDesk(PaperDesk[Letter]):
         own = now.paper if (now := current(steps)) else None
         if "fragment" in shown or "why" in shown:  # the step has logged its own look
             return {"has_paper": True, "letter": own, "paper": shown.get("fragment"), "why": shown.get("why", "")}
-        if (letter := own or offered_letter(self.case, self.papers)) is None:
+        letter: Any = own or offered_letter(self.case, self.papers)
+        if letter is None:
             return {}
         title = step.name if (step := awaited(steps)) else "処理の経過"
         note_visit(self.case, purpose=f"{letter.get_kind_display()}の表示（{title}）", actor=self.request.user)

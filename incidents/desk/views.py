@@ -1,6 +1,6 @@
 """The desk's page: which form an incident's next step shows, and which paper stands beside it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 from uuid import UUID, uuid4
@@ -69,7 +69,8 @@ class IncidentDesk(PaperDesk[Statement]):
         self.context = case_context(request, find_incident(request, "view_incident", pk))
         super().__init__(request, self.context["incident"], self.context["may"])
         self.progress: Progress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab
-        self.papers = [row for row in self.progress.statements if not row.is_destroyed] if self.progress else []
+        rows: Sequence[Any] = self.progress.statements if self.progress else []
+        self.papers = [row for row in rows if not row.is_destroyed]
         drafts = [row for row in self.papers if row.status == StatementStatus.DRAFT]
         if request.method != "POST":  # a service reads its own
             prefetch_related_objects(drafts, "sections")
@@ -125,10 +126,10 @@ class IncidentDesk(PaperDesk[Statement]):
 
     def url_after(self, step: Step) -> str:
         """A draft that was asked for stays open for its writer; an approver goes on to the next."""
-        is_open = self.asked and Statement.objects.filter(pk=self.asked.pk, status=StatementStatus.DRAFT).exists()
-        return (
-            paper_url(self.case, self.asked) if is_open and "draft_statement" in self.may else super().url_after(step)
-        )
+        drafts = Statement.objects.filter(status=StatementStatus.DRAFT)
+        if self.asked and "draft_statement" in self.may and drafts.filter(pk=self.asked.pk).exists():
+            return paper_url(self.case, self.asked)
+        return super().url_after(step)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         now, step = current(steps), shown.get("view")

@@ -5,14 +5,16 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Value
+from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse, reverse_lazy
 
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
-from incidents.duties.standing import Duties, may_owe, owing
+from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.models import (
+    DutyAnswer,
+    DutyReply,
     Incident,
     IncidentStatus,
     Measure,
@@ -23,13 +25,21 @@ from incidents.models import (
     TimelineEvent,
     YearlyTable,
 )
-from incidents.publication.publishing import PUBLISHING, periods, policy_on
+from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 
 Owing = tuple[Incident, Duties]
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
+
+
+def _duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]:
+    """Of `cases` at least; the sources of one page judge each case once."""
+    known: dict[Incident, Duties] = source.shared("duties of incidents", dict)
+    if new := [case for case in cases if case not in known]:
+        known.update(zip(new, duties_of_all(new, source.day), strict=True))
+    return known
 
 
 class Incidents(TaskSource):
@@ -55,7 +65,8 @@ class ReportsOwed(TaskSource):
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
         cases = list(super().read(rows))
-        found = owing(cases, self.day) if cases else []
+        duties = _duties(self, cases)
+        found = [(case, duties[case]) for case in cases if duties[case].open_points]
         return sorted(found, key=lambda item: (not item[1].lacks_the_day, _next_day(item[1]) or date.max))
 
     def task(self, row: Owing) -> Task:
@@ -151,9 +162,15 @@ class ReportsToComplete(TaskSource):
     code, title, order = "open_reports", "追完が必要な確報", 13
     verb, button = "確報で不明とした項目を追完する", "確認"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
+    due, calendar, calendar_name = "follow_up_on", ReportsOwed.calendar, "確報の追完：{name}"
 
     def rows(self) -> QuerySet:
         return Incident.objects.filter(pk__in=unknown_items().values("statement__incident"))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        ticked = unknown_items().filter(statement__incident=OuterRef("pk"), follow_up_on__isnull=False)
+        first = Subquery(ticked.order_by("follow_up_on").values("follow_up_on")[:1])
+        return super().read(rows.annotate(follow_up_on=first).select_related("department__parent"))
 
     def tasks(self, items: list[Incident]) -> list[Task]:
         found = list(unknown_items().filter(statement__incident__in=items).select_related("statement"))
@@ -163,20 +180,48 @@ class ReportsToComplete(TaskSource):
 
 @register
 class PublicationsToDo(TaskSource):
-    """One that is published with others waits until its period has ended."""
+    """Owed by the policy, decided or not. One that is published with others waits until its period has ended."""
 
-    code, title, order = "publications", "公表を決定した事故", 14
+    code, title, order = "publications", "公表が必要な事故", 14
     verb, button, assumed_days = "決定した事故の公表を行う", "公表", 0
-    actions, counted_in = ("publish_incident",), "incident_list"
-    queryset = Incident.objects.filter(publication__in=PUBLISHING, published_on__start="")
+    actions, counted_in, is_computed = ("publish_incident", "accept_incident"), "incident_list", True
+    queryset = unpublished(Incident.objects.all())
 
-    def task(self, row: Incident) -> Task:
-        if row.publication == Publication.AT_ONCE:
-            return self.line(row, step_url=reverse("publish_incident", args=[row.pk]))
-        policy = self.shared("publication policy", lambda: policy_on(self.day))
-        last = periods(self.day, policy.batch_months if policy else 6)[0].last
-        is_early = (row.occurred_on.start or last) > last
-        return self.line(row, detail="まとめて公表", step_url=reverse("publish_batch"), is_awaited=is_early)
+    def read(self, rows: QuerySet) -> list[tuple[Incident, Task]]:
+        applying = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
+        cases, policy = list(super().read(rows.annotate(has_heads=Exists(applying)))), policy_on(self.day)
+        judged = [case for case in cases if policy and (case.has_heads or case.status != IncidentStatus.CLOSED)]
+        duties, last = _duties(self, judged), periods(self.day, policy.batch_months if policy else 6)[0].last
+        found = []
+        for case in cases:
+            by_policy = overtaken if case.publication else suggestion
+            told = by_policy(case, policy, duties[case]) if case in duties else None
+            is_early, since = (case.occurred_on.start or last) > last, case.reportable_on or case.filed_on
+            decide = {"verb": "事故の公表方法を決定する", "button": "決定"}
+            if case.publication == Publication.AT_ONCE:
+                task = self.line(case, step_url=reverse("publish_incident", args=[case.pk]))
+            elif told and told.way != Publication.BATCH:
+                task = self.line(case, detail="基準では「直ちに公表」", since=since, **decide)
+            elif case.publication:
+                task = self.line(case, detail="まとめて公表", step_url=reverse("publish_batch"), is_awaited=is_early)
+            elif policy and (case.status == IncidentStatus.CLOSED or not is_early):
+                task = self.line(case, detail="基準では「まとめて公表」", is_awaited=is_early, **decide)
+            else:
+                continue
+            found.append((case, task))
+        return sorted(found, key=lambda item: item[1].is_awaited)
+
+    def task(self, row: tuple[Incident, Task]) -> Task:
+        return row[1]
+
+
+@register
+class PublicationsToCorrect(TaskSource):
+    code, title, order = "publication_corrections", "公表した内容と異なる事故", 15
+    verb, button, form, assumed_days = "事故の公表内容を訂正する", "訂正", "decide_publication", 0
+    actions, counted_in, can_return = ("decide_publication",), "incident_list", True
+    detail = "公表した後に、事故の内容が変わりました。"
+    queryset = Incident.objects.filter(published_facts__isnull=False)
 
 
 @register

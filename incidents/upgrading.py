@@ -1,14 +1,16 @@
 """What an upgrade changes in a database in use, through the trail, which a migration cannot write."""
 
 import logging
+from datetime import timedelta
 
 from django.db import DEFAULT_DB_ALIAS, transaction
+from django.utils import timezone
 
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
-from incidents.models import CauseCode, Incident, IncidentKind, Measure, YearlyTable
-from incidents.publication import sheets, wording
+from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Measure, YearlyTable
+from incidents.publication import corrections, publishing, sheets, wording
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -22,6 +24,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
         add_attacks("edit_reference")
         _make_notes_private()
         _add_substitute_tasks()
+        _add_publication_tasks()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 
@@ -48,6 +51,21 @@ def _make_notes_private() -> None:
         else:
             incident.has_private_note = True
         incident.save_as(SYSTEM, action="word_incident", reason="未公表の件名と報告の内容を内部用に変更")
+
+
+@transaction.atomic
+def _add_publication_tasks() -> None:
+    """An earlier release closed a case undecided without a task, and published a new count under the old text."""
+    today, cases = timezone.localdate(), Incident.objects.filter(filed_on__isnull=False)
+    undecided = cases.filter(status=IncidentStatus.CLOSED, publication="", owes_publication=False)
+    for incident in undecided if publishing.policy_on(today) else ():
+        if (incident.first_known_on.end or incident.filed_on or today) >= today - timedelta(days=366):
+            incident.owes_publication = True
+            incident.save_as(SYSTEM, action="decide_publication", reason="未決定の公表を要対応に追加")
+    for incident in publishing.published(cases, today).filter(published_facts__isnull=True).exclude(corrected_on=None):
+        corrections.keep_published(incident, corrections.present_facts(incident))
+        if incident.published_facts:
+            incident.save_as(SYSTEM, action="decide_publication", reason="公表内容の訂正を要対応に追加")
 
 
 @transaction.atomic

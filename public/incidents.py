@@ -4,13 +4,13 @@ Open while the ward has criteria of publication (PublicationPolicy). A case is h
 from the day that was written down; its address is its token. A cancelled one leaves the register, its page says so.
 """
 
+import re
 from collections.abc import Collection, Mapping
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Prefetch, QuerySet
+from django.db.models import Prefetch, Q, QuerySet
 
-from common.wareki import PartialDate, format_date
 from incidents.models import (
     Counted,
     Incident,
@@ -20,7 +20,7 @@ from incidents.models import (
     PublicationPolicy,
     Quantity,
 )
-from incidents.publication import publishing
+from incidents.publication import corrections, publishing
 from incidents.search import cases_of
 from public.entries import Entry, Event, Page, Ref
 from public.fields import INCIDENT_FIELDS, labels
@@ -35,7 +35,7 @@ _PLACE = 12  # stands in primary keys of documents: never changed, never used tw
 
 
 def rows(setting: Setting, day: date) -> QuerySet:
-    """The cases published by `day`, newest first, in the words of today; none while the register is closed."""
+    """The cases published by `day`, newest first, as last published; none while the register is closed."""
     found = publishing.published(_with_parts(), day)
     return found if setting.publishes_incidents else found.none()
 
@@ -49,24 +49,12 @@ def removed_since(setting: Setting, day: date) -> int:
 
 def texts(incident: Incident) -> dict[str, str]:
     """The public items of a case from `rows`."""
-    return {
-        "name": f"{incident.kind.name}（{month_words(incident.occurred_on)}）",
-        "kind": incident.kind.name,
-        "month": month_words(incident.occurred_on),
-        "department": "、".join(share.name for share in incident.public_shares),
-        "actor": incident.actor_words,
-        "content": publishing.public_words(incident),
-        "figures": "、".join(str(one) for one in incident.public_counts),
-        "cause": incident.cause,
-    }
+    facts = incident.published_facts or corrections.facts_from(incident, incident.public_shares, incident.public_counts)
+    return {"name": _name(facts), **{key: facts[key] for key in corrections.LABELS}}
 
 
-def month_words(day: PartialDate) -> str:
-    """「令和6年5月」, never the day; the year where no month is known."""
-    if day.start is None or day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month):
-        return day.display()
-    words = format_date(day.start)
-    return words[: words.index("月") + 1]
+def _name(facts: Mapping[str, str]) -> str:
+    return f"{facts['kind']}（{facts['month']}）"
 
 
 def entry(incident: Incident) -> Entry:
@@ -78,14 +66,16 @@ def entry(incident: Incident) -> Entry:
 
 def sections(found: QuerySet) -> list[str]:
     """The names of the departments of `found`, each once."""
-    shares = IncidentDepartment.objects.filter(incident__in=found.order_by().values("pk"), is_removed=False)
-    return sorted(shares.order_by().values_list("name", flat=True).distinct())
+    shares = found.order_by().values_list("published_facts", "departments__name", "departments__is_removed")
+    names = {name for kept, name, is_removed in shares if not (kept or is_removed)}
+    return sorted(filter(None, names.union(*(kept["department"].split("、") for kept, _, _ in shares if kept))))
 
 
 def of_section(found: QuerySet, name: str) -> QuerySet:
     """Those of `found` that the department of this name shares."""
     shares = IncidentDepartment.objects.filter(name=name, is_removed=False)
-    return found.filter(pk__in=shares.values("incident"))
+    as_published = Q(published_facts__department__regex=f"(^|、){re.escape(name)}(、|$)")
+    return found.filter(Q(published_facts__isnull=True, pk__in=shares.values("incident")) | as_published)
 
 
 def page(key: UUID, setting: Setting) -> Page | None:
@@ -113,7 +103,7 @@ def newest(setting: Setting, limit: int) -> list[Event]:
 
 
 def _event(incident: Incident) -> Event:
-    name = f"{incident.kind.name}（{month_words(incident.occurred_on)}）"
+    name = _name(incident.published_facts or corrections.facts_from(incident, (), ()))
     return Event(incident.published_on.end, "公表", Ref(KIND, incident.token, name), LABEL)
 
 

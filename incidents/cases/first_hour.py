@@ -1,4 +1,4 @@
-"""事故の初動: what a department does as soon as it has reported."""
+"""事故の初動: what a department does at once, also before it reports."""
 
 from datetime import date
 
@@ -26,4 +26,9 @@ def first_hour(incident: Incident, user: User, day: date) -> ResponsePolicy | No
     charges = [one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD)]
     if incident.department_id not in user.departments_of(charges):
         return None
+    return response_on(day)
+
+
+def response_on(day: date) -> ResponsePolicy:
+    """The municipality's own steps, or the standard ones."""
     return ResponsePolicy.objects.as_of(day).first() or ResponsePolicy(**standard_response())

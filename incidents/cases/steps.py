@@ -29,6 +29,8 @@ from incidents.models import (
 )
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
+from incidents.publication.wording import is_bare
+from incidents.statements.retelling import untrue_headings
 from web.steps import Button, Link, Step
 
 _PAPERS = {
@@ -71,7 +73,7 @@ class Progress:
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
-            self._notice(),
+            *self._with_retelling(self._notice()),
             *self._release(),
             self._publication(),
             *self._reports(StatementKind.FINAL),
@@ -189,11 +191,13 @@ class Progress:
     def _is_due_to_publish(self) -> bool:
         """直ちに公表: as decided, or before a decision as the criteria say."""
         incident, policy = self.incident, self.policy
-        if self._is_closed or is_published(incident):
-            return False
-        if incident.publication:
-            return bool(incident.publication == Publication.AT_ONCE)
+        if not publishing.is_undecided(incident):
+            return incident.publication == Publication.AT_ONCE and not is_published(incident)
         return policy is not None and any(map(policy.names, self.duties.found))
+
+    @property
+    def _owes_decision(self) -> bool:
+        return self.policy is not None and publishing.is_undecided(self.incident)
 
     def _severity(self) -> Iterator[Step]:
         if (severity := self.duties.severity) is None:
@@ -279,6 +283,17 @@ class Progress:
         note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
+    def _with_retelling(self, notice: Step) -> Iterator[Step]:
+        """An offer, which holds nothing up. While persons are still owed a letter, their step has it."""
+        is_offered = "draft_statement" in self.may and self.incident.status == IncidentStatus.OPEN
+        untrue = "、".join(untrue_headings(self.incident, self.statements)) if is_offered else ""
+        note = (
+            untrue and f"通知した後に、通知した内容（{untrue}）が変わりました。通知済みの本人に、改めて通知できます。"
+        )
+        yield replace(notice, note=notice.note + note) if notice.is_open else notice
+        if untrue and not notice.is_open:
+            yield replace(self._to_send("本人への再通知", note, StatementKind.NOTICE), optional=True)
+
     def _guideline_notice(self, title: str) -> Step:
         """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
         if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
@@ -331,6 +346,9 @@ class Progress:
 
     def _publication(self) -> Step:
         incident, title = self.incident, "公表"
+        if incident.published_facts:
+            note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
+            return Step("公表内容の訂正", note=note, button=self._button("公表内容を訂正", "decide_publication"))
         if is_published(incident):
             return self._published(title)
         if incident.publication == Publication.WITHHELD:
@@ -339,7 +357,7 @@ class Progress:
         duties, is_due = self.duties, self._is_due_to_publish
         step = Step(
             title,
-            optional=self._is_closed or (bool(duties.open_points) and not is_due),
+            optional=not is_due and (bool(duties.open_points) or (self._is_closed and not self._owes_decision)),
             due=duties.day if is_due else None,
         )
         decide = self._button("公表方法を決定", "decide_publication")
@@ -350,6 +368,8 @@ class Progress:
             return replace(step, note="期間の終了後に、一括して公表します。", links=links)
         if incident.publication == Publication.AT_ONCE:
             button = self._button("公表日を登録", "publish_incident")
+            if is_bare(publishing.public_words(incident)):
+                button = self._button("公表する内容を入力", "decide_publication")
             return replace(step, note="直ちに公表することに決定しています。", button=button)
         told = publishing.suggestion(incident, self.policy, self.duties)
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""

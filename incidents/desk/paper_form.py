@@ -61,7 +61,8 @@ def preview(statement: Statement, typed: Mapping[str, Any]) -> str:
     row, texts, damage = copy(statement), typed.get("texts", {}), typed.get("secondary_damage", "")
     for name in typed.keys() & {"number", "seal", "issuer"}:
         setattr(row, name, typed[name])
-    told, incident = typed_facts(statement, texts, damage), copy(statement.incident)
+    days, incident = typed.get("follow_ups", {}), copy(statement.incident)
+    told = {key: text for key, text in typed_facts(statement, texts, damage).items() if not days.get(key)}
     for name, value in {**typed.get("values", {}), **columns_of(told, damage)}.items():
         setattr(incident, name, value)
     facts, *others = (facts_of(one, row.paper_day) for one in incidents_of(statement))
@@ -73,6 +74,7 @@ def preview(statement: Statement, typed: Mapping[str, Any]) -> str:
     sections = [copy(one) for one in sections_to_edit(statement)]
     for section in sections:
         key, section.text = section.key, texts.get(section.key, section.text)
+        section.follow_up_on = days.get(key, section.follow_up_on)
         if now.get(key, section.drafted) != section.drafted:
             section.text = now[key] if key in told else refreshed(section, now[key])
     return finished_page(row, sections)

@@ -23,8 +23,7 @@ from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
 from incidents.models import Statement, StatementStatus
-from incidents.publication.wording import FOR_OUTSIDE, is_worded
-from incidents.statements.checks import missing_parts
+from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
@@ -111,7 +110,7 @@ class IncidentDesk(PaperDesk[Statement]):
     def _paper_step(self, row: Statement) -> FormStep | None:
         standing = Standing.of(STATEMENTS, row) if row.pk else None
         approval = standing.dispatch.approval if standing else ""
-        if row.kind in FOR_OUTSIDE and not (is_worded(row.incident) or approval):
+        if not approval and needs_wording(row):
             return self.step_at(reverse("word_incident", args=[row.incident_id]), extra_context={"statement": None})
         is_to_write = CHANGE in self.query or approval == Approval.RETURNED
         if standing and not (is_to_write or missing_parts(row) or standing.changes):

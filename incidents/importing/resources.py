@@ -50,7 +50,6 @@ from incidents.importing.table_cells import (
 from incidents.importing.taking_over import TableCase, closed_case, correct, take_over, title_of
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Quantity
 from incidents.publication.publishing import PUBLISHING, names_told, public_texts
-from incidents.publication.services.publishing import is_published
 from incidents.publication.told import EXAMPLE, Told
 from incidents.statements.staff_names import NameFound, NamesStaff, persons, staff_names
 from organization.models import Department
@@ -359,12 +358,9 @@ class IncidentResource(RegisterResource):
             pairs = zip(cases, (draft.values.get(name, ()) for draft in new), strict=True)
             rows = [row for case, points in pairs for row in aftermath.new_rows(name, case.incident, points)]
             create_all_as(rows, actor, action=ACTION, reason=reason)
-        unpublished = {CAUSE_CODE, NOTICED, *(self.fields[name].label for name in _AFTER)}
         for done, draft in enumerate((draft for draft in drafts if not draft.is_new), start=len(new) + 1):
             figures, shared = draft.target("told").figures, draft.target("departments")
             case = self._corrected(draft)
-            if is_published(case) and {change.column for change in draft.changes} - unpublished:
-                case.corrected_on = self.today
             correct(case, shared=shared, figures=figures, actor=actor, reason=reason)
             aftermath.correct_points(case, draft.values, actor=actor, action=ACTION, reason=reason)
             step(done, len(drafts))

@@ -12,6 +12,8 @@ from incidents.cases.figures import Figure
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
+from incidents.publication.corrections import keep_published, present_facts
+from incidents.publication.services.publishing import is_published
 from organization.models import Department
 
 
@@ -76,8 +78,11 @@ def correct(
     A case that no department reported belongs to the first of its 所管, also after these were put right.
     """
     incident.check_lock(incident.lock)
+    before = present_facts(Incident.objects.get(pk=incident.pk)) if is_published(incident) else None
     shares = name_departments(incident, shared, actor, ACTION, reason)
     if not Incident.history.filter(id=incident.pk, action="report_incident").exists():
         incident.department = shares[0].department
-    incident.store_as(actor, action=ACTION, reason=reason)
     count(incident, figures, Counted.AFFECTED, actor, ACTION, reason)
+    if before:
+        keep_published(incident, before)
+    incident.store_as(actor, action=ACTION, reason=reason)

@@ -120,6 +120,10 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     published_on = PartialDateField("公表日", blank=True)
     # When something that everybody reads of the case was last put right.
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
+    # What the public still reads while the facts differ (incidents.publication.corrections); null: they do not.
+    published_facts = models.JSONField("公表中の内容", null=True, blank=True, editable=False)
+    # Closed undecided under a policy of publication. An imported or old case owes none.
+    owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
     channel = models.CharField("発生経路", max_length=16, choices=Channel, blank=True)
     leakage = models.CharField("漏えい", max_length=8, choices=Harm, blank=True)
     loss = models.CharField("滅失", max_length=8, choices=Harm, blank=True)

@@ -11,6 +11,7 @@ from django.urls import reverse
 from common import fiscal_year
 from common.leaks import Law
 from common.validators import long_text, reason_text
+from common.wareki import format_date
 from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from disposal.models import DisposalItem, ItemStatus
 from files.models import StoredFile
@@ -189,6 +190,9 @@ class StatementSection(SealableRow):
     style = models.CharField("形式", max_length=8, choices=Style, default=Style.PROSE)
     text = SealableTextField("本文", blank=True, validators=[long_text])
     drafted = SealableTextField("下書き作成時の本文", blank=True)
+    # Of an item that a 確報 leaves open. Where nobody `is_asked` about that, the words of `text` tell it.
+    follow_up_on = models.DateField("追完の予定日", null=True, blank=True)
+    is_asked = models.BooleanField("追完の要否を確認済み", default=False, editable=False)
     position = models.PositiveSmallIntegerField("順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
@@ -214,6 +218,13 @@ class StatementSection(SealableRow):
         if (sheets.exclude(file=None) if self._state.adding else sheets).exists():
             raise IssuedIsFrozen(str(self))
         super().save(*args, **kwargs)
+
+    @property
+    def printed_text(self) -> str:
+        """An open item says when it will be answered."""
+        if not self.follow_up_on:
+            return self.text
+        return f"{self.text or '調査中'}\n（{format_date(self.follow_up_on)}までに追完する予定です。）"
 
     @property
     def sealing_key(self) -> CaseKey | None:

@@ -45,6 +45,9 @@ class TimelineEvent(TrackedModel):
     # As told: 「午後4時40分～午後6時」, 「午後７時30分頃から翌日」; it orders nothing.
     time = models.CharField("時刻", max_length=40, blank=True)
     text = models.TextField("内容", validators=[reason_text])
+    # What outsiders read in place of `text`; empty in a line that `is_worded`: it is left out.
+    public_text = models.TextField("対外的な文", blank=True, validators=[reason_text])
+    is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
     is_key = models.BooleanField("重要", default=False)
     # The one order of the lines; a line without a day belongs to the day of the line before it.
     position = models.PositiveSmallIntegerField("順", default=0)

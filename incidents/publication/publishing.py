@@ -5,11 +5,12 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from common import fiscal_year
 from common.leaks import Head
 from common.municipality import KINDS
+from common.repeated_reads import read_once
 from incidents.duties import found_heads
 from incidents.duties.asking import likely
 from incidents.duties.standing import Duties
@@ -55,6 +56,7 @@ class Period:
         return f"{self.last:%Y-%m}"
 
 
+@read_once
 def policy_on(day: date) -> PublicationPolicy | None:
     """公表の基準 in force on `day`."""
     return PublicationPolicy.objects.as_of(day).first()
@@ -94,6 +96,18 @@ def overtaken(incident: Incident, policy: PublicationPolicy | None, duties: Duti
         return None
     told = suggestion(incident, policy, duties)
     return told if told is not None and told.way != incident.publication else None
+
+
+def unpublished(rows: QuerySet) -> QuerySet:
+    """Those whose publication is decided or still to be decided."""
+    is_undecided = Q(publication="") & (~Q(status=IncidentStatus.CLOSED) | Q(owes_publication=True))
+    return rows.standing().filter(is_undecided | Q(publication__in=PUBLISHING), published_on__start="")
+
+
+def is_undecided(incident: Incident) -> bool:
+    """Whether the way of its publication is still to be decided."""
+    is_over = incident.status == IncidentStatus.CLOSED and not incident.owes_publication
+    return not (incident.publication or is_over or incident.status == IncidentStatus.CANCELLED)
 
 
 def public_texts(

@@ -4,6 +4,8 @@ The title and note of a department's report are internal. Only an incident witho
 them: it came from a published table, or an earlier release has published its note.
 """
 
+import re
+
 from common.municipality import localize
 from incidents.models import ActorKind, Channel, Incident, Recipient, StatementKind
 from incidents.models.choices import Harm
@@ -26,6 +28,35 @@ _REACHED: dict[str, str] = {
     Recipient.OTHER_DEPARTMENT: "個人情報が、担当ではない部署に渡りました。",
     Recipient.UNSPECIFIED: "個人情報が、不特定の方の目に触れるおそれのある状態になりました。",
 }
+# How it happened: the choice, and its sentence. A channel's own is under its value.
+WAYS: dict[str, tuple[str, str]] = {
+    Channel.POST: ("誤って郵送した", "{what}を、誤って{whom}に郵送しました。"),
+    Channel.MAIL: ("誤って電子メールで送信した", "{what}を、誤って{whom}に電子メールで送信しました。"),
+    Channel.MAIL_CC: (
+        "メールアドレスが見える状態で送信した",
+        "{what}を、メールアドレスが{whom}に見える状態で送信しました。",
+    ),
+    Channel.COUNTER: ("誤って手渡した", "{what}を、誤って{whom}に渡しました。"),
+    Channel.INTERNAL_POST: ("誤って交換便やFAXで送った", "{what}を、誤って{whom}に送りました。"),
+    Channel.PHONE: ("誤って電話や口頭で伝えた", "{what}の内容を、誤って{whom}に伝えました。"),
+    Channel.WEB: ("ウェブサイトで閲覧できた", "{what}が、ウェブサイトで{whom}に見える状態になっていました。"),
+    "lost": ("紛失した", "{what}を紛失しました。"),
+    "discarded": ("誤って廃棄・消去した", "{what}を、誤って廃棄しました。"),
+    "stolen": ("盗まれた", "{what}が盗難に遭いました。"),
+    Channel.INTRUSION: ("不正アクセスを受けた", "{what}を保存した機器が、不正アクセスを受けました。"),
+    Channel.RANSOMWARE: (
+        "ランサムウェアに感染した",
+        "{what}を保存した機器が、ランサムウェア（データを暗号化する不正なプログラム）に感染しました。",
+    ),
+}
+RECIPIENTS: dict[str, str] = {
+    Recipient.OTHER_PERSON: "別の方",
+    Recipient.OTHER_DEPARTMENT: "担当ではない部署",
+    Recipient.UNSPECIFIED: "不特定の方",
+}
+_BARE = re.compile(
+    rf"\S+の事務において、個人情報\S*に係る事故（[^。]+）が発生しました。({'|'.join(_REACHED.values())})?"
+)
 
 
 def proposed_title(incident: Incident) -> str:
@@ -34,16 +65,28 @@ def proposed_title(incident: Incident) -> str:
 
 
 def proposed_summary(incident: Incident) -> str:
-    """Without date and count: every paper and table prints them from the facts."""
+    """It hardly says what happened, so no page offers it; it stands in where a program has written none."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
     medium = f"を含む{MEDIA[incident.channel]}" if incident.channel in MEDIA else ""
     what = f"{who}の事務において、個人情報{medium}に係る事故（{incident.kind.name}）が発生しました。"
     return what + (_REACHED.get(incident.recipient, "") if incident.leakage in ("", Harm.YES) else "")
 
 
+def built_summary(incident: Incident, way: str, what: str, whom: str) -> str:
+    """Without date and count: every paper and table prints them from the facts."""
+    where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
+    what = what if "個人情報" in what else f"個人情報を含む{what}"
+    return f"{localize('区')}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
+
+
+def is_bare(summary: str) -> bool:
+    """Whether it is a `proposed_summary`."""
+    return bool(_BARE.fullmatch(summary.strip()))
+
+
 def is_worded(incident: Incident) -> bool:
     """Whether the office has written both."""
-    return bool(incident.public_title and incident.public_summary)
+    return bool(incident.public_title and incident.public_summary) and not is_bare(incident.public_summary)
 
 
 def public_title(incident: Incident) -> str:

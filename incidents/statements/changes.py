@@ -7,11 +7,11 @@ from datetime import date
 from django.utils import timezone
 
 from common import municipality
-from dispatches.models import Dispatch, Mode, approval_mode
+from dispatches.models import Approval, Dispatch, Mode, approval_mode
 from history.facts import ChangedFact, Fact, changes
 from incidents.models import LEAK_REPORTS, Counted, Statement, StatementKind, StatementStatus
 from incidents.statements import composition, form_items
-from incidents.statements.checks import behind_the_facts, wording_of
+from incidents.statements.checks import behind_the_facts, no_longer_true, wording_of
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.joint_releases import incidents_of
 from organization.municipality import organ_name
@@ -59,10 +59,13 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
         return []
     then = dated(statement, day)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
-    return found + changed_sections(then, with_date=day == statement.paper_day)
+    # Where approval is given on paper, nothing here shows that a draft has it.
+    is_fixed = dispatch.approval not in ("", Approval.RETURNED) or approval_mode() != Mode.IN_APPLICATION
+    return found + changed_sections(then, with_date=day == statement.paper_day, is_fixed=is_fixed)
 
 
-def changed_sections(statement: Statement, *, with_date: bool = True) -> list[ChangedFact]:
-    """Those that would be drafted otherwise now."""
-    behind = [one for one in behind_the_facts(statement) if with_date or one.key != DATE_SECTION]
+def changed_sections(statement: Statement, *, with_date: bool = True, is_fixed: bool = True) -> list[ChangedFact]:
+    """Those that would be drafted otherwise now; of a paper that `is_fixed`, only where it is no longer true."""
+    found = no_longer_true(statement) if is_fixed else behind_the_facts(statement)
+    behind = [one for one in found if with_date or one.key != DATE_SECTION]
     return [ChangedFact(one.heading or "本文", one.drafted, vars(one)["now"]) for one in behind]

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from common.repeated_reads import read_once
+from common.repeated_reads import read_once, reading_once
 from common.wareki import PartialDate, format_date
 from dispatches import kinds, register
 from history import facts as stored_facts
@@ -25,7 +25,9 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
-from incidents.statements import completeness, composition, form_items, joint_releases
+from incidents.publication.corrections import former_figure, require_present_figures
+from incidents.publication.wording import FOR_OUTSIDE, is_worded
+from incidents.statements import completeness, composition, form_items, joint_releases, outside
 from incidents.statements.comparison import numbers_in
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.sheets import code_of, values
@@ -59,9 +61,10 @@ class Incomplete(DomainError):
     """答えのない項目: what the law asks for is not in the sheet."""
 
     def __init__(self, headings: Sequence[str], kind: str) -> None:
-        words = "不明な場合は「不明（理由：…）」" if kind == StatementKind.FINAL else "不明な場合は「調査中」"
+        is_final = kind == StatementKind.FINAL
+        words = "「未判明」にチェックを入れ、追完の予定日を" if is_final else "「調査中」と"
         super().__init__(
-            f"つぎの項目に回答がないため、発出できません：{'、'.join(headings)}。{words}と入力してください。"
+            f"つぎの項目に回答がないため、発出できません：{'、'.join(headings)}。不明な場合は{words}入力してください。"
         )
 
 
@@ -146,7 +149,10 @@ def require_fit(statement: Statement) -> None:
 
 
 def require_same_figures(statement: Statement) -> None:
-    """Raise DomainError where a figure of the case was typed over in the paper."""
+    """Raise DomainError where a figure of the case was typed over in the paper, or its summary has a former one."""
+    if statement.kind in FOR_OUTSIDE and not joint_releases.incidents_of(statement)[1:]:
+        for section in statement.sections.filter(key="overview", is_removed=False):
+            require_present_figures(statement.incident, section.text)
     rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)
     figures = set(rows.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
     for section in statement.sections.filter(key__in=("persons", "lost"), is_removed=False):
@@ -155,6 +161,17 @@ def require_same_figures(statement: Statement) -> None:
                 f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"
                 "数は、書類ではなく事故の編集で変更してください。"
             )
+
+
+def needs_wording(statement: Statement) -> bool:
+    """Whether the office has still to write what this paper tells outsiders."""
+    incident = statement.incident
+    if statement.kind not in FOR_OUTSIDE:
+        return False
+    has_lines = statement.kind == StatementKind.PRESS_RELEASE and incident.has_private_note
+    if not is_worded(incident) or former_figure(incident, incident.public_summary):
+        return True
+    return has_lines and facts_of(incident, statement.paper_day).has_unworded_lines
 
 
 def missing_parts(statement: Statement) -> list[Obstacle]:
@@ -240,6 +257,12 @@ def drafted_now(statement: Statement) -> list[composition.Drafted]:
 
 def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
     """The sections that `facts`, one for each of its incidents, give the statement."""
+    if statement.kind in FOR_OUTSIDE:
+        facts = [outside.for_outside(one) for one in facts]
+    return _composed(facts, statement, wording)
+
+
+def _composed(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
     if wording.get("letterhead"):
         facts = [replace(one, details=form_items.details_of(statement, one)) for one in facts]
     return composition.draft_jointly(facts, statement.kind, statement.law, wording)
@@ -254,6 +277,25 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
     for row in sections:
         row.now = now.get(row.key, row.drafted)
     return [row for row in sections if not composition.says_the_same(row.key, row.drafted, row.now)]
+
+
+@reading_once()
+def no_longer_true(statement: Statement) -> list[StatementSection]:
+    """`behind_the_facts`, but for what an approved paper may leave unsaid: who was told since, and a letter's measures.
+
+    One that an earlier release drafted has the facts as they were typed.
+    """
+    behind = behind_the_facts(statement)
+    if not behind or statement.kind in LEAK_REPORTS:
+        return behind
+    said = "\n".join(row.drafted for row in behind)
+    facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
+    facts = [outside.as_named(one, said, with_measures=statement.kind == StatementKind.NOTICE) for one in facts]
+    is_unworded = not any(line.public_text for one in facts for lines in one.strands.values() for line in lines)
+    for compose in (drafted_from, _composed) if is_unworded else (drafted_from,):
+        then = {one.key: one.text for one in compose(facts, statement, wording_of(statement))}
+        behind = [row for row in behind if not composition.says_the_same(row.key, row.drafted, then[row.key])]
+    return behind
 
 
 def known_day(incident: Incident) -> PartialDate:

@@ -1,6 +1,6 @@
 """書類の発出前の検査: what keeps a sheet from going out: items without an answer, words to fill in.
 
-A 確報 answers all nine items (規則第44条第2項); what cannot be known is named in words: 「不明（理由：…）」. Words
+A 確報 answers all nine items (規則第44条第2項); one that is not known yet is ticked, with a day. Words
 that only stand in for an answer (未定, 同上, 「-」) are none.
 """
 
@@ -19,6 +19,7 @@ LEAK_ITEMS = (
     "overview", "data_items", "persons", "cause", "secondary_damage", "person_response", "publication", "measures",
     "other",
 )  # fmt: skip
+OPEN_KEYS = (*LEAK_ITEMS, "occurred", "discovered", "finder", "contractor", "media", "events")  # may be left open
 NOTICE_ITEMS = ("overview", "data_items", "cause", "secondary_damage", "other")
 ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
@@ -67,7 +68,9 @@ def missing_parts(
             if statement.kind != StatementKind.PRESS_RELEASE:  # no law asks for its items: it goes out as drafted
                 found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
-            found.append(Obstacle.in_field(field, label, "内容の入力が必要です"))
+            way_out = "。まだ分からない場合は、「未判明」にチェックを入れ、追完の予定日を入力してください"
+            words = "内容の入力が必要です" + way_out * (statement.kind == StatementKind.FINAL and row.key in OPEN_KEYS)
+            found.append(Obstacle.in_field(field, label, words))
         elif has_blank(row.text):
             found.append(Obstacle.in_field(field, label, f"「{TO_FILL}」が残っています"))
     return found
@@ -121,8 +124,8 @@ def _is_required(kind: str, row: StatementSection) -> bool:
 
 def _is_answered(kind: str, row: StatementSection) -> bool:
     text = row.text
-    if kind != StatementKind.FINAL:
-        return bool(letters(text))
+    if kind != StatementKind.FINAL or row.follow_up_on:
+        return bool(letters(text) or row.follow_up_on)
     if gap := _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip()):
         return _says_something(gap[1])
     # The course of events may tell that something was being looked into then.

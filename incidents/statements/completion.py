@@ -20,6 +20,7 @@ from incidents.cases.services.reporting import edit_incident
 from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
+from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import completeness
 from incidents.statements.checks import known_day, require_known, sections_to_edit, wording_of
 from incidents.statements.composition import PENDING
@@ -107,6 +108,7 @@ def complete_statement(
     values: Mapping[str, object] | None = None,
     events: Sequence[Line] = (),
     measures_due_on: date | None = None,
+    follow_ups: Mapping[str, date | None] | None = None,
 ) -> Statement:
     """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
 
@@ -125,12 +127,13 @@ def complete_statement(
         actor=actor,
         number=number,
         seal=seal,
+        follow_ups=follow_ups,
     )
     row = store_facts(
         row, texts, on=on, actor=actor, secondary_damage=secondary_damage, values=values, due_on=measures_due_on
     )
     if events:
-        edit_timeline(row.incident, lines=events, actor=actor)
+        edit_timeline(row.incident, lines=events, actor=actor, is_public=row.kind in FOR_OUTSIDE)
     return refresh_statement(row, on=on, actor=actor)
 
 
@@ -176,7 +179,8 @@ def store_facts(
 ) -> Statement:
     """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
-    facts = typed_facts(row, texts, secondary_damage)
+    left_open = set(row.sections.exclude(follow_up_on=None).values_list("key", flat=True))
+    facts = {key: text for key, text in typed_facts(row, texts, secondary_damage).items() if key not in left_open}
     columns = {**(values or {}), **columns_of(facts, secondary_damage)}
     if "discovered" in facts:
         columns["noticed_on"] = _noticed_on(incident, facts["discovered"], on)
@@ -200,7 +204,7 @@ def store_facts(
         require_known(incident, row.paper_day)
     for key, text in facts.items():
         if key in EVENTS:
-            edit_timeline(incident, lines=event_lines(text, incident), actor=actor)
+            edit_timeline(incident, lines=event_lines(text, incident), actor=actor, is_public=row.kind in FOR_OUTSIDE)
         for line in measure_lines(text) if key in MEASURES else ():
             edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
     for key in facts:
@@ -219,7 +223,7 @@ def measure_lines(text: str) -> list[str]:
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
     """Lines typed among a paper's measures that its incidents do not hold. Only a person can tell a rewording."""
     found = []
-    for row in (one for one in sections if one.key in MEASURES and not one.is_removed):
+    for row in (one for one in sections if one.key in MEASURES and not (one.is_removed or one.follow_up_on)):
         if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
             known = {letters(one.text) for one in Measure.objects.filter(incident__in=incidents_of(row.statement))}
             found += [line for line in typed if completeness.states_a_fact(line) and letters(line) not in known]

@@ -50,6 +50,11 @@ _RECOVERY = {
     Recovery.PART.value: "対象の個人情報は、一部を回収済みです。",
     Recovery.NONE.value: "対象の個人情報は、回収できていません。",
 }
+_ADVICE = {
+    "risks_property": "預貯金口座やクレジットカードに、身に覚えのない取引がないかをご確認ください。",
+    "has_my_number": "個人番号が不正に使われるおそれがあるときは、番号の変更を請求できますので、ご相談ください。",
+    "is_attack": "心当たりのないメールの添付ファイルやリンクは、開かないでください。",
+}
 # What a press release says of the facts that it must tell and that the case still lacks.
 PENDING = {**dict.fromkeys(("persons", "data_items", "cause"), UNKNOWN_YET), "after": "再発防止策は、検討中です。"}
 _UNPUBLISHED = {
@@ -90,7 +95,7 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
             text = WITHDRAWN
         if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
             text = UNKNOWN_YET
-        if not text and kind == StatementKind.PRESS_RELEASE:
+        if not text and (kind == StatementKind.PRESS_RELEASE or (kind, spec["key"]) == (StatementKind.NOTICE, "after")):
             text = PENDING.get(spec["key"], "")
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
@@ -226,7 +231,8 @@ def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
 def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What the ward did, and whom it told where no line of the timeline says so."""
     lines = facts.strands[Strand.RESPONSE]
-    told = [Entry(one.told_on, "", _told(one)) for one in facts.tellings if not _is_said(one, facts)]
+    words = _told_politely if facts.is_polite else told_words
+    told = [Entry(one.told_on, "", words(one)) for one in facts.tellings if not _is_said(one, facts)]
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
@@ -240,7 +246,7 @@ def _is_said(telling: Telling, facts: Facts) -> bool:
     return any(line.day.start == telling.told_on.start and any(name in line.text for name in names) for line in lines)
 
 
-def _told(telling: Telling) -> str:
+def told_words(telling: Telling) -> str:
     """「文教委員会で当該事案を報告」, 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
     group = telling.get_reach_display() if telling.reach in (Reach.RETURNED, Reach.TOLD) else ""
     to = telling.name or group or telling.get_audience_display()
@@ -252,6 +258,10 @@ def _told(telling: Telling) -> str:
         return f"{to}に報告（{report[0]}）"
     number = f"（{telling.persons:,}名）" if telling.persons else ""
     return f"{to}{number}に{'通知' if telling.audience == Audience.PERSONS else '報告'}"
+
+
+def _told_politely(telling: Telling) -> str:
+    return told_words(telling) + ("となりました。" if telling.reach == Reach.UNDELIVERED else "しました。")
 
 
 def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -297,10 +307,15 @@ def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     return "\n".join(filter(None, [said, incident.secondary_damage_note]))
 
 
+def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
+    """What follows from the data, above the layout's own words."""
+    return "\n".join(words for name, words in _ADVICE.items() if getattr(facts.incident, name))
+
+
 def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     told = facts.told(Audience.PERSONS)
-    rows = printed_rows.by_column([Entry(one.told_on, "", _told(one)) for one in told], BLANK)
+    rows = printed_rows.by_column([Entry(one.told_on, "", told_words(one)) for one in told], BLANK)
     lines = [f"{row.when}　{row.text}" for row in rows]
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
@@ -331,6 +346,7 @@ _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {
     "persons": _persons,
     "cause": _cause,
     "secondary_damage": _damage,
+    "advice": _advice,
     "person_response": _person_response,
     "publication": _publication,
     "other": lambda facts, spec, wording: facts.incident.remarks,

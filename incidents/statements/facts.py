@@ -39,6 +39,8 @@ class Facts:
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
     is_one_person: bool = False
+    has_unworded_lines: bool = False
+    is_polite: bool = False  # `incidents.statements.outside.for_outside` has made them
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -85,6 +87,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
         is_one_person=bool(persons and persons.most == 1 and not persons.beside),
+        has_unworded_lines=any(not one.is_worded and one.strand != Strand.USAGE for one in events),
     )
 
 
@@ -96,7 +99,8 @@ def _names(share: IncidentDepartment, day: date) -> list[str]:
 
 
 def _strand(events: Sequence[TimelineEvent], strand: str, day: date) -> list[Entry]:
-    lines = in_order(Entry(one.day, one.time, one.text) for one in events if one.strand == strand)
+    own = [one for one in events if one.strand == strand]
+    lines = in_order(Entry(one.day, one.time, one.text, one.public_text if one.is_worded else "") for one in own)
     begun, found = True, []
     for line in lines:  # a line without a day belongs to the one above it
         begun = line.day.start <= day if line.day.start else begun

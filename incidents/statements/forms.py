@@ -1,7 +1,6 @@
 """事故の書類の入力らん."""
 
 import re
-from collections.abc import Iterable
 from typing import Any
 
 from django import forms
@@ -37,6 +36,7 @@ from incidents.statements.completion import COLUMNS, EVENTS, MEASURES, event_lin
 from incidents.statements.composition import PENDING
 from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import candidates, incidents_of
+from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
@@ -60,7 +60,7 @@ _HELP = {
     "other": "ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
-_EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡。プレスリリースにも記載します。"
+_EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
 _FACT_HELP = {
     **dict.fromkeys(MEASURES, "1行に1つ入力します。"),
     **dict.fromkeys(EVENTS, _EVENTS_HELP),
@@ -115,7 +115,7 @@ class DraftStatementForm(CaseForm):
         return given
 
 
-class StatementForm(CaseForm):
+class StatementForm(OpenItemsForm):
     """書類の編集: the heading and the text of each section."""
 
     title = forms.CharField(label="件名", max_length=200)
@@ -125,7 +125,7 @@ class StatementForm(CaseForm):
     seal = forms.ChoiceField(label="公印", choices=SEALS, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, sections: Iterable[StatementSection], has_letterhead: bool, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, sections: list[StatementSection], has_letterhead: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if not has_letterhead:
             del self.fields["number"], self.fields["seal"]
@@ -143,6 +143,7 @@ class StatementForm(CaseForm):
                 validators=[long_text],
                 help_text=_HELP.get(section.key) or _HINTS.get(Style(section.style), ""),
             )
+        self.ask_open_items(sections[0].statement.kind if sections else "", sections)
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
@@ -161,7 +162,8 @@ class StatementForm(CaseForm):
         keys = [key for key in self.keys if f"text_{key}" in self.data]
         words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in keys}
         sent = [name for name in ("number", "seal") if name in given and name in self.data]
-        return {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)} | {"words": words}
+        head = {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)}
+        return head | {"words": words, "follow_ups": self.follow_ups()}
 
 
 def _has_labelled_blanks(section: StatementSection) -> bool:
@@ -170,7 +172,7 @@ def _has_labelled_blanks(section: StatementSection) -> bool:
     return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
 
 
-class CompleteStatementForm(CaseForm):
+class CompleteStatementForm(OpenItemsForm):
     """必要事項の入力: what a draft, saved or not, still lacks. What may stay unknown, or is known, is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
@@ -198,9 +200,12 @@ class CompleteStatementForm(CaseForm):
         first.add("measures_due_on" if first & {f"text_{key}" for key in MEASURES} else "")
         folded = tuple(name for name in self.fields if name not in first | self.needed)
         known = self._offer_account({section.key for section in sections})
+        self.ask_open_items(statement.kind, sections)
+        answered = [row.key for row in sections if not (row.follow_up_on or f"text_{row.key}" in self.fields)]
         self.SECTIONS = (
             ("調査中の項目（判明している場合に入力）", folded),
             ("入力済みの内容の変更、経緯の追加", known),
+            ("入力済みの項目に、未判明の点がある場合", tuple(f"open_{key}" for key in answered)),
         )
 
     def _ask_sections(self, sections: list[StatementSection], actor: User, *, is_headed: bool) -> set[str]:
@@ -212,9 +217,9 @@ class CompleteStatementForm(CaseForm):
             is_open = section.text in PENDING.values() or (key in EVENTS and is_fact and not section.text)
             if _has_labelled_blanks(section):
                 self._ask_blanks(section, actor)
-            elif f"text_{key}" in self.needed or is_open:
+            elif f"text_{key}" in self.needed or is_open or section.follow_up_on:
                 self._ask(section, is_fact=is_fact)
-            if key in EVENTS or (is_fact and statement.kind != StatementKind.PROMPT):
+            if key in EVENTS or section.follow_up_on or (is_fact and statement.kind != StatementKind.PROMPT):
                 first.add(f"text_{key}")
             if key == "discovered" and "text_discovered" in self.fields:
                 first.add(self._ask_day_of_discovery(section))
@@ -254,7 +259,8 @@ class CompleteStatementForm(CaseForm):
 
     def clean(self) -> dict[str, Any]:
         """An unreadable line of the course of events, and measures without a day. A released POST sends no day."""
-        if "measures_due_on" in self.data and "measures_due_on" in self.cleaned_data:
+        given = super().clean()
+        if "measures_due_on" in self.data and "measures_due_on" in given and not given.get("open_measures"):
             typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
             day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
             if states_a_fact("\n".join(measure_lines(typed))) and not (day and day >= (occurred_on or day)):
@@ -311,7 +317,7 @@ class CompleteStatementForm(CaseForm):
         if is_fact:
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
             is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
-            hint += "公表ページにも掲載されます。" if is_public else ""
+            hint += "公表内容の訂正が必要になります。" if is_public else ""
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
@@ -364,6 +370,8 @@ class CompleteStatementForm(CaseForm):
         account = {name: given.pop(name) for name in list(given) if name.startswith("fact_")}
         values = {name.removeprefix("fact_"): one for name, one in account.items() if name in self.changed_data}
         events = given.pop("more_events", [])
+        given = {name: one for name, one in given.items() if name != DAY and not name.startswith("open_")}
+        given["follow_ups"] = self.follow_ups()
         return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}
 
 

@@ -11,7 +11,7 @@ CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削�
 
 def refreshed(section: StatementSection, now: str) -> str:
     """Its text with the present facts. 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it."""
-    is_stopgap = not (states_a_fact(section.text) or has_blank(section.text))
+    is_stopgap = section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))
     return now if is_stopgap else merged(section.drafted, section.text, now)
 
 

@@ -16,9 +16,11 @@ from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, Telling
+from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services
 from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
 from incidents.statements.checks import finished_page, known_day
+from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
 from organization.municipality import organ_name
 
@@ -87,6 +89,8 @@ class Statements(PaperKind):
         services.require_ready(row, on, actor)
 
     def cautions(self, row: Any) -> Iterator[str]:
+        if row.kind in FOR_OUTSIDE and any(is_bare(public_words(one)) for one in incidents_of(row)):
+            yield "事故の対外的な概要が定型文のままです。何があったかが伝わる文になっているか、確認してください。"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)[2]):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"
 

@@ -34,7 +34,7 @@ from incidents.models import (
 )
 from incidents.models.statements import DUTY_PAPERS
 from incidents.statements import form_items
-from incidents.statements.changes import changes_of, day_at_issue, head_facts
+from incidents.statements.changes import DATE_SECTION, changes_of, day_at_issue, head_facts
 from incidents.statements.checks import (
     FactsChanged,
     WrongIssueDay,
@@ -66,6 +66,8 @@ from organization import rules
 from organization.municipality import organ_name
 from printing import imprint, output, sheets
 from printing.letterhead import NO_SEAL
+
+_COPIED = ("key", "heading", "style", "text", "drafted", "follow_up_on", "is_asked")
 
 
 class Words(NamedTuple):
@@ -168,9 +170,11 @@ def edit_statement(
     actor: Actor,
     number: str | None = None,
     seal: str | None = None,
+    follow_ups: Mapping[str, date | None] | None = None,
 ) -> Statement:
     """書類の編集: title, issuers, day, 文書番号 and seal (None: as they are), and the sections named in `words`.
 
+    `follow_ups`: by key, the day by which an item that a 確報 leaves open is to be answered; None: it is answered.
     Sections that the layout has gained are added. An issuer that nobody has changed follows the day to its head.
     Raises NoLongerDraft, WrongPaperDay, OtherLayout (a day whose layout has other sections), StaleEdit.
     """
@@ -192,7 +196,10 @@ def edit_statement(
     for place, section in enumerate(sections_to_edit(row)):
         stored = (section.heading, section.text)
         given = words.get(section.key, stored)
-        if section.pk is None or (stored, section.position) != (given, place):
+        was_open = (section.is_asked, section.follow_up_on)
+        is_open = (True, follow_ups[section.key]) if follow_ups and section.key in follow_ups else was_open
+        if section.pk is None or (stored, section.position, was_open) != (given, place, is_open):
+            section.is_asked, section.follow_up_on = is_open
             (section.heading, section.text), section.position = given, place
             section.store_as(actor, action="edit_statement")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
@@ -247,8 +254,8 @@ def take_facts(statement: Statement, actor: Actor) -> None:
     _take_sections(row, actor, "redraft_section")
 
 
-def _take_sections(row: Statement, actor: Actor, action: str) -> None:
-    for section in behind_the_facts(row):
+def _take_sections(row: Statement, actor: Actor, action: str, only: str = "") -> None:
+    for section in (one for one in behind_the_facts(row) if only in ("", one.key)):
         now = vars(section)["now"]
         section.text, section.drafted = refreshed(section, now), now
         _check_section(section)
@@ -307,7 +314,7 @@ def issue_statement(
     ) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons}
         if row.paper_day != drafted_day:
-            _take_sections(row, actor, "issue_statement")  # only the one that prints its date is left
+            _take_sections(row, actor, "issue_statement", only=DATE_SECTION)
         issued_on = dispatch.issued_on or issued_on
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
         with imprint.using(author=organ_name(form_items.sender(row))):
@@ -374,7 +381,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
     first = StatementSection(key="replaces", text=sentence)
     for place, one in enumerate([first, *old.sections.filter(is_removed=False).exclude(key=first.key)]):
-        words = {name: getattr(one, name) for name in ("key", "heading", "style", "text", "drafted")}
+        words = {name: getattr(one, name) for name in _COPIED}
         StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
     inherit_facts(Statement.PAPER_KIND, old, row, actor)
     return row

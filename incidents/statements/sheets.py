@@ -40,7 +40,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
         "seal": statement.seal,
         "issuers": [line for line in statement.issuer.split("／") if line],
         "sections": [
-            {name: getattr(row, name) for name in ("key", "heading", "style", "text")}
+            {"key": row.key, "heading": row.heading, "style": row.style, "text": row.printed_text}
             for row in (statement.sections.all() if sections is None else sections)
             if not row.is_removed
         ],

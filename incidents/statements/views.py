@@ -20,12 +20,13 @@ from history.casekeys import CaseKeyErased
 from incidents.cases.steps import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
-from incidents.publication.wording import FOR_OUTSIDE, is_worded
+from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
     NotJoinable,
     has_letterhead,
     missing_parts,
+    needs_wording,
     sections_to_edit,
     undecided_heads,
 )
@@ -88,8 +89,7 @@ class DraftStatementView(IncidentFormView):
 
     def get_next_url(self, result: Any) -> Any:
         """Its further steps are at the desk, which first asks for the wording of a paper for outside."""
-        needs_wording = result.kind in FOR_OUTSIDE and not is_worded(result.incident)
-        return paper_url(result.incident, result) if needs_wording or "lead_on" in self.request.POST else result
+        return paper_url(result.incident, result) if needs_wording(result) or "lead_on" in self.request.POST else result
 
 
 @require_GET
@@ -178,6 +178,17 @@ class StatementView(ServiceView):
         return _find(self.request, self.url_name, **self.kwargs)
 
 
+class WordedStatementView(StatementView, ServiceFormView):
+    """Its page leads first to the desk, while nobody has said what happened."""
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        row = self.object
+        is_draft = row.kind in FOR_OUTSIDE and row.status == StatementStatus.DRAFT
+        if is_draft and is_bare(public_words(row.incident)) and not Standing.of(STATEMENTS, row).dispatch.approval:
+            return go_to(request, paper_url(row.incident, row))
+        return super().get(request, *args, **kwargs)
+
+
 class EditStatementView(StatementView, ServiceFormView):
     form_class = StatementForm
     heading = "書類の編集"
@@ -189,7 +200,7 @@ class EditStatementView(StatementView, ServiceFormView):
         return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
 
-class CompleteStatementView(SubmitMixin, StatementView, ServiceFormView):
+class CompleteStatementView(SubmitMixin, WordedStatementView):
     paper_kind = Statement.PAPER_KIND
     form_class = CompleteStatementForm
     form_takes = {"statement": "object", "actor": "user"}
@@ -229,7 +240,7 @@ class RedraftSectionView(StatementView, ActionView):
         return services.refresh_statement(self.object, on=self.today, actor=self.user)
 
 
-class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
+class IssueStatementView(IssueMixin, WordedStatementView):
     paper_kind = Statement.PAPER_KIND
     form_class = IssueForm
     service = services.issue_statement

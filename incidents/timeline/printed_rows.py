@@ -21,6 +21,7 @@ class Entry(NamedTuple):
     day: PartialDate
     time: str
     text: str
+    public_text: str | None = None  # for a press release, if not `text`; empty: it leaves the line out
 
 
 class Row(NamedTuple):

@@ -22,11 +22,11 @@ EVENT_FIELDS = ("day", "time", "text", "strand", "is_key")
 
 @transaction.atomic
 def edit_timeline(
-    incident: Incident, *, lines: Sequence[Line], actor: Actor, strand: str = Strand.COURSE
+    incident: Incident, *, lines: Sequence[Line], actor: Actor, strand: str = Strand.COURSE, is_public: bool = False
 ) -> list[TimelineEvent]:
     """経緯の編集: `lines` are entered; one that stands already, word for word, is not entered again (two clicks).
 
-    Answers the new rows. Raises NotPermitted, ValidationError.
+    `is_public`: they were typed for outsiders. Answers the new rows. Raises NotPermitted, ValidationError.
     """
     incident = locked(incident, actor, "edit_timeline")
     rows = list(incident.events.in_use())
@@ -36,6 +36,7 @@ def edit_timeline(
     new = []
     for line in fresh:
         row = TimelineEvent(incident=incident, strand=strand, **line._asdict())
+        row.public_text, row.is_worded = line.text if is_public else "", is_public
         rows.insert(place_of(line, days_of(rows)) if by_day else len(rows), row)
         new.append(row)
     _number(rows, actor, "edit_timeline")
@@ -47,6 +48,7 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
     """経緯の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
     event = locked_row(event, actor, "edit_event")
     check_stamp(event, lock)
+    event.is_worded &= values.get("text", event.text).split() == event.text.split()
     return event.store_as(actor, action="edit_event", **values)
 
 

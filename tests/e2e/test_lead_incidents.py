@@ -23,6 +23,11 @@ TELEPHONE = "03-0000-1234"
 def report(walk):
     page, today = walk.page, timezone.localdate()
     walk.start("事故を報告")
+    expect(page.get_by_text("情報公開課に電話で連絡する。")).to_be_in_viewport()
+    for actor, is_asked in (("contractor", True), ("ward", False)):
+        page.locator("[name=actor]").select_option(actor)
+        for name in ("outsourcing", "department_knew_on"):
+            expect(page.locator(f"[name={name}]")).to_be_visible(visible=is_asked)
     field(page, "件名").fill(TITLE)
     field(page, "種別").select_option("誤送信")
     field(page, "発生日").fill(format_date(today - timedelta(days=1)))
@@ -67,7 +72,9 @@ def take_to_the_end(clerk, office, head, picture):
     picture(office.page, "office-incident")
     approve_and_issue(office, head, "個人情報保護委員会に送信した")
     expect(office.page.get_by_text(NOTE)).to_be_visible()
-    fill(office, public_summary="区の事務で、個人情報を含む電子メールを誤った宛先に送信しました。", telephone=TELEPHONE)
+    fill(office, what="一覧表", whom="別の事業者", telephone=TELEPHONE)
+    office.page.locator("[name=way]").select_option("mail")
+    office.page.get_by_label(EVENT).fill("受信者から連絡があり、誤送信が分かりました。")
     office.next("この文で確定")
     fill(office, number="見本第2号", text_cause=CAUSE)
     office.page.get_by_role("radio", name="確認されていない").check()
@@ -96,5 +103,6 @@ def test_a_leak_is_told_once_and_closed_in_24_page_loads(ward):
     assert all(fold(DELETED) in text for text in texts.values())
     for kind in ("incident-notice", "press-release"):
         assert "滞納" not in texts[kind]
-        assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE))
+        assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE, "一覧表を、誤って別の事業者に"))
+        assert EVENT not in texts[kind]
     assert all(fold(words) in texts["leak-report-final"] for words in (CAUSE, EVENT, MEASURE, "本人（150名）に通知"))

@@ -94,7 +94,8 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     event, deleted, measure = "受信者から連絡", "受信者による削除を確認しました。", "2人で宛先を確認します。"
     send_off(people, incident, text_events=f"{TODAY} {event}", text_finder="受信者")
     assert MARK not in "".join(one.text_content() for one in opened(office, incident).xpath("//main//form"))
-    press(office, incident, "この文で確定", telephone="03-0000-1234")
+    lines = {f"line_{incident.events.get().pk}": f"{event}がありました。"}
+    press(office, incident, "この文で確定", telephone="03-0000-1234", what="一覧", **lines)
     notice = send_off(people, incident, text_other=deleted, **KNOWN)
     press(office, incident, "「直ちに公表」に決定")
     release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
@@ -206,10 +207,10 @@ def test_a_measure_that_stays_with_a_paper_is_named_there_and_at_closing_until_i
         ]
 
     assert named() == [[], []]
-    assert office.post(url, boxes(office, url) | {"text_after": f"宛先を確認します。\n・{added}"}).status_code == 303
-    assert named() == [["宛先を確認します。", added]] * 2
+    assert office.post(url, boxes(office, url) | {"text_after": f"宛先を見直します。\n・{added}"}).status_code == 303
+    assert named() == [["宛先を見直します。", added]] * 2
     edit_measures(owner, values={"text": added}, on=TODAY, actor=SYSTEM)
-    assert named() == [["宛先を確認します。"]] * 2
+    assert named() == [["宛先を見直します。"]] * 2
 
 
 def test_closing_names_a_paper_that_has_not_left(people):

@@ -48,11 +48,11 @@ def test_a_department_reports_with_six_boxes_and_a_second_click_makes_no_second_
     assert "2名分" in clerk.get(incident.get_absolute_url()).content.decode()
 
 
-def test_the_office_is_told_that_a_case_was_reported_and_nothing_of_it():
+def test_the_office_is_told_that_a_case_was_reported_and_no_word_of_it():
     office, auditor = person(Role.OFFICE), person(Role.AUDITOR)
     incident = reported(title="名簿の紛失", summary="名簿を紛失")
     (notice,) = Notice.objects.filter(user__in=[office, auditor])
-    assert (notice.user, notice.text, notice.url) == (office, "事故の報告があります。", incident.get_absolute_url())
+    assert (notice.user, "名簿" in notice.text, notice.url) == (office, False, incident.get_absolute_url())
 
 
 def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it_at_the_second_press():

@@ -217,7 +217,8 @@ ANSWERS = [
 def test_a_notice_has_five_items_an_apology_and_whom_it_is_to(incident):
     statement = drafted(incident, kind=StatementKind.NOTICE)
     keys = [row.key for row in statement.sections.all()]
-    assert keys == ["to", "lead", "basis", "overview", "data_items", "cause", "secondary_damage", "other", "contact"]
+    assert keys[:7] == ["to", "lead", "basis", "overview", "data_items", "cause", "secondary_damage"]
+    assert keys[7:] == ["advice", "after", "other", "contact"]
     with pytest.raises(checks.Incomplete, match="二次被害"):
         issued(statement)
     said = fold(text_of(content_of(issued(complete(statement)).file)))

@@ -12,6 +12,7 @@ from common.tables.reading import read_table
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import PublicationPolicy, YearlyTable
+from incidents.publication.services.publishing import decide_publication
 from incidents.publication.services.yearly_tables import edit_yearly_table
 from search import writing
 from tests.incidents.factories import edited, reported
@@ -90,7 +91,11 @@ def test_a_cancelled_case_leaves_the_list_and_its_address_says_so(client):
 def test_a_published_case_that_was_put_right_says_so_and_one_changed_in_nothing_public_does_not(client):
     incident = edited(published(), "2名分", title="件名", reason="件名")
     assert [event.what for event in client.get(address(incident)).context["page"].events] == ["公表"]
-    edited(incident, "3名分", reason="調査の結果")
+    incident = edited(incident, "3名分", reason="調査の結果")
+    kept = {name: getattr(incident, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
+    decide_publication(
+        incident, **kept, names_checked=False, reason="調査の結果", on=timezone.localdate(), actor=SYSTEM
+    )
     told = client.get(address(incident)).context["page"].events
     assert [(event.what, event.day) for event in told] == [
         ("訂正", timezone.localdate()),

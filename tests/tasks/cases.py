@@ -16,7 +16,7 @@ from dispatches.models import ApprovalPolicy
 from dispatches.services import approvals
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident
-from incidents.publication.services.publishing import decide_publication
+from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
 from organization.models import Role, Ward
@@ -295,7 +295,15 @@ def publication_decided(w):
     )
 
 
+@start(publication_decided)
+def publication_outdated(w):
+    incident = cases.Incident.objects.get()
+    incident = publish_incident(incident, published_on=DAY, lock=incident.lock, on=DAY, actor=w.office)
+    cases.edited(incident, "3名分", reason=REASON)
+
+
 INCIDENTS = [
+    Case("incidents.PublicationsToCorrect", publication_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
     Case("incidents.PublicationsToDo", publication_decided, "office"),
     Case("incidents.IncidentsToAccept", incidents.reported, "office"),

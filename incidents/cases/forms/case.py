@@ -13,6 +13,7 @@ from incidents.cases import figures, sharing
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Counted, Incident
+from incidents.models.incidents import HARMS
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
@@ -37,7 +38,7 @@ class ReportIncidentForm(IncidentForm):
         (
             "詳細（判明している場合に入力）",
             (
-                "handled", "channel", "recipient", "recovery", "secondary_damage",
+                "handled", "channel", *HARMS, "recipient", "recovery", "secondary_damage",
                 "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
                 "cause_certainty", "actor_note", "partner", "activity", "provision", "personal_file",
             ),
@@ -111,7 +112,8 @@ class EditIncidentForm(IncidentForm):
         "訂正の理由",
         2,
         required=False,
-        help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。",
+        help_text="公表した事故の、公表している内容（種別、発生日、発生元、内容、原因、件数・人数、所管）を変更する場合に入力します。"
+        "公表ページは、訂正を公表するまで変わりません。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (

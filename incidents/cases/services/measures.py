@@ -10,6 +10,7 @@ from django.db.models import Max
 
 from common.wareki import format_date
 from history.writing import Actor
+from incidents.cases.alerts import alert_owner
 from incidents.cases.services.rows import RowGone, locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.models import Incident, Measure, Statement
@@ -34,7 +35,10 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
     for there in incident.measures.in_use():
         if all(getattr(there, name) == getattr(row, name) for name in MEASURE_FIELDS):
             return there
-    return row.save_as(actor, action="edit_measures")
+    row.save_as(actor, action="edit_measures")
+    if row.owner != incident.department:
+        alert_owner(row, on, actor)
+    return row
 
 
 @transaction.atomic
@@ -50,7 +54,10 @@ def edit_measure(
     if (text.split(), owner) != (row.text.split(), row.owner) or due_on not in (None, row.due_on):
         _require_reason(row, reason)
     _check(row, on)
-    return row.store_as(actor, action="edit_measure", reason=reason)
+    row.store_as(actor, action="edit_measure", reason=reason)
+    if row.owner != owner:
+        alert_owner(row, on, actor)
+    return row
 
 
 @transaction.atomic

@@ -14,6 +14,7 @@ from history.errors import DomainError, ReasonRequired
 from history.once import once, sent_before
 from history.writing import Actor
 from incidents import occurrence
+from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.figures import Figure
 from incidents.cases.links import contract_of
 from incidents.cases.services.measures import edit_measures
@@ -22,12 +23,11 @@ from incidents.cases.services.rows import count, locked, name_departments
 from incidents.cases.sharing import Shared
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
-from incidents.publication.publishing import PUBLISHING, public_words
+from incidents.publication.corrections import differences, keep_published, present_facts
+from incidents.publication.publishing import PUBLISHING, policy_on
 from incidents.publication.services.publishing import is_published, require_public_words
-from notices.services import tell
 from organization import rules
-from organization.charge_holders import holders
-from organization.models import Department, Role
+from organization.models import Department
 from records.sheets.kinds.base import partner_named
 
 EDITABLE = (
@@ -75,7 +75,7 @@ def report_incident(
     source_note: str = "",
     accept: bool = False,
 ) -> Incident:
-    """事故の報告 by a department, which is the first of its 所管; the office is told that there is one, not of what.
+    """事故の報告 by a department, which is the first of its 所管; the office is told of its kind and size.
 
     The same `token` again gives the first one back. `values` of EDITABLE; `figures`: what was affected, `handled`: what
     was at hand; `on`: today; `accept`: the office that reports takes it over in the same step.
@@ -93,8 +93,7 @@ def report_incident(
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
     count(incident, figures, Counted.AFFECTED, actor, "report_incident")
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
-    for user in (one for one in holders([Role.OFFICE], on) if one != actor):
-        tell(user, "事故の報告があります。", incident.get_absolute_url())
+    alert_office(incident, on, actor)
     return accept_incident(incident, actor=actor) if accept else incident
 
 
@@ -115,12 +114,13 @@ def edit_incident(
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
     `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
-    through for names. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName, ValidationError (days in the
-    wrong order or to come).
+    through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
+    ValidationError (days in the wrong order or to come).
     """
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
-    before = _public_facts(incident) if incident.publication in PUBLISHING else {}
+    was_attack = incident.is_attack
+    before = present_facts(incident) if incident.publication in PUBLISHING else {}
     if "outsourcing" in values and values["outsourcing"] != incident.outsourcing:
         # What the former contract filled in goes with it.
         former = _of_contract(incident)
@@ -135,14 +135,15 @@ def edit_incident(
     count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
     if handled is not None:
         count(incident, handled, Counted.HANDLED, actor, "edit_incident", reason)
-    after = _public_facts(incident) if before else {}
-    changed = [label for label, value in after.items() if value != before[label]]
+    changed = [one.label for one in differences(before, present_facts(incident))] if before else []
     if changed:
         require_public_words(incident, names_checked=names_checked)
     if changed and is_published(incident):
         if not reason.strip():
             raise PublishedWords(changed)
-        incident.corrected_on = on
+        keep_published(incident, before)
+    if incident.is_attack and not was_attack:
+        alert_it(incident, on, [actor])
     return incident.save_as(actor, action="edit_incident", reason=reason)
 
 
@@ -179,6 +180,7 @@ def close_incident(
     for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
+    incident.owes_publication = not incident.publication and policy_on(on) is not None
     return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)
 
 
@@ -206,20 +208,6 @@ def cancel_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
         raise StillAsked
     incident.status, incident.cancel_reason, incident.ended_on = IncidentStatus.CANCELLED, reason, timezone.localdate()
     return incident.store_as(actor, action="cancel_incident", reason=reason)
-
-
-def _public_facts(incident: Incident) -> dict[str, object]:
-    """公表する事実: by its label what everybody reads of the case, once it is published."""
-    figures = incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
-    return {
-        "種別": incident.kind_id,
-        "発生日": incident.occurred_on,
-        "発生元": incident.actor_words,
-        "内容": public_words(incident),
-        "原因": incident.cause,
-        "件数・人数": [str(row) for row in figures],
-        "所管": list(incident.departments.filter(is_removed=False).values_list("name", flat=True)),
-    }
 
 
 def _of_contract(incident: Incident) -> dict[str, Any]:

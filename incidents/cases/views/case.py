@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from common import fiscal_year
 from history import changes
 from incidents.cases import lacking
-from incidents.cases.first_hour import first_hour
+from incidents.cases.first_hour import first_hour, response_on
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.cases.links import linked
 from incidents.cases.promises import promises_of
@@ -120,6 +120,10 @@ class ReportIncidentView(IncidentFormView):
     submit_label = "報告"
     queryset = None
     success_message = "事故を報告しました。"
+    template_name = "incidents/report_incident.html"
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {} if Role.OFFICE in self.user.roles_today else {"first_hour": response_on(self.today)}
 
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user, "may_accept": rules.may(self.user, "accept_incident")}

@@ -8,11 +8,12 @@ from django.utils import timezone
 from common import municipality
 from common.municipality import localize_lazy
 from common.text import row_number
-from common.validators import long_text
+from common.validators import long_text, reason_text
 from common.wareki import Precision, format_date
-from incidents.models import Incident, Publication
+from incidents.models import Channel, Incident, Publication, Strand
+from incidents.models.choices import Harm
 from incidents.publication import wording
-from incidents.publication.publishing import names_in
+from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements.facts import facts_of
 from printing.prose.cleaning import clean
@@ -21,29 +22,102 @@ from web.forms import CaseForm, LockedForm, day_box, text_box
 _TELEPHONE = "\n電話　"
 
 
-class WordingForm(LockedForm):
-    """対外的な件名と概要."""
+class SummaryForm(LockedForm):
+    """While the incident has no summary for outsiders, it asks what one is built from."""
+
+    optional_notes = {**dict.fromkeys(("what", "way"), "文を直接入力しない場合は必須"), "public_summary": ""}
+    optional_notes["whom"] = "相手がいる場合は必須"
+
+    what = forms.CharField(
+        label="書類・データの種類",
+        required=False,
+        max_length=80,
+        help_text="例：通知書、申請者の一覧。本人の事情が分かる語（滞納、生活保護など）は避けてください。",
+    )
+    way = forms.ChoiceField(
+        label="事故の起き方",
+        required=False,
+        choices=[("", "選択してください"), *((key, label) for key, (label, _) in wording.WAYS.items())],
+    )
+    whom = forms.CharField(
+        label="渡った相手の種類",
+        required=False,
+        max_length=80,
+        help_text="例：別の世帯、事業者1社。氏名や名称は入力しません。",
+    )
+    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.incident = incident
+        if not self.asks_what_happened():
+            del self.fields["what"], self.fields["way"], self.fields["whom"]
+            return
+        summary, way = self.fields["public_summary"], incident.channel.replace(Channel.MAIL_TO, Channel.MAIL_CC)
+        summary.required, summary.help_text = False, f"空欄の場合は、上の3項目から作成します。{summary.help_text}"
+        is_known = incident.is_attack or incident.loss not in (Harm.YES, Harm.FEARED)  # or it was lost on that way
+        self.initial |= {
+            "public_summary": "",
+            "way": way * is_known,
+            "whom": wording.RECIPIENTS.get(incident.recipient),
+        }
+
+    def asks_what_happened(self) -> bool:
+        """Whether the three fields are shown."""
+        return wording.is_bare(wording.public_words(self.incident))
+
+    def build_summary(self) -> None:
+        """For `clean`: where none was typed."""
+        given = self.cleaned_data
+        if "way" not in self.fields or self.errors.keys() & {"what", "way", "whom", "public_summary"}:
+            return
+        if given["public_summary"] and not wording.is_bare(given["public_summary"]):
+            return
+        needed = ["what", "way", *(["whom"] if given["way"] and "{whom}" in wording.WAYS[given["way"]][1] else [])]
+        for name in (missing := [name for name in needed if not given[name]]):
+            self.add_error(name, f"何があったかを伝えるため、{self.fields[name].label}を入力してください。")
+        if not missing:
+            given["public_summary"] = wording.built_summary(self.incident, given["way"], given["what"], given["whom"])
+
+    def arguments(self) -> dict[str, Any]:
+        """The service's arguments."""
+        return {name: value for name, value in self.cleaned_data.items() if name not in ("what", "way", "whom")}
+
+
+class WordingForm(SummaryForm):
+    """対外的な件名と概要, and each line of the timeline that a press release prints."""
+
+    opens_all = True
+    field_order = ("what", "way", "whom", "public_summary", "public_title", "contact", "telephone")
 
     public_title = forms.CharField(
         label="対外的な件名", max_length=150, help_text="プレスリリースの件名です。本人への通知の表題には使いません。"
     )
     public_summary = text_box(
         "対外的な概要",
-        4,
+        3,
         validators=[long_text],
         help_text="です・ます体で入力します。日付と人数は、別に記載されます。本人の事情が分かる語は避けてください。",
     )
     contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
     telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
-    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
-    reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの概要を変更する場合に入力します。")
+    reason = forms.CharField(widget=forms.HiddenInput, required=False, validators=[reason_text])  # a released POST's
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if not is_published(incident):
-            del self.fields["reason"]
-        if not names_in(f"{self['public_title'].value()} {self['public_summary'].value()}"):
+        super().__init__(*args, incident=incident, **kwargs)
+        events = incident.events.in_use().exclude(strand=Strand.USAGE) if incident.has_private_note else ()
+        self.lines = {f"line_{event.pk}": event for event in events}
+        for name, event in self.lines.items():
+            label = "　".join(filter(None, [event.day.told(), event.time, event.text]))
+            self.fields[name] = text_box(label, 2, required=False, initial=event.public_text)
+        self.optional_notes = self.optional_notes | dict.fromkeys(self.lines, "空欄の場合は記載しない")
+        self.SECTIONS = (("プレスリリースに記載する経緯（対外的な文に書き直します）", tuple(self.lines)),)
+        if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
             del self.fields["names_checked"]
+
+    def clean(self) -> None:
+        """A summary that says what happened."""
+        self.build_summary()
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
@@ -60,12 +134,14 @@ class WordingForm(LockedForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = dict(self.cleaned_data)
+        given = super().arguments()
+        lines = {name: given.pop(name) for name in self.lines}
+        given["lines"] = {self.lines[name].pk: text for name, text in lines.items() if name in self.data}
         given["contact"] = clean(given["contact"]) + _TELEPHONE + given.pop("telephone")
         return given | {"public_summary": clean(given["public_summary"])}
 
 
-class DecidePublicationForm(LockedForm):
+class DecidePublicationForm(SummaryForm):
     """公表方法の決定."""
 
     publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
@@ -84,29 +160,43 @@ class DecidePublicationForm(LockedForm):
         validators=[long_text],
         help_text="一般に公開されます。個人の氏名、学校の名称、本人を識別できる事情は入力しないでください。本人への通知とプレスリリースにも記載します。",
     )
-    names_checked = forms.BooleanField(label="学校名・個人名と思われる語は、名前ではないことを確認した", required=False)
-    reason = text_box("訂正の理由", 2, required=False, help_text="公表済みの内容を訂正する場合に入力します。")
+    reason = text_box("訂正の理由", 2, help_text="公開しません。公表ページには、訂正した日を表示します。")
     published_on = day_box("公表日")
-    field_order = ("publication", "publication_ground", "public_summary", "names_checked", "published_on", "reason")
+    field_order = ("publication", "publication_ground", "what", "way", "whom", "public_summary", "names_checked")
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+        super().__init__(*args, incident=incident, **kwargs)
         if not is_published(incident):
             del self.fields["reason"], self.fields["published_on"]
-        elif incident.published_on.precision != Precision.DAY:  # taken over from a table: it may stay a month
-            self.fields["published_on"].required = False
+            return
+        self.fields["published_on"].required = incident.published_on.precision == Precision.DAY  # a table's may not be
+        for name in ("publication", "publication_ground"):
+            self.fields[name].widget = forms.HiddenInput()
+
+    def asks_what_happened(self) -> bool:
+        """A correction begins from what is published."""
+        return super().asks_what_happened() and not is_published(self.incident)
+
+    def clean(self) -> None:
+        """The desk's one click and a released POST send no `way`."""
+        if "way" in self.data and self.cleaned_data.get("publication") in PUBLISHING:
+            self.build_summary()
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
         """What the boxes show."""
         day = incident.published_on
         shown = {"published_on": day.text if day.precision == Precision.DAY else ""}
-        proposed = {} if incident.publication else {"public_summary": wording.public_words(incident)}
+        proposed = {"public_summary": wording.public_words(incident)}
+        if incident.published_facts:  # typed with the edit
+            edits = incident.history.filter(action="edit_incident", published_facts__isnull=False)
+            reasons = edits.order_by("-history_id").values_list("history_change_reason", flat=True)
+            shown["reason"] = next(filter(None, reasons), "")
         return super().of(incident) | shown | proposed
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"reason": "", "published_on": None} | self.cleaned_data
+        return {"reason": "", "published_on": None} | super().arguments()
 
 
 class PublishForm(CaseForm):

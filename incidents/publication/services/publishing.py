@@ -1,6 +1,6 @@
 """事故の公表: how a case is published, and the day on which it was; one at once, the others of a period together."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date
 
 from django.db import transaction
@@ -9,6 +9,7 @@ from common.wareki import PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents.models import Incident, Publication, StatementKind
+from incidents.publication.corrections import keep_published, present_facts, require_present_figures
 from incidents.publication.publishing import (
     PUBLISHING,
     Period,
@@ -21,6 +22,7 @@ from incidents.publication.publishing import (
     unjudged,
     waiting,
 )
+from incidents.publication.wording import is_bare
 from incidents.statements.joint_releases import statements_about
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
@@ -120,13 +122,13 @@ def decide_publication(
 ) -> Incident:
     """公表方法の決定 under the criteria of the day `on`, with the words for everybody (empty: those of the case).
 
-    Of a published case only the words and the day (`published_on`; None: as it is) are corrected, with a reason. Raises
-    GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff, LooksLikeName, AlreadyPublished,
-    FutureDay, ReasonRequired, StaleEdit.
+    Of a published case it publishes a correction, with a reason: the words, the day (`published_on`; None: as it is)
+    and the present facts. Raises GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff,
+    LooksLikeName, AlreadyPublished, FutureDay, ReasonRequired, StaleEdit.
     """
     incident = locked(incident, actor, "decide_publication")
     incident.check_lock(lock)
-    was_public = (public_words(incident), incident.published_on) if is_published(incident) else None
+    was_public = is_published(incident) and (incident.published_facts or present_facts(incident), incident.published_on)
     if was_public:
         if publication != incident.publication:
             raise AlreadyPublished
@@ -138,11 +140,12 @@ def decide_publication(
     incident.public_summary = public_summary
     if publication in PUBLISHING:
         require_public_words(incident, names_checked=names_checked)
+        require_present_figures(incident, public_words(incident))
     if published_on is not None and is_published(incident):
         _set_day(incident, published_on, on)
-    if was_public and was_public != (public_words(incident), incident.published_on):
+    if was_public and was_public != (present_facts(incident), incident.published_on):
         incident.corrected_on = on
-    return incident.store_as(actor, action="decide_publication", reason=reason)
+    return incident.store_as(actor, action="decide_publication", reason=reason, published_facts=None)
 
 
 @transaction.atomic
@@ -157,20 +160,30 @@ def word_incident(
     actor: Actor,
     names_checked: bool = False,
     reason: str = "",
+    lines: Mapping[int, str] | None = None,
 ) -> Incident:
-    """対外的な件名と概要. Raises NamesStaff, LooksLikeName, StaleEdit, and ReasonRequired for published words."""
+    """対外的な件名と概要, and by their keys the `lines` of the timeline; the public page stays as it is.
+
+    Raises NamesStaff, LooksLikeName, StaleEdit, and DomainError for a summary that does not say what happened.
+    """
     incident = locked(incident, actor, "word_incident")
     incident.check_lock(lock)
     texts = [("「対外的な件名」", public_title), ("「対外的な概要」", public_summary)]
+    texts += [("「経緯」", text) for text in (lines or {}).values()]
+    if is_bare(public_summary):
+        raise DomainError("概要が定型文のままです。何が、どのように、どのような相手に渡ったかを入力してください。")
     require_no_staff_names([*texts, ("「問合せ先」", contact)])
     if not names_checked and (names := names_told(texts)):
         raise LooksLikeName(names)
-    if is_published(incident) and public_summary != public_words(incident):
-        if not reason.strip():
-            raise ReasonRequired("公表した内容の訂正")
-        incident.corrected_on = on
-    words = {"public_title": public_title, "public_summary": public_summary, "contact": contact}
-    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True, **words)
+    require_present_figures(incident, public_summary)
+    for event in incident.events.in_use():
+        if lines and event.pk in lines:
+            event.store_as(actor, action="word_incident", public_text=lines[event.pk], is_worded=True)
+    before = present_facts(incident)
+    incident.public_title, incident.public_summary, incident.contact = public_title, public_summary, contact
+    if is_published(incident):
+        keep_published(incident, before)
+    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True)
 
 
 @transaction.atomic
@@ -242,6 +255,7 @@ def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
 
 def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str) -> Incident:
     require_no_staff_names(public_texts(incident))
+    require_present_figures(incident, public_words(incident))
     _set_day(incident, day, on)
     return incident.store_as(actor, action=action)
 

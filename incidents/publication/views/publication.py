@@ -20,9 +20,10 @@ from incidents.cases.views.answering import (
     with_parts,
 )
 from incidents.models import Incident, PublicationPolicy
-from incidents.publication import publishing
+from incidents.publication import corrections, publishing
 from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm, WordingForm
 from incidents.publication.services import publishing as services
+from incidents.publication.wording import is_bare, public_words
 from organization import rules
 from web import page_versions
 from web.columns import Column
@@ -72,8 +73,17 @@ class DecidePublicationView(IncidentFormView):
     form_class = DecidePublicationForm
     form_takes = {"incident": "object"}
     service = services.decide_publication
-    heading = "公表方法の決定"
-    submit_label = "決定"
+    template_name = "incidents/decide_publication.html"
+
+    @property
+    def title(self) -> str:
+        return "公表内容の訂正" if services.is_published(self.object) else "公表方法の決定"
+
+    def page_context(self, form: DecidePublicationForm) -> dict[str, Any]:
+        kept = self.object.published_facts
+        changes = corrections.differences(kept, corrections.present_facts(self.object)) if kept else []
+        former = corrections.former_figure(self.object, publishing.public_words(self.object))
+        return {"is_published": services.is_published(self.object), "changes": changes, "former_figure": former}
 
     def get_form(self, form_class: Any = None) -> Any:
         """With what the criteria say, which is chosen until something is decided."""
@@ -95,12 +105,26 @@ class WordIncidentView(IncidentFormView):
     submit_label = "この文で確定"
     template_name = "incidents/word_incident.html"
 
+    def get_explanation(self) -> str:
+        former = corrections.former_figure(self.object, self.object.public_summary)
+        return (
+            f"概要に、変更前の数（{former:,}）が残っています。現在の数に改めてください。"
+            if former
+            else self.explanation
+        )
+
 
 class PublishIncidentView(IncidentFormView):
     form_class = PublishForm
     service = services.publish_incident
     heading = "事故の公表"
     submit_label = "公表日を登録"
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        """The words come first."""
+        if self.object.publication and not services.is_published(self.object) and is_bare(public_words(self.object)):
+            return go_to(request, "decide_publication", pk=self.object.pk)
+        return super().get(request, *args, **kwargs)
 
     def get_explanation(self) -> str:
         """After a decision in one click, nobody has yet read the words as those for the public."""

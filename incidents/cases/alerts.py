@@ -1,0 +1,48 @@
+"""Who hears at once of a new incident, and of a measure. A notice leaves by mail, so it has no typed words."""
+
+from datetime import date
+
+from django.db.models import Q
+
+from common.municipality import localize
+from common.wareki import format_date
+from history.writing import Actor
+from incidents.cases import figures
+from incidents.models import Counted, Incident, Measure
+from notices.services import tell
+from organization.charge_holders import holders
+from organization.models import Assignment, Role, User
+
+
+def alert_office(incident: Incident, on: date, actor: Actor) -> None:
+    """Its staff and its head, and of an attack the IT section too."""
+    charges = Assignment.objects.as_of(on).filter(user__is_active=True)
+    offices = charges.filter(role=Role.OFFICE, stands_in_for=None).values("department")
+    of_office = charges.filter(Q(role=Role.OFFICE) | Q(role=Role.HEAD, department__in=offices))
+    office, text = list(User.objects.filter(pk__in=of_office.values("user"))), _text(incident)
+    for user in (one for one in office if one != actor):
+        tell(user, text, incident.get_absolute_url())
+    if incident.is_attack:
+        alert_it(incident, on, [actor, *office])
+
+
+def alert_it(incident: Incident, on: date, informed: list[Actor]) -> None:
+    """It may not open the incident, so the notice says whom to call."""
+    text = _text(incident) + localize("不正アクセス等のおそれがあります。直ちに情報公開課に連絡してください。")
+    for user in (one for one in holders([Role.IT], on) if one not in informed):
+        tell(user, text)
+
+
+def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
+    """The department that was given a measure may know nothing of the incident."""
+    due = f"期限：{format_date(measure.due_on)}" if measure.due_on else ""
+    staff = holders([Role.CLERK, Role.HEAD, Role.IT], on, measure.owner) if measure.owner else []
+    for user in (one for one in staff if one != actor and not measure.done_on):
+        tell(user, f"{measure.outside_name}（再発防止策）の担当課になりました。{due}", measure.get_absolute_url())
+
+
+def _text(incident: Incident) -> str:
+    rows = incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED, value__isnull=False)[:3]
+    size = "、".join(figures.words(figures.of(row)._replace(of_what="")) for row in rows) or "件数・人数は未確認"
+    where = f"{incident.department.name}から" if incident.department else ""
+    return f"{where}事故の報告があります（{incident.kind.name}、{size}）。"

@@ -1,0 +1,51 @@
+"""The fields by which a 確報 leaves items open: a tick for each, and the day by which they are to be answered."""
+
+from collections.abc import Iterable
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.wareki import format_date
+from incidents.models import StatementKind, StatementSection
+from incidents.statements.completeness import OPEN_KEYS
+from web.forms import CaseForm, day_box
+
+DAY = "follow_up_on"
+
+
+class OpenItemsForm(CaseForm):
+    """The base of a paper's forms."""
+
+    def ask_open_items(self, kind: str, sections: Iterable[StatementSection]) -> None:
+        """Each tick follows the field of its item, where the form has one."""
+        rows = [row for row in sections if row.key in OPEN_KEYS and kind == StatementKind.FINAL]
+        order = list(self.fields)
+        for row in rows:
+            name, text = f"open_{row.key}", f"text_{row.key}"
+            label = f"「{row.heading}」は未判明（後日追完する）"
+            self.fields[name] = forms.BooleanField(label=label, required=False, initial=bool(row.follow_up_on))
+            if text in order:
+                order.insert(order.index(text) + 1, name)
+        if rows:
+            day = next((format_date(row.follow_up_on) for row in rows if row.follow_up_on), "")
+            self.fields[DAY] = day_box("追完の予定日", required=False, initial=day, help_text="確報に記載します。")
+            self.optional_notes = self.optional_notes | {DAY: "未判明の項目がある場合に入力"}
+            self.order_fields(order)
+
+    def follow_ups(self) -> dict[str, date | None]:
+        """By key of section. A released POST sends no day, and changes none."""
+        ticks = [name for name in self.fields if name.startswith("open_") and DAY in self.data]
+        given = self.cleaned_data
+        return {name.removeprefix("open_"): given.get(DAY) if given.get(name) else None for name in ticks}
+
+    def clean(self) -> dict[str, Any]:
+        """Ticks and a day come together."""
+        given = self.cleaned_data
+        is_ticked = any(value for name, value in given.items() if name.startswith("open_"))
+        if is_ticked and DAY in given and (given[DAY] or date.min) < timezone.localdate():
+            self.add_error(DAY, "未判明の項目があります。追完の予定日（本日以降の日）を入力してください。")
+        elif not is_ticked and given.get(DAY) and DAY in self.changed_data:
+            self.add_error(DAY, "未判明の項目にチェックを入れるか、追完の予定日を空欄にしてください。")
+        return given

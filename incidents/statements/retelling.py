@@ -1,0 +1,42 @@
+"""What the persons were told in a letter, and is no longer true."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import prefetch_related_objects
+
+from dispatches.models import Status
+from incidents.models import Incident, Reach, Statement, StatementKind, StatementStatus, Strand
+from incidents.publication.corrections import former_figure
+from incidents.statements import composition
+from incidents.statements.facts import Facts
+from incidents.statements.form_items import LAW
+from incidents.statements.outside import for_outside
+
+_TOLD = ("overview", "data_items", "cause", "secondary_damage")
+
+
+def untrue_headings(incident: Incident, papers: Sequence[Statement]) -> list[str]:
+    """Of the letters since the last one to those who had been told; `papers` are `with_dispatch`. One query."""
+    sent = [row for row in papers if row.kind == StatementKind.NOTICE and row.status == StatementStatus.ISSUED]
+    sent = [row for row in sent if not row.is_destroyed]  # type: ignore[attr-defined]
+    sent = [row for row in sent if row.sent_on and row.stage != Status.REPLACED]
+    first = max((at for at, row in enumerate(sent) if (row.coverage or {}).get("reach") == Reach.TOLD), default=0)
+    prefetch_related_objects(sent[first:], "sections")
+    return list(dict.fromkeys(heading for row in sent[first:] for heading in _untrue(incident, row)))
+
+
+def _untrue(incident: Incident, letter: Statement) -> Iterator[str]:
+    """What has only been added leaves a letter true. An earlier release drafted it without `for_outside`."""
+    told = [row for row in letter.sections.all() if row.key in _TOLD and not row.is_removed]
+    specs = [{"key": key, "heading": "", "style": ""} for key in (*_TOLD, "other")]
+    wording = {"sections": specs, "letterhead": bool(letter.seal)}
+    details = {LAW: ""} if letter.seal else {}
+    facts = Facts(incident, letter.paper_day, {Strand.COURSE: []}, {}, [], [], [], [], [], details=details)
+    now = [one for each in (facts, for_outside(facts)) for one in composition.draft(each, letter.kind, "", wording)]
+    for row in told:
+        lines = [line for one in now if one.key == row.key for line in one.text.splitlines()]
+        is_true = all(
+            any(composition.says_the_same(row.key, old, new) for new in lines) for old in row.drafted.splitlines()
+        )
+        if not is_true or (row.key == "overview" and former_figure(incident, row.text)):
+            yield row.heading

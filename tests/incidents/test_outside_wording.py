@@ -1,0 +1,136 @@
+"""The letter and the press release say what happened, in です・ます, and are issued as they were approved."""
+
+import pytest
+from django.urls import reverse
+
+from dispatches.services.approvals import Standing
+from history.writing import SYSTEM
+from incidents.cases.services.measures import edit_measures
+from incidents.models import Incident, Statement, StatementKind
+from incidents.publication.polite_style import polite
+from incidents.publication.wording import proposed_summary
+from incidents.statements.paper_kind import STATEMENTS
+from incidents.timeline.services import edit_event
+from tests.dispatches import desk as approval
+from tests.incidents.factories import edited
+from tests.incidents.pages import boxes
+from tests.incidents.test_desk import MARK, TODAY, _people, leak, opened, send
+from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
+from tests.upgrade.finishing import words
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+LETTER, RELEASE = StatementKind.NOTICE, StatementKind.PRESS_RELEASE
+WORDED = {"public_title": "誤送信", "public_summary": "誤送信しました。", "contact": "電話　1234"}
+_rows, people = shared(_people)
+
+
+@pytest.mark.parametrize(
+    ("plain", "expected"),
+    [
+        ("宛先を確認する。研修を行う", "宛先を確認します。研修を行います。"),
+        ("確認が不十分であったため", "確認が不十分であったためです。"),
+        ("確認していなかった。\n送ってしまった", "確認していませんでした。\n送ってしまいました。"),
+        ("手順を改める", "手順を改めます。"),
+        ("徹底を図る", "徹底を図ります。"),
+        ("点検を行った", "点検を行いました。"),
+        ("書類が届いた", "書類が届いたものです。"),
+        ("連絡を受けた", "連絡を受けました。"),
+        ("受信者に削除を依頼", "受信者に削除を依頼しました。"),
+        ("受信者から連絡", "受信者から連絡がありました。"),
+        ("調査中", "調査中です。"),
+        *((text, text) for text in ("確認しました。", "なし", "不明（理由：解析中）", "電話 1234", "")),
+    ],
+)
+def test_a_note_is_put_into_the_polite_style(plain, expected):
+    assert polite(plain) == expected
+
+
+def test_the_summary_is_built_from_what_is_asked_and_the_bare_default_is_not_taken(people):
+    office, incident = people[0], leak(recipient="other_person")
+    url = reverse("word_incident", args=[incident.pk])
+    typed = boxes(office, url) | {"telephone": "1234"}
+    with nothing_written():
+        for change, wrong in (
+            ({}, {"what"}),
+            ({"public_summary": proposed_summary(incident)}, {"what"}),
+            ({"what": "一覧", "whom": ""}, {"whom"}),
+            ({"what": "一覧", "whom": "山田さん"}, {"__all__"}),
+        ):
+            assert set(office.post(url, typed | change).context["form"].errors) == wrong
+    assert office.post(url, typed | {"what": "申請者の一覧"}).status_code == 303
+    summary = "区の事務において、個人情報を含む申請者の一覧を、誤って別の方に電子メールで送信しました。"
+    assert Incident.objects.get().public_summary == summary
+
+
+def test_no_page_leads_past_the_wording(people):
+    office, incident = people[0], leak()
+    incident.store_as(SYSTEM, action="decide_publication", publication="at_once")
+    letter = drafted(incident, LETTER, day=TODAY)
+    publish = reverse("publish_incident", args=[incident.pk])
+    for url in (page("complete_statement", letter), page("issue_statement", letter), publish):
+        assert "書類・データの種類" in office.get(office.get(url)["Location"]).text
+    url = reverse("decide_publication", args=[incident.pk])
+    assert office.post(url, boxes(office, url)).status_code == 422
+    assert office.post(url, boxes(office, url) | {"what": "名簿", "way": "lost"}).status_code == 303
+    assert "個人情報を含む名簿を紛失しました。" in office.get(publish).text
+
+
+def test_the_letter_says_what_to_watch_for_and_what_is_being_done(people):
+    incident = leak(cause="確認不足", risks_property=True, **WORDED)
+    assert "検討中です" in texts(drafted(incident, LETTER, day=TODAY))["after"]
+    edit_measures(incident, values={"text": "2人で宛先を確認する"}, on=TODAY, actor=SYSTEM)
+    letter = texts(drafted(incident, LETTER, day=TODAY))
+    assert (letter["cause"], letter["after"]) == ("確認不足によるものです。", "2人で宛先を確認します。")
+    assert ("クレジットカード" in letter["advice"], "不審な電話" in letter["advice"]) == (True, True)
+
+
+def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(people):
+    office, incident = people[0], leak(**WORDED)
+    lines = [event(incident, day, f"{MARK}{text}") for day, text in ((str(TODAY), "に謝罪"), ("", "から電話"))]
+    release = drafted(incident, RELEASE, day=TODAY)
+    assert (MARK in str(texts(release)), "事故が判明しました。" in texts(release)["course"]) == (False, True)
+    shown = opened(office, incident, f"?paper={release.pk}")
+    assert (
+        send(office, shown, "この文で確定", telephone="1", **{f"line_{lines[1].pk}": "本人から連絡"}).status_code == 303
+    )
+    assert texts(drafted(incident, RELEASE, day=TODAY))["course"].endswith("日｜本人から連絡がありました。")
+    assert "この文で確定" not in words(opened(office, incident, f"?paper={release.pk}"))
+    lines[1].refresh_from_db()
+    edit_event(lines[1], values={"text": "別の経過"}, lock=lines[1].history.latest().history_id, actor=SYSTEM)
+    assert "この文で確定" in words(opened(office, incident, f"?paper={release.pk}"))
+
+
+@pytest.mark.parametrize("order", [(LETTER, RELEASE), (RELEASE, LETTER)])
+def test_papers_that_were_approved_together_are_issued_as_approved(people, order):
+    """Row W8."""
+    approval.choose()
+    desk, incident = approval.office(), leak(cause="確認不足", secondary_damage="none", **WORDED)
+    kinds = [(StatementKind.PROMPT, "act"), *((kind, "") for kind in order)]
+    papers = [complete(drafted(incident, kind, law, TODAY)) for kind, law in kinds]
+    for paper in papers:
+        approval.approved(paper, desk)
+    as_approved = list(map(texts, papers))
+    assert [texts(issued(paper, TODAY, records_telling=True)) for paper in papers] == as_approved
+    assert "本人に通知しました。" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
+
+
+def test_an_approved_letter_outlasts_a_new_measure_but_not_a_new_cause(people):
+    approval.choose()
+    incident = leak(cause="確認不足", secondary_damage="none", **WORDED)
+    approval.approved(complete(drafted(incident, LETTER, day=TODAY)), approval.office())
+    edit_measures(incident, values={"text": "研修を行う。"}, on=TODAY, actor=SYSTEM)
+    assert not Standing.of(STATEMENTS, Statement.objects.get()).changes
+    edited(Incident.objects.get(), "150名分", cause="設定の誤り")
+    assert [one.label for one in Standing.of(STATEMENTS, Statement.objects.get()).changes] == ["原因"]
+
+
+def test_a_release_that_an_earlier_version_drafted_keeps_its_approval(people):
+    approval.choose()
+    incident = leak(cause="確認不足", has_private_note=False, **WORDED)
+    event(incident, str(TODAY), "受信者から連絡")
+    approval.approved(complete(drafted(incident, RELEASE, day=TODAY)), approval.office())
+    incident.store_as(SYSTEM, action="word_incident", has_private_note=True)
+    assert texts(issued(Statement.objects.get(), TODAY))["cause"] == "確認不足"

@@ -1,0 +1,180 @@
+"""What the public reads changes only by a correction, and a publication is owed from the day the policy asks for it."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from incidents.cases.services.reporting import close_incident
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, PublicationPolicy, StatementKind
+from incidents.publication.services.publishing import decide_publication, publish_incident
+from incidents.upgrading import after_migrate
+from organization.models import Role
+from tests.home.dashboards import tasks
+from tests.incidents.factories import answered, edited, known, reported, sent
+from tests.incidents.pages import boxes
+from tests.incidents.test_desk import TODAY, _people, leak, opened
+from tests.incidents.test_statements import complete, drafted, issued
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import person
+from tests.upgrade.finishing import words
+from tests.wards import shared
+from tests.writes import nothing_written
+
+pytestmark = pytest.mark.django_db
+
+BY = {"on": TODAY, "actor": SYSTEM}
+TEXT = "120名分の通知を誤って送付しました。"
+_rows, people = shared(_people)
+
+
+def decided(incident, way="at_once", ground=""):
+    given = {"public_summary": incident.public_summary, "names_checked": True, "reason": "", "lock": incident.lock}
+    return decide_publication(incident, publication=way, publication_ground=ground, **given, **BY)
+
+
+def published():
+    incident = decided(leak("120名分", public_title="誤送付", public_summary=TEXT, cause="確認不足"))
+    return publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
+
+
+def public(client, incident):
+    """All that everybody reads of it."""
+    listed = reverse("public_register", args=["incidents"])
+    page = client.get(reverse("public_entry", args=["incidents", incident.token])).context["page"]
+    sections = {
+        name: len(client.get(listed, {"department": name}).context["entries"])
+        for name in (incident.department.name, "別の課")
+    }
+    data = client.get(reverse("public_register_json", args=["incidents"])).json()["entries"]
+    return page.entry.values, [(one.what, one.day) for one in page.events], sections, data
+
+
+def finished(incident):
+    for kind, law in ((StatementKind.FINAL, "act"), (StatementKind.NOTICE, "")):
+        sent(incident, kind, TODAY, law)
+    return Incident.objects.get(pk=incident.pk)
+
+
+def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(people, client):
+    """Row L20."""
+    office, officer, incident = people[0], person(Role.OFFICE), published()
+    issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
+    before = public(client, incident)
+    edited(Incident.objects.get(), "135名分", reason="再調査の結果")
+    assert public(client, incident) == before
+    assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == 15
+    desk = words(opened(office, incident))
+    assert ("公表内容の訂正" in desk, "通知した内容（概要）が変わりました" in desk) == (True, True)
+
+    (task,) = tasks(officer, "publication_corrections")
+    assert all(one in office.get(task.step_url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))
+    typed = boxes(office, task.step_url)
+    assert typed["reason"] == "再調査の結果"
+    with nothing_written():
+        assert "変更前の数（120）" in office.post(task.step_url, typed).text
+    assert office.post(task.step_url, typed | {"public_summary": TEXT.replace("120", "135")}).status_code == 303
+    values, events, *_ = public(client, incident)
+    assert (values["figures"], values["content"][:5], events[0]) == ("135名分", "135名分", ("訂正", TODAY))
+    assert tasks(officer, "publication_corrections") == []
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize(
+    "change",
+    [{"cause": "宛名の誤り"}, {"occurred_on": "R6.4.1"}, {"actor_note": "区内病院"}, {"departments": "別の課"}],
+)
+def test_no_edit_changes_what_is_public_and_taking_it_back_ends_the_task(people, client, change):
+    officer, incident = person(Role.OFFICE), published()
+    before = public(client, incident)
+    back = {name: incident.department.name if name == "departments" else getattr(incident, name) for name in change}
+    incident = edited(incident, "120名分", reason="調査", **change)
+    assert (public(client, incident), len(tasks(officer, "publication_corrections"))) == (before, 1)
+    edited(incident, "120名分", reason="誤り", **back)
+    assert (public(client, incident), tasks(officer, "publication_corrections")) == (before, [])
+
+
+def test_new_words_for_the_next_letter_do_not_change_the_public_page(people, client):
+    incident = published()
+    before, url = public(client, incident), reverse("word_incident", args=[incident.pk])
+    typed = {"public_summary": "通知を別の世帯に送付しました。", "telephone": "1234"}
+    assert people[0].post(url, boxes(people[0], url) | typed).status_code == 303
+    assert (public(client, incident), len(tasks(person(Role.OFFICE), "publication_corrections"))) == (before, 1)
+
+
+def test_a_text_with_a_former_count_is_neither_published_nor_sent(people):
+    incident = edited(decided(leak("120名分", public_title="誤送付", public_summary=TEXT)), "１３５名分")
+    with pytest.raises(Exception, match="変更前の数"):
+        publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
+    with pytest.raises(Exception, match="変更前の数"):
+        issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
+
+
+def test_the_desk_offers_to_tell_the_persons_again_until_they_are_told(people):
+    incident = leak(public_title="誤送付", public_summary="誤送付しました。", cause="確認不足", secondary_damage="none")
+    issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
+    edited(Incident.objects.get(), "150名分", recovery="all")  # more is known, and the letter is still true
+    assert "再通知" not in words(opened(people[0], incident))
+    incident = edited(Incident.objects.get(), "150名分", secondary_damage="happened")
+    assert "本人への再通知" in words(opened(people[0], incident))
+    issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY, reach="told")
+    assert "再通知" not in words(opened(people[0], incident))
+
+
+@pytest.mark.parametrize("way", ["at_once", "withheld"])
+def test_a_publication_is_owed_from_the_first_day_until_it_is_done_or_declined(people, way):
+    """Row W7."""
+    office, officer = people[0], person(Role.OFFICE)
+
+    def owed():
+        return [task.is_awaited for task in tasks(officer, "publications")]
+
+    facts = CLEAR | {
+        "channel": "ransomware",
+        "actor": "contractor",
+        "cause": "脆弱性",
+        "public_summary": "感染しました。",
+    }
+    first = reported(figures="3000名分", occurred_on=str(TODAY), department_knew_on=str(TODAY), **facts)
+    assert owed() == [False]
+    incident = finished(
+        answered(first.store_as(SYSTEM, action="accept_incident", status="open"), TODAY, rule43_4="yes")
+    )
+    assert "公表（基準では「直ちに公表」" in office.get(reverse("close_incident", args=[incident.pk])).text
+    incident = close_incident(incident, **BY)
+    assert owed() == [False] == [one.is_awaited for one in tasks(officer, "publications", TODAY + timedelta(days=500))]
+    assert [words(one) for one in opened(office, incident).find_class("btn-p")] == ["「直ちに公表」に決定"]
+    incident = decided(incident, way, "捜査に支障があるため")
+    if way == "at_once":
+        assert owed() == [False]
+        publish_incident(incident, published_on=TODAY, lock=incident.lock, **BY)
+    assert owed() == []
+
+
+def test_a_small_incident_that_is_closed_undecided_is_due_with_its_period_and_only_under_a_policy(people):
+    officer = person(Role.OFFICE)
+    incident = answered(known(str(TODAY), cause="確認不足", **CLEAR), TODAY)
+    assert tasks(officer, "publications") == []
+    close_incident(incident, **BY)
+    days = (TODAY, TODAY + timedelta(days=190))
+    assert [one.is_awaited for day in days for one in tasks(officer, "publications", day)] == [True, False]
+    PublicationPolicy.objects.get().store_as(SYSTEM, action="edit_reference", valid_to=TODAY - timedelta(days=1))
+    assert tasks(officer, "publications") == []
+
+
+def test_an_upgrade_gives_the_task_to_what_was_found_within_a_year_and_changes_no_public_page(people, client):
+    for title, days in (("昨年", 300), ("一昨年", 400)):
+        day = TODAY - timedelta(days=days)
+        answered(known(str(day), title=title, figures="3000名分"), day, rule43_4="yes").store_as(
+            SYSTEM, action="close_incident", status="closed"
+        )
+    garbled = edited(published(), "135名分", reason="調査")
+    garbled.store_as(SYSTEM, action="edit_incident", published_facts=None, corrected_on=TODAY)  # as 0.5.0 left it
+    before, officer = public(client, garbled), person(Role.OFFICE)
+    after_migrate("default")
+    assert [task.title for task in tasks(officer, "publications")] == ["昨年"]
+    assert (public(client, garbled), len(tasks(officer, "publication_corrections"))) == (before, 1)
+    with nothing_written():
+        after_migrate("default")

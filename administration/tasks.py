@@ -1,8 +1,13 @@
-"""What waits for an administrator."""
+"""What waits for an administrator, and the layouts that wait for the office."""
 
-from django.urls import reverse_lazy
+from datetime import date
 
+from django.db.models import QuerySet
+from django.urls import reverse, reverse_lazy
+
+from administration.layouts.versions import listed
 from organization.models import AccessChange, Role
+from printing.models import SheetLayout
 from web.tasks import Task, TaskSource, register
 
 
@@ -21,3 +26,25 @@ class AccessChanges(TaskSource):
 
     def task(self, row: AccessChange) -> Task:
         return self.line(row, state=("submitted", row.get_status_display()))
+
+
+@register
+class LayoutsToAdopt(TaskSource):
+    """One task for all of them. Papers print with a default meanwhile."""
+
+    code, title, order = "default_layouts", "初期値のままの様式", 205
+    verb, button, assumed_days = "様式の文言を確認して採用する", "確認", 90
+    actions, roles, counted_in = ("adopt_layout",), [Role.OFFICE], "layout_list"
+    is_computed, announces_arrival = True, False
+    queryset = SheetLayout.objects.filter(adopted_on=None)
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def read(self, rows: QuerySet) -> list[int]:
+        count = sum(one.adopted_on is None and self.day < (one.valid_to or date.max) for one in listed(self.day))
+        return [count] if count else []
+
+    def task(self, row: int) -> Task:
+        url, detail = reverse("layout_list", query={"state": "default"}), "採用するまでは、初期値の文言で印刷します。"
+        return Task(f"{self.title}（{row:,}件）", url, detail, ("waiting", "未採用"))

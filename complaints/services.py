@@ -139,7 +139,7 @@ def answer_complaint(
     text = f"{row}の対応が終了しました。結果：{Result(result).label}"
     standing = row.referrals.filter(is_removed=False).select_related("department").order_by("pk")
     for referral in {one.department_id: one for one in standing}.values():
-        tell_department(referral, text, on, actor)
+        tell_department(referral, text, on, actor, task="complaint_referrals")
     return row
 
 

@@ -19,8 +19,9 @@ def notify(sender: Any, rows: Sequence[AccessChange], **kwargs: Any) -> None:
         return
     recipients, text = _message(rows[0])
     more = f"（ほか{len(rows) - 1:,}件）" if len(rows) > 1 else ""
+    tasks = [("access_changes", row) for row in rows if row.status == AccessChangeStatus.PENDING]
     for user in recipients:
-        tell(user, text + more, reverse("access_change_list"))
+        tell(user, text + more, reverse("access_change_list"), tasks)
 
 
 def _message(change: AccessChange) -> tuple[list[User], str]:

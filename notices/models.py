@@ -93,6 +93,7 @@ class Notice(PersonScoped, models.Model):
     created_at = models.DateTimeField("日時", auto_now_add=True)
     read_at = models.DateTimeField("確認日時", null=True, blank=True)
     awaits_digest = models.BooleanField("まとめメールの送信待ち", default=False)
+    tasks = models.TextField("依頼している要対応", blank=True, default="")  # `task_key`s, separated by spaces
 
     class Meta:
         verbose_name = "お知らせ"
@@ -106,6 +107,11 @@ class Notice(PersonScoped, models.Model):
 
     def __str__(self) -> str:
         return self.text
+
+    @staticmethod
+    def task_key(code: str, row: models.Model) -> str:
+        """Names the task that the source with this code has for `row`."""
+        return f"{code}:{row._meta.model_name}:{row.pk}"
 
 
 class Reminder(models.Model):

@@ -33,9 +33,11 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
     staff, today = cache(holders), timezone.localdate()
     news: dict[User, list[TrackedModel]] = defaultdict(list)
 
+    def members(subject: Subject, row: TrackedModel) -> list[User]:
+        return [user for one in _departments(subject, row) for user in staff((Role.CLERK, Role.HEAD), today, one)]
+
     def concerned(subject: Subject, row: TrackedModel) -> list[User]:
-        people = [user for one in _departments(subject, row) for user in staff((Role.CLERK, Role.HEAD), today, one)]
-        return list(dict.fromkeys([*people, *_asker(subject, row)]))
+        return list(dict.fromkeys([*members(subject, row), *_asker(subject, row)]))
 
     for row in (one for one in rows if _has_happened(outcome, one)):
         notified = concerned(*lead) if (lead := _joint_lead(outcome.subject, row)) else []
@@ -44,7 +46,10 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
     for user, its in news.items():
         if user.pk != write.actor.pk:
             more = f"（ほか{len(its) - 1:,}件）" if len(its) > 1 else ""
-            tell(user, _text(outcome, its[0]) + more, _url(outcome.subject, its[0]))
+            # For whoever asked from another department, it is only news.
+            is_asked = outcome.task and all(user in members(outcome.subject, row) for row in its)
+            tasks = [(outcome.task, row) for row in its if is_asked]
+            tell(user, _text(outcome, its[0]) + more, _url(outcome.subject, its[0]), tasks)
 
 
 def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:

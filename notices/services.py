@@ -1,30 +1,64 @@
 """お知らせ: told in the application and by mail."""
 
 from collections.abc import Iterable
+from contextvars import ContextVar
 from datetime import datetime
 
 from django.db import transaction
+from django.db.models import Model
 
 from common import failures
+from history.writing import current_request_id
 from notices.models import Notice
 from notices.tasks import send_digest, send_notice, send_text
 from organization import rules
 from organization.models import MailTiming, User
 
+# The id of the request or job, and by user the notice that its open transaction has made.
+_of_act: ContextVar[tuple[str, dict[int, Notice]] | None] = ContextVar("notices_of_act", default=None)
+
 
 @transaction.atomic
-def tell(user: User, text: str, url: str = "") -> Notice:
+def tell(user: User, text: str, url: str = "", tasks: Iterable[tuple[str, Model]] = ()) -> Notice:
     """お知らせ: one line for `user`, leading to `url` (a path of this application); by mail too, as the person wishes.
 
     Both come with the caller's transaction or not at all. The worker sends the mail, so that a mail server that is
-    slow or away neither delays nor breaks the step.
+    slow or away neither delays nor breaks the step. Whatever else one act tells the user is a line of the same notice.
+
+    `tasks`: what it asks for, each as a task source's code and the row. It is read once they are done.
     """
     notice = Notice(user=user, text=text, url=url, awaits_digest=user.mail_timing == MailTiming.DAILY)
+    notice.tasks = " ".join(Notice.task_key(code, row) for code, row in tasks if code)
     notice.full_clean()
+    told = _told_in_act()
+    if (first := told.get(user.pk)) and _extend(first, notice):
+        return first
     notice.save()
+    told[user.pk] = notice
     if user.email and user.is_active and user.mail_timing == MailTiming.AT_ONCE:
         send_notice.enqueue(notice.pk)
     return notice
+
+
+def _told_in_act() -> dict[int, Notice]:
+    """Forgotten at the commit, after which a notice may be read or mailed. Outside a request or job, nothing."""
+    act, kept = current_request_id(), _of_act.get()
+    if not act:
+        return {}
+    if kept is None or kept[0] != act:
+        _of_act.set(kept := (act, {}))
+    if not kept[1]:
+        transaction.on_commit(kept[1].clear)
+    return kept[1]
+
+
+def _extend(first: Notice, more: Notice) -> bool:
+    """False where `first` was rolled back. News stays unread until it is read, also beside a request."""
+    stored = Notice.objects.filter(pk=first.pk, user=first.user, text=first.text)
+    if more.text not in first.text.splitlines():
+        first.text += f"\n{more.text}"
+    first.tasks = f"{first.tasks} {more.tasks}" if first.tasks and more.tasks else ""
+    return bool(stored.update(text=first.text, tasks=first.tasks))
 
 
 @transaction.atomic

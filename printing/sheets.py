@@ -42,7 +42,6 @@ def render_fragment(
     if isinstance(layout, SheetLayout):
         in_use.note_read(layout)
     mapping = layout if isinstance(layout, Mapping) else layout.as_mapping()
-    in_use.note_shown(mapping["code"])
     try:
         html = render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
     except WORDING_ERRORS as error:

@@ -44,12 +44,17 @@ class MenuCountsMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
-        if _may_write(request) and getattr(request, "is_visit", False) and not hasattr(request, _KEEPS):
+        if is_step(request):
             # Deleting the counts would not do: a response that was counted before the write may arrive after it.
             _set(response, settings.WRITE_COOKIE_NAME, secrets.token_urlsafe(6))
         elif (counts := getattr(request, _ATTRIBUTE, None)) is not None:
             _set(response, settings.COUNTS_COOKIE_NAME, signing.dumps(counts, salt=_salt(request)))
         return response
+
+
+def is_step(request: HttpRequest) -> bool:
+    """Whether the request may have changed the user's tasks."""
+    return _may_write(request) and getattr(request, "is_visit", False) and not hasattr(request, _KEEPS)
 
 
 def _may_write(request: HttpRequest) -> bool:

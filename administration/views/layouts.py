@@ -216,7 +216,7 @@ class AdoptAllLayoutsView(ServiceFormView):
     list_page = ("様式", "layout_list")
     heading = "初期値の様式の一括採用"
     explanation = (
-        "初期値のままの様式を、現在の文言で採用します。画面の「初期値のまま」は表示されなくなります。"
+        "初期値のままの様式を、現在の文言で採用します。ホームの要対応からなくなります。"
         "文言は、採用後も編集できます。"
     )
     submit_label = "一括採用"

@@ -35,6 +35,7 @@ from printing.prose.filling import letters
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
 LAPSE = "lapse_approval"
+_TO_APPROVE, _TO_SEND = "papers_to_approve", "papers_to_send"
 _LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
 _ASKED_AGAIN = "起案者が最新の内容で改めて依頼するまで、決裁できません。"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
@@ -179,13 +180,14 @@ def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
 def notify_approvers(dispatch: Dispatch, row: Any, on: date) -> None:
     """Each gets a notice that leads to the finished page."""
     for user in approvers(dispatch, row, on):
-        notify(user, "決裁の依頼があります", dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
+        notify(user, "決裁の依頼があります", dispatch, reverse("approve_dispatch", args=[dispatch.pk]), _TO_APPROVE)
 
 
-def notify(user: User, words: str, dispatch: Dispatch, url: str = "") -> None:
+def notify(user: User, words: str, dispatch: Dispatch, url: str = "", task: str = "") -> None:
     """The notice leads where the paper's task does: to its case's desk, else to `url` or the paper's own page."""
     kind = dispatch.paper_kind
-    tell(user, f"{words}：{kind.notice_name(dispatch)}", kind.desk_url(dispatch) or url or dispatch.get_absolute_url())
+    url = kind.desk_url(dispatch) or url or dispatch.get_absolute_url()
+    tell(user, f"{words}：{kind.notice_name(dispatch)}", url, [(task, dispatch)])
 
 
 def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
@@ -256,7 +258,7 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
 
 def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
     if dispatch.requested_by is not None:
-        notify(dispatch.requested_by, words, dispatch, url)
+        notify(dispatch.requested_by, words, dispatch, url, _TO_SEND if dispatch.status == Status.DRAFT else "")
 
 
 @transaction.atomic

@@ -79,7 +79,7 @@ def _read(disposal: Disposal, actor: Actor, action: str, on: date) -> list[Dispo
     create_all_as(sorted(new, key=lambda item: (item.kind, item.document)), actor, action=action)
     words = f"{disposal}に、課の文書があります。保存の延長が必要な文書がないか、確認してください。"
     for item in {one.department_id: one for one in new if one.department_id != disposal.department_id}.values():
-        tell_department(item, words, on, actor)
+        tell_department(item, words, on, actor, task="disposal_parts")
     return [*changed, *new]
 
 

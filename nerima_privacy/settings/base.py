@@ -96,6 +96,7 @@ MIDDLEWARE = [
     "registry.copies.middleware.CopiesMiddleware",
     "dispatches.middleware.LapsedApprovalsMiddleware",
     "web.menu_counts.MenuCountsMiddleware",
+    "web.tasks.notices.DoneNoticesMiddleware",
     "home.middleware.DomainErrorMiddleware",
     "web.paper_approvals.PaperApprovalMiddleware",
     "printing.in_use.LayoutsInUseMiddleware",

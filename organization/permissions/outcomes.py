@@ -28,6 +28,8 @@ class Outcome:
 
     An action may write several rows, and a row twice. The write that counts is the one that alters the field
     `changes` (to the value `to`, if given); without `changes`, any.
+
+    `task` is the code of the task that the row has become for its department; the notice is read once that is done.
     """
 
     subject: Subject
@@ -35,6 +37,7 @@ class Outcome:
     facts: Mapping[str, str] = field(default_factory=dict)
     changes: str = "status"
     to: str = ""
+    task: str = ""
 
 
 _ACTIVITY = Subject(
@@ -76,7 +79,7 @@ _DAY = {"予定日": "planned_on"}
 
 OUTCOMES: dict[str, Outcome] = {
     "approve_activity": Outcome(_ACTIVITY, "の業務登録を課長が承認し、情報公開課に提出しました。"),
-    "return_activity": Outcome(_ACTIVITY, "の業務登録が差し戻されました。"),
+    "return_activity": Outcome(_ACTIVITY, "の業務登録が差し戻されました。", task="activity_drafts"),
     "register_activity": Outcome(
         _ACTIVITY,
         "が登録されました。",
@@ -85,7 +88,7 @@ OUTCOMES: dict[str, Outcome] = {
     ),
     "undo_activity_registration": Outcome(_ACTIVITY, _UNREGISTERED, to="submitted"),
     "approve_personal_file": Outcome(_FILE, "を課長が承認し、情報公開課に提出しました。"),
-    "return_personal_file": Outcome(_FILE, "が差し戻されました。"),
+    "return_personal_file": Outcome(_FILE, "が差し戻されました。", task="file_drafts"),
     "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
     "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
     "publish_file_entry": _LISTED,
@@ -93,8 +96,8 @@ OUTCOMES: dict[str, Outcome] = {
     "correct_file_entry": Outcome(_ENTRY, "の公表内容が修正されました。", changes=""),
     "remove_file_entry": Outcome(_ENTRY, "の公表が終了しました。", changes="removed_on"),
     "approve_proposal": Outcome(_PROPOSAL, "を課長が承認し、情報公開課に提出しました。"),
-    "send_back_proposal": Outcome(_PROPOSAL, "を課長が差し戻しました。"),
-    "return_proposal": Outcome(_PROPOSAL, "を情報公開課が差し戻しました。"),
+    "send_back_proposal": Outcome(_PROPOSAL, "を課長が差し戻しました。", task="drafts"),
+    "return_proposal": Outcome(_PROPOSAL, "を情報公開課が差し戻しました。", task="drafts"),
     "accept_proposal": Outcome(_PROPOSAL, "が受理されました。", to="accepted"),
     "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。"),
     "schedule_proposal": Outcome(_PROPOSAL, "が、審議会の会議の議題になりました。"),
@@ -128,9 +131,9 @@ OUTCOMES: dict[str, Outcome] = {
     "reopen_audit": Outcome(_AUDIT, "の結果の確定が取り消されました。"),
     "confirm_improvement": Outcome(_FINDING, "の改善が確認されました。"),
     "undo_improvement_confirmation": Outcome(_FINDING, "の改善の確認が取り消されました。"),
-    "return_improvement": Outcome(_FINDING, "の改善の報告が差し戻されました。"),
+    "return_improvement": Outcome(_FINDING, "の改善の報告が差し戻されました。", task="audit_findings"),
     "approve_self_check": Outcome(_SELF_CHECK, "が承認され、提出されました。"),
-    "return_self_check": Outcome(_SELF_CHECK, "が差し戻されました。"),
+    "return_self_check": Outcome(_SELF_CHECK, "が差し戻されました。", task="self_checks"),
     "confirm_remedy": Outcome(_REMEDY, "の改善が確認されました。"),
-    "return_remedy": Outcome(_REMEDY, "の改善の報告が差し戻されました。"),
+    "return_remedy": Outcome(_REMEDY, "の改善の報告が差し戻されました。", task="self_check_remedies"),
 }

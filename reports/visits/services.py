@@ -100,7 +100,8 @@ def improve_visit_finding(
 
 def _notify(row: VisitFinding, on: date, actor: Actor) -> None:
     if row.department and not row.improved_on:
-        tell_department(row, "個人情報保護委員会の指摘事項について、改善状況を入力してください。", on, actor)
+        words = "個人情報保護委員会の指摘事項について、改善状況を入力してください。"
+        tell_department(row, words, on, actor, task="visit_findings")
 
 
 def _locked(matter: CommissionMatter, actor: Actor, action: str) -> CommissionMatter:

@@ -73,7 +73,7 @@ def send_self_checks(plan: SafeguardPlan, *, actor: Actor, on: date) -> None:
 
 def _ask(sheet: SelfCheck, due_on: date, on: date, actor: Actor) -> None:
     words = f"{sheet.plan.year_label}の自己点検に、{format_date(due_on)}までに回答してください。"
-    tell_department(sheet, words, on, actor)
+    tell_department(sheet, words, on, actor, task="self_checks")
 
 
 @transaction.atomic

@@ -80,7 +80,7 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
     write(sheet, {"status": CheckStatus.AWAITING_HEAD, "return_reason": ""}, actor, "submit_self_check")
     for head in holders([Role.HEAD], on, sheet.department):
         if head != actor:
-            tell(head, f"{sheet}の承認依頼があります。", sheet.get_absolute_url())
+            tell(head, f"{sheet}の承認依頼があります。", sheet.get_absolute_url(), [("self_checks", sheet)])
     return sheet
 
 
@@ -156,7 +156,8 @@ def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: A
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     write(row, {"due_on": due_on}, actor, "move_remedy_due", reason)
-    tell_department(row, f"自己点検の改善の期限は、{format_date(due_on)}になりました。", on, actor)
+    words = f"自己点検の改善の期限は、{format_date(due_on)}になりました。"
+    tell_department(row, words, on, actor, task="self_check_remedies")
     return row
 
 

@@ -26,7 +26,7 @@ from tests.wards import shared
 from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
-DEFAULT = "初期値のままで"
+DEFAULT = "初期値のまま"
 
 
 def build_office():
@@ -236,15 +236,15 @@ def test_a_notice_that_is_sent_anew_has_the_wording_of_then(office):
     assert "改めた本文" in sheet_html("convocation", convene_meeting(meeting, actor=SYSTEM))
 
 
-def test_the_office_alone_is_told_of_a_default_until_it_adopts_it(office, django_assert_max_num_queries):
-    record = the_record(draft())
-    assert DEFAULT in office.get(record.get_absolute_url()).text
-    assert DEFAULT not in sheet_html("linkage-record", record)
-    clerk = signed_in(Role.CLERK, record.proposal.department).get(record.get_absolute_url())
-    assert (clerk.status_code, DEFAULT in clerk.text) == (200, False)
-    office.post(reverse("adopt_layout", args=["linkage-record"]))
+def test_the_defaults_are_one_task_of_the_office_until_it_adopts_them(office, django_assert_max_num_queries):
+    record, home = the_record(draft()), reverse("home")
     assert DEFAULT not in office.get(record.get_absolute_url()).text
+    assert DEFAULT not in signed_in(Role.CLERK, record.proposal.department).get(home).text
+    count = office.get(reverse("layout_list")).context["defaults"]
+    office.post(reverse("adopt_layout", args=["linkage-record"]))
+    assert f"{DEFAULT}の様式（{count - 1}件）" in office.get(home).text
     office.post(reverse("adopt_all_layouts"))
+    assert DEFAULT not in office.get(home).text
     with django_assert_max_num_queries(8):
         assert {row.state for row in office.get(reverse("layout_list")).context["rows"]} <= {"adopted", "ended"}
 

@@ -77,6 +77,14 @@ def test_the_head_hears_on_friday_of_a_deadline_on_wednesday(night):
         assert len(notices(head, "法定")) == count
 
 
+def test_a_reminder_names_the_last_open_day_as_the_home_does(night):
+    officer, case = person(Role.OFFICE), received(date(2024, 12, 4))
+    night(date(2024, 12, 20))
+    (row,) = inbox_of(officer, date(2024, 12, 20)).own.rows
+    assert (case.due_on >= date(2025, 1, 3), row.task.countdown.until) == (True, date(2024, 12, 27))
+    assert "閉庁日のため、令和6年12月27日（金）までに" in notices(officer, "法定")[0][1]
+
+
 def test_many_alike_are_one_notice_before_the_day_and_one_after_it(night):
     night(MONDAY)
     section = DepartmentFactory()
@@ -157,7 +165,7 @@ def test_what_may_be_a_leak_does_not_wait_for_the_next_day(night):
     assert len(notices(officer, "ログの異常を確認する")) == 1
 
 
-def test_after_an_upgrade_only_what_is_still_ahead_and_was_not_told_is_sent(night):
+def test_after_an_upgrade_only_legal_deadlines_still_ahead_are_sent_whatever_led_to_their_page(night):
     night(MONDAY)
     officer = person(Role.OFFICE)
     submitted_activity(DepartmentFactory())
@@ -167,7 +175,8 @@ def test_after_an_upgrade_only_what_is_still_ahead_and_was_not_told_is_sent(nigh
     night(MONDAY)
     night(after(1))
     (_, (_, text)) = notices(officer)
-    assert text.startswith(f"法定の期限のお知らせ：開示等請求の決定「{untold}")
+    assert text.startswith("法定の期限のお知らせ（2件）")
+    assert [f"開示等請求の決定「{case}" in text for case in (told, untold)] == [True, True]
     night(after(5))
     assert notices(officer)[-1][1].count("経過しました") == 2
 

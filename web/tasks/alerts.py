@@ -65,6 +65,8 @@ class Alert:
             return f"{what}：{self.task.verb}"
         day = format_date(self.deadline, "weekday")
         when = f"の期限（{day}）を経過しました" if self.is_late else f"の期限は、{day}です"
+        if until := self.source.countdown(self.deadline).until:  # the home counts to this day
+            when += f"。閉庁日のため、{format_date(until, 'weekday')}までに対応してください"
         return f"{what}{when}。つぎの処理：{self.task.verb}"
 
 
@@ -110,8 +112,8 @@ def _alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Ale
             yield Alert(source, item, line, ["late"], deadline)
             continue
         times = sorted(source.reminder_days(item), reverse=True)
-        is_last_chance = source.countdown(deadline).days == 0
-        if due := [days for days in times if is_last_chance or (deadline - day).days <= days]:
+        left = source.countdown(deadline).days  # to the last open day, as the home counts
+        if due := [days for days in times if left <= days]:
             stages = [str(nth) for nth in range(len(due))]  # not by their days, which may be changed
             yield Alert(source, item, line, stages, deadline, deadline - timedelta(days=due[-1]))
     if task and not task.is_awaited and source.announces_arrival:

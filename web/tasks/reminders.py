@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from django.db import transaction
+from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
@@ -16,6 +17,7 @@ from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Role, User
 from web.tasks.alerts import Alert, Kind, alerts_of, key_of
+from web.tasks.notices import read_done
 from web.tasks.sources import TaskSource, row_of
 
 NAMED = 3  # tasks of one source that a notice names; it names every legal deadline
@@ -47,6 +49,8 @@ def _send(
     day: date, is_wanted: Callable[[TaskSource], bool], *, is_round: bool = False, is_complete: bool = False
 ) -> list[Alert]:
     municipality.current()  # a job has not read which modules are on
+    if is_round:
+        read_done(day)
     deliveries = {user: _Delivery(user, day, is_round=is_round) for user in holders(Role, day)}
 
     def collect(user: User) -> None:
@@ -88,7 +92,7 @@ class _Delivery:
             today = key_of(f"{kind.name} {self.day}")
             is_urgent = kind is Kind.LEGAL or any(one.deadline == self.day or one.source.is_urgent for one in news)
             if news and (today not in self.recorded or is_urgent or not self.is_round):
-                tell(self.user, *_notice(kind, news))
+                tell(self.user, *_notice(kind, news), _tasks(news))
                 marks[today] = self.day
                 done += news
                 sent += news
@@ -113,7 +117,10 @@ class _Delivery:
             return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
         if upgraded_on is None:
             return False
-        return alert.deadline < upgraded_on if alert.is_late else self._was_notified(alert, alert.since)
+        if alert.is_late:
+            return alert.deadline < upgraded_on
+        # The earlier notice may have been about anything on that page, which is too little for the law's days.
+        return alert.kind is not Kind.LEGAL and self._was_notified(alert, alert.since)
 
     def _was_notified(self, alert: Alert, since: date) -> bool:
         """A notice from before a row came back was about its last turn."""
@@ -144,6 +151,12 @@ class _Delivery:
             current = {key for alert in self.alerts for key in alert.keys}
             over = [key for key, until in self.recorded.items() if until < self.day and key not in current]
             Reminder.objects.filter(user=self.user, key__in=[*over, Reminder.UPGRADE]).delete()
+
+
+def _tasks(alerts: list[Alert]) -> list[tuple[str, Model]]:
+    """None where one has no row, since nothing would tell when that is done."""
+    tasks = [(alert.source.code, row_of(alert.item)) for alert in alerts]
+    return tasks if all(row for _, row in tasks) else []
 
 
 def _notice(kind: Kind, alerts: list[Alert]) -> tuple[str, str]:

@@ -72,7 +72,8 @@ def refer_request(
             values = {"department": department, "asked_on": on, "due_on": due_on}
             row, is_new = enter(Referral(case=case), actor, "refer_request", values, {"question": question})
         if is_new:
-            tell_department(row, f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。", on, actor)
+            words = f"{_named(case)}の照会があります。回答期限は{format_date(due_on)}です。"
+            tell_department(row, words, on, actor, task="referrals")
     return case
 
 
@@ -151,7 +152,7 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})
     values = {"answered_on": None, "is_held": None, "due_on": due_on}
     write(referral, actor, "return_referral", values, {"return_reason": reason})
-    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on, actor)
+    tell_department(referral, f"{_named(referral.case)}の照会の回答が、差し戻されました。", on, actor, task="referrals")
     return referral
 
 

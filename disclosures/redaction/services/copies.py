@@ -165,7 +165,7 @@ def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bo
     told = set(Notice.objects.filter(text=text, read_at=None).values_list("user", flat=True) if once else ())
     for user in holders([Role.OFFICE, Role.HEAD], timezone.localdate()):
         if user != but and user.pk not in told and rules.may_on(user, "approve_copy", draft.document):
-            tell(user, text, draft.url)
+            tell(user, text, draft.url, [("copies", draft.document)] if draft.pending else [])
 
 
 def _sheets(document: Document) -> list[Sheet]:

@@ -48,7 +48,8 @@ def open_spread(
         row = SpreadAnswer(spread=spread, name=one.name, department=one.department, partner=one.partner, position=place)
         row.store_as(actor, action="open_spread")
         if row.department is not None:
-            tell_department(row, f"横展開の照会があります。回答期限は{format_date(due_on)}です。", on, actor)
+            words = f"横展開の照会があります。回答期限は{format_date(due_on)}です。"
+            tell_department(row, words, on, actor, task="spreads")
     return spread
 
 
@@ -59,7 +60,7 @@ def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
     words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
     (unanswered,) = open_rows("spreads", on)
     waiting = unanswered.filter(spread=spread, department__isnull=False)
-    return remind(waiting, words, action="remind_spread", actor=actor, on=on)
+    return remind(waiting, words, action="remind_spread", actor=actor, on=on, task="spreads")
 
 
 @transaction.atomic
@@ -88,7 +89,8 @@ def _set_due(spread: Spread, due_on: date, action: str, reason: str, actor: Acto
     move_due(spread, due_on, action=action, reason=reason, actor=actor, on=on)
     for row in spread.answers.waiting().filter(department__isnull=False).select_related("department__parent"):
         # The reason may speak of the case; it stands on the pages, not in a mail.
-        tell_department(row, f"横展開の照会の回答期限は、{format_date(due_on)}になりました。", on, actor)
+        words = f"横展開の照会の回答期限は、{format_date(due_on)}になりました。"
+        tell_department(row, words, on, actor, task="spreads")
     return spread
 
 

@@ -105,7 +105,8 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
     for head in holders([Role.HEAD], timezone.localdate(), _department(batch, actor)):
         if head.pk != actor.pk:
-            tell(head, f"「{batch}」（{len(lines)}件）の承認依頼があります。", batch.get_absolute_url())
+            text = f"「{batch}」（{len(lines)}件）の承認依頼があります。"
+            tell(head, text, batch.get_absolute_url(), [("renewals_to_approve", batch)])
     return _save(batch, "request_renewal", actor)
 
 

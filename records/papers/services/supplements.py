@@ -54,7 +54,8 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
         raise DueInThePast
     if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
         _save_request(proposal, due_on, text, actor, "request_paper")
-        tell_department(proposal, f"の資料の提出依頼があります（{format_date(due_on)}まで）。", actor=actor)
+        words = f"の資料の提出依頼があります（{format_date(due_on)}まで）。"
+        tell_department(proposal, words, actor=actor, task="requested_papers")
     return proposal
 
 

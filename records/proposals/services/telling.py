@@ -1,5 +1,8 @@
 """案件の歩みのお知らせ: a department learns what became of its file, and who is asked learns of it."""
 
+from collections.abc import Iterable
+
+from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
@@ -7,26 +10,27 @@ from history.writing import Actor, SystemActor
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Department, Role
-from records.models import Proposal
+from records.models import OutOfPurposeUseVersion, Proposal
 
 
-def tell_department(proposal: Proposal, words: str, *, actor: Actor) -> None:
+def tell_department(proposal: Proposal, words: str, *, actor: Actor, task: str = "") -> None:
     """「案件「…」が受理されました。」, to the clerks and heads of the file's department but the one who took the step.
 
     Nobody is told of old papers, which the system takes over.
     """
-    _notify([Role.CLERK, Role.HEAD], proposal.owner, proposal, words, actor)
+    _notify([Role.CLERK, Role.HEAD], proposal.owner, proposal, words, actor, [(task, proposal)])
 
 
 def ask_head(proposal: Proposal, *, actor: Actor) -> None:
     """Notify the department's heads of a 承認依頼."""
-    _notify([Role.HEAD], proposal.department, proposal, "の承認依頼があります。", actor)
+    _notify([Role.HEAD], proposal.department, proposal, "の承認依頼があります。", actor, [("to_approve", proposal)])
 
 
 def ask_provider(proposal: Proposal, department: Department, *, actor: Actor) -> None:
     """Notify a department that it has to confirm a 目的外利用 of its information."""
     words = "の目的外利用について、提供課の確認を求められています。"
-    _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor)
+    uses = OutOfPurposeUseVersion.objects.filter(proposal=proposal, providing_department=department)
+    _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor, [("confirmations", one) for one in uses])
 
 
 def tell_roles(proposal: Proposal, roles: list[Role], words: str, *, actor: Actor) -> None:
@@ -34,9 +38,16 @@ def tell_roles(proposal: Proposal, roles: list[Role], words: str, *, actor: Acto
     _notify(roles, None, proposal, words, actor)
 
 
-def _notify(roles: list[Role], department: Department | None, proposal: Proposal, words: str, actor: Actor) -> None:
+def _notify(
+    roles: list[Role],
+    department: Department | None,
+    proposal: Proposal,
+    words: str,
+    actor: Actor,
+    tasks: Iterable[tuple[str, Model]] = (),
+) -> None:
     if isinstance(actor, SystemActor):
         return
     for user in holders(roles, timezone.localdate(), department):
         if user.pk != actor.pk:
-            tell(user, f"案件「{proposal.title}」{words}", reverse("view_proposal", args=[proposal.pk]))
+            tell(user, f"案件「{proposal.title}」{words}", reverse("view_proposal", args=[proposal.pk]), tasks)

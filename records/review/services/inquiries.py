@@ -236,7 +236,7 @@ def _tell(inquiry: Inquiry, party: str, words: str, actor: Actor) -> None:
     text = f"{words}：案件「{inquiry.proposal}」（{inquiry.subject}）"
     for user in people_of(inquiry, party, timezone.localdate()):
         if user.pk != actor.pk:
-            tell(user, text, inquiry.get_absolute_url())
+            tell(user, text, inquiry.get_absolute_url(), [("inquiries", inquiry)] if inquiry.waits_for else [])
 
 
 def people_of(inquiry: Inquiry, party: str, day: date) -> list[User]:

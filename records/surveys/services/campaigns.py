@@ -64,7 +64,7 @@ def due_words(due_on: date, on: date) -> str:
     return f"回答期限（{format_date(due_on)}）は、{left}。"
 
 
-def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date) -> Reminded:
+def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date, task: str = "") -> Reminded:
     """督促: tell `words` to the departments of `waiting` that were not reminded on the day.
 
     Where nobody could be told, nobody was reminded. Raises NobodyToRemind.
@@ -72,7 +72,7 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
     rows = waiting.exclude(reminded_on=on).select_related("department__parent")
     told, without = 0, []
     for row in rows:
-        if not tell_department(row, words, on, actor):
+        if not tell_department(row, words, on, actor, task=task):
             without.append(row.department.full_name)
             continue
         row.store_as(actor, action=action, reminded_on=on)
@@ -82,12 +82,12 @@ def remind(waiting: QuerySet, words: str, *, action: str, actor: Actor, on: date
     return Reminded(told, without)
 
 
-def tell_department(row: Any, words: str, on: date, actor: Actor | None = None, url: str = "") -> int:
+def tell_department(row: Any, words: str, on: date, actor: Actor | None = None, url: str = "", task: str = "") -> int:
     """A notice that leads to `url`, else to `row`, to the clerks and heads of its department or its successors.
 
-    Not to `actor`. Answers how many people the department has.
+    Not to `actor`. `task`: the code of the row's task, if it asks for that. Answers how many people the department has.
     """
     people = holders([Role.CLERK, Role.HEAD], on, row.department)
     for user in (one for one in people if one != actor):
-        tell(user, words, url or row.get_absolute_url())
+        tell(user, words, url or row.get_absolute_url(), [(task, row)])
     return len(people)

@@ -67,7 +67,8 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
         sheet = SurveySheet(survey=survey, department=department)
         sheet.store_as(actor, action="open_survey")
         _add_rows(sheet, due, actor, "open_survey")
-        tell_department(sheet, f"{survey}が始まりました。回答期限は{format_date(due_on)}です。", on, actor)
+        words = f"{survey}が始まりました。回答期限は{format_date(due_on)}です。"
+        tell_department(sheet, words, on, actor, task="surveys")
     return survey
 
 
@@ -129,7 +130,7 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
     survey = locked(survey, actor, "remind_survey")
     (waiting,) = open_rows("surveys", on)
     words = f"{survey}の調査票が未提出です。{due_words(survey.due_on, on)}"
-    return remind(waiting.filter(survey=survey), words, action="remind_survey", actor=actor, on=on)
+    return remind(waiting.filter(survey=survey), words, action="remind_survey", actor=actor, on=on, task="surveys")
 
 
 @transaction.atomic
@@ -165,7 +166,8 @@ def reopen_survey(survey: Survey, *, due_on: date, reason: str, actor: Actor, on
 def _set_due(survey: Survey, due_on: date, action: str, reason: str, actor: Actor, on: date) -> Survey:
     move_due(survey, due_on, action=action, reason=reason, actor=actor, on=on)
     for sheet in survey.sheets.filter(status=SheetStatus.DRAFT).select_related("department__parent"):
-        tell_department(sheet, f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}", on, actor)
+        words = f"{survey}の回答期限は、{format_date(due_on)}になりました。理由：{reason}"
+        tell_department(sheet, words, on, actor, task="surveys")
     return survey
 
 
@@ -176,4 +178,4 @@ def lock_survey(survey: Survey) -> Survey:
 
 def tell_returned(sheet: SurveySheet, reason: str, on: date, actor: Actor | None = None) -> None:
     """返却の知らせ."""
-    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor)
+    tell_department(sheet, f"{sheet.survey}の調査票が返却されました。理由：{reason}", on, actor, task="surveys")

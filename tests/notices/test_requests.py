@@ -11,7 +11,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from history.writing import request_id
+from history.writing import SYSTEM, request_id
 from notices.models import Notice
 from notices.services import tell
 from organization.models import Role, User
@@ -21,6 +21,7 @@ from registry.services import return_activity, submit_activity
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft
 from tests.registry.factories import activity_draft
+from tests.seeds import seed_layouts
 from web.tasks import reminders
 from web.tasks.notices import read_done
 from web.tasks.registry import sources_for
@@ -34,6 +35,7 @@ def unread(user):
 
 @pytest.mark.parametrize("step", ["approve_proposal", "send_back_proposal", "withdraw_proposal"])
 def test_a_request_for_approval_is_read_for_every_head_once_anybody_has_settled_it(client, step):
+    seed_layouts(SYSTEM)
     section = DepartmentFactory()
     clerk, head, other_head = (person(role, section) for role in (Role.CLERK, Role.HEAD, Role.HEAD))
     settled, waiting = (request_approval(draft(department=section), actor=clerk) for _ in range(2))

@@ -4,10 +4,10 @@ A file in fixtures/ declares the pages and questions; the head of fixtures/inter
 """
 
 import tomllib
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Protocol, TypeVar
 
 from django.conf import settings
 from django.contrib import messages
@@ -121,6 +121,36 @@ def read_pages(name: str, known: Mapping[str, Asked]) -> dict[str, list[Page[Ask
         code: [Page(**page | {"questions": [known[key] for key in page["questions"]]}) for page in rows]
         for code, rows in fixture(name)["pages"].items()
     }
+
+
+class Station(Protocol):
+    """A page of one sheet. `place` orders the stations, also one that an answer has dropped since."""
+
+    @property
+    def url(self) -> str: ...
+    @property
+    def place(self) -> tuple[int, int]: ...
+    @property
+    def is_awaited(self) -> bool: ...
+
+
+def resume_at(stations: Sequence[Station], check_url: Callable[[], str]) -> str:
+    """The first page that is yet to be answered, else 回答の確認."""
+    return next((one.url for one in stations if one.is_awaited), "") or check_url()
+
+
+def next_url(request: HttpRequest, here: Station, stations: Sequence[Station], check_url: Callable[[], str]) -> str:
+    """Where the button of a saved page leads, by the `stations` as they are now. `?checking` came from 回答の確認."""
+    if (home := paused(request)) or "checking" in request.GET:
+        return home or check_url()
+    if request.POST.get("then") == "back":
+        return next((one for one in reversed(stations) if one.place < here.place), here).url
+    return next((one.url for one in stations if one.place > here.place), "") or check_url()
+
+
+def goes_on(request: HttpRequest) -> bool:
+    """Whether 次へ was pressed: only then must the page be complete."""
+    return request.POST.get("then") not in ("back", "pause")
 
 
 def paused(request: HttpRequest) -> str:

@@ -12,7 +12,7 @@ from organization import modules
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.services import REQUIRED_TO_SUBMIT
-from web.interview import Page, Question, read_pages, read_questions
+from web.interview import Page, Question, read_pages, read_questions, resume_at
 
 
 @dataclass(frozen=True)
@@ -92,6 +92,14 @@ class Step:
         return url_for("answer", self.record, self.page.slug)
 
     @property
+    def place(self) -> tuple[int, int]:
+        return self.record.pk if self.kind is FILE else 0, self.kind.pages.index(self.page)
+
+    @property
+    def is_awaited(self) -> bool:
+        return not self.is_done
+
+    @property
     def is_done(self) -> bool:
         if not self.record.pk:
             return False
@@ -124,4 +132,4 @@ def check_url(version: Version) -> str:
 def resume_url(version: Version) -> str:
     """The first page that is not done, else 回答の確認, where a returned draft, a change and a 廃止 open."""
     is_asked = not (version.return_reason or version.replaces_id)
-    return next((one.url for one in steps_of(version) if is_asked and not one.is_done), "") or check_url(version)
+    return resume_at(steps_of(version) if is_asked else [], lambda: check_url(version))

@@ -34,7 +34,7 @@ from web import menu_counts
 from web.base import PageMixin
 from web.editing import ServiceFormView
 from web.forms import text_box
-from web.interview import Block, paused
+from web.interview import Block, goes_on, next_url, paused
 
 MODELS: dict[Kind, Any] = {ACTIVITY: ActivityVersion, FILE: PersonalFileVersion}
 
@@ -54,7 +54,7 @@ class QuestionsView(ServiceFormView):
 
     @property
     def is_strict(self) -> bool:
-        return not self.is_released and self.request.POST.get("then") not in ("back", "pause")
+        return not self.is_released and goes_on(self.request)
 
 
 class CreateActivityView(QuestionsView):
@@ -149,12 +149,9 @@ class AnswerView(QuestionsView):
         menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
-        """By the steps as they are now: an answer may have added or dropped a file."""
-        urls = [one.url for one in steps_of(self.object)]
-        if "checking" in self.request.GET or self.step.url not in urls:
-            return paused(self.request) or resume_url(self.object)
-        at = urls.index(self.step.url) + (-1 if self.request.POST.get("then") == "back" else 1)
-        return paused(self.request) or (urls[max(at, 0)] if at < len(urls) else check_url(self.object))
+        """On the way back to 回答の確認 lie the pages of a file that the answer has added."""
+        end = resume_url if "checking" in self.request.GET else check_url
+        return next_url(self.request, self.step, steps_of(self.object), lambda: end(self.object))
 
     def get_back_url(self) -> str:
         return filings.page_of(self.object)

@@ -20,6 +20,7 @@ from records.sheets import sharing
 from records.sheets.carrying import said_on
 from records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
+from web.interview import resume_at
 
 
 def _finds(rule: str, record: RecordVersion) -> bool:
@@ -100,6 +101,14 @@ class Step:
         return page_url(self.record, self.page)
 
     @property
+    def place(self) -> tuple[int, int]:
+        return self.record.position, pages_of(self.record).index(self.page)
+
+    @property
+    def is_awaited(self) -> bool:
+        return not self.is_done or is_untouched(self.record)
+
+    @property
     def lacks_fields(self) -> bool:
         """Whether it asks for something that the sheet requires and does not have."""
         return any(_lacks(self.record, one) for one in self.questions)
@@ -130,5 +139,4 @@ def resume_url(user: User, proposal: Proposal) -> str:
     records = proposal.records()
     if not records:
         return reverse("add_record", args=[proposal.pk])
-    unfinished = (step.url for step in steps_of(records) if not step.is_done or is_untouched(step.record))
-    return (not proposal.return_reason and next(unfinished, "")) or hand_on_url(user, proposal, records)
+    return resume_at([] if proposal.return_reason else steps_of(records), lambda: hand_on_url(user, proposal, records))

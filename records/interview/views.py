@@ -1,6 +1,7 @@
 """The pages of the interview. 回答の確認 is the page of the steps that hand a draft on and approve it."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import cast
 from uuid import UUID, uuid4, uuid5
 
@@ -36,7 +37,7 @@ from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
 from web import menu_counts
-from web.interview import paused
+from web.interview import goes_on, next_url, paused
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message
@@ -122,8 +123,8 @@ def answer_questions(
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
     activity = versions.as_of(timezone.localdate()).first()
     asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
-    form, then = sections.form(lambda: asked.form), request.POST.get("then", "")
-    if asked.is_valid(is_strict=then not in ("back", "pause")):
+    form = sections.form(lambda: asked.form)
+    if asked.is_valid(is_strict=goes_on(request)):
         try:
             with side_effects_as_message(request):
                 _save(request, asked)
@@ -134,7 +135,9 @@ def answer_questions(
             form.add_error(None, refusal.messages if isinstance(refusal, ValidationError) else str(refusal))
         else:
             menu_counts.keep(request)
-            return go_to(request, paused(request) or _next_url(request, record, page, then))
+            records = record.proposal.records()
+            check_url = partial(hand_on_url, request.user, record.proposal, records)
+            return go_to(request, next_url(request, Step(record, page, ()), steps_of(records), check_url))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
     similar = examples(request.user, record, names) if names else {}
     following = followers(record, questions, records)
@@ -190,20 +193,6 @@ def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion) -> No
         for kind in spare:
             words = "不要な場合は、案件の画面から記録票の編集を開き、「この記録票を削除」を押してください。"
             messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
-
-
-def _next_url(request: SignedInRequest, record: RecordVersion, page: Page, then: str) -> str:
-    """By the steps as they are now: an answer may have added or dropped a page."""
-    records = record.proposal.records()
-
-    def place(step: Step) -> tuple[int, int]:
-        return records.index(step.record), pages_of(step.record).index(step.page)
-
-    here, steps = Step(record, page, ()), [] if "checking" in request.GET else steps_of(records)
-    if then == "back" and steps:
-        return next((one for one in reversed(steps) if place(one) < place(here)), here).url
-    following = next((one.url for one in steps if place(one) > place(here)), "")
-    return following or hand_on_url(request.user, record.proposal, records)
 
 
 def _last_time(asked: PageForm) -> list[tuple[str, str]]:

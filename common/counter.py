@@ -7,6 +7,8 @@ from collections.abc import Callable
 from datetime import date
 from typing import Literal
 
+from common.repeated_reads import read_once
+
 Fact = Literal["place", "hours"]
 _SOURCES: dict[Fact, list[Callable[[date], str]]] = {"place": [], "hours": []}
 PLACE_TRAILS: list[Callable[[], list[str]]] = []  # each gives all places that its app has saved, the present one last
@@ -22,6 +24,7 @@ def register(fact: Fact, source: Callable[[date], str]) -> None:
     _SOURCES[fact].append(source)
 
 
+@read_once
 def given(fact: Fact, day: date) -> str:
     """Empty where nobody has typed it."""
     return next(filter(None, (source(day) for source in _SOURCES[fact])), "")

@@ -10,8 +10,11 @@ from django.urls import reverse
 from dispatches.kinds import PaperKind
 from dispatches.models import Dispatch
 from dispatches.papers import PaperStatus
+from dispatches.views.actions import DISPATCHES
 from organization import rules
 from web.desk import Desk
+from web.editing import FormStep
+from web.routes import Route
 from web.steps import Button, Step
 
 Paper = TypeVar("Paper", bound=Any)
@@ -32,7 +35,7 @@ class PaperDesk(Desk, Generic[Paper]):
     @cached_property
     def waiting(self) -> list[Dispatch]:
         """All that the user has to approve, of whichever case."""
-        rows = Dispatch.objects.to_approve().exclude(requested_by=self.request.user).order_by("pk")
+        rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
         return list(rules.permitted(rows, self.request.user, "approve_dispatch"))
 
     def with_paper(self, steps: list[Step], *, may_issue: bool) -> list[Step] | None:
@@ -46,6 +49,12 @@ class PaperDesk(Desk, Generic[Paper]):
             return None
         step = next((one for one in steps if one.is_open and one.paper == paper), None)
         return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
+
+    def form_step(self, step: Step, button: Button) -> FormStep | None:
+        route = Route.of(button.url)
+        if route.name != "approve_dispatch":
+            return super().form_step(step, button)
+        return self.step_at(button.url, object=next(one for one in self.waiting if one.pk == route.match.kwargs["pk"]))
 
     def issue_url(self, paper: Paper) -> str:
         return reverse(self.kind.action, args=[self.case.pk, paper.pk])

@@ -81,7 +81,7 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
     """
     day = sheet.form_date(row) or today
     code = sheet.layout_code(row) if sheet.layout_code else sheet.code
-    layout = _layout_on(code, day)
+    layout = layout_on(code, day)
     if layout is None:
         raise NoLayout(sheet.title, day)
     in_use.note_read(layout)
@@ -93,6 +93,7 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
 
 
 @read_once
-def _layout_on(code: str, day: date) -> SheetLayout | None:
+def layout_on(code: str, day: date) -> SheetLayout | None:
+    """As it is stored now."""
     layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()
     return layout

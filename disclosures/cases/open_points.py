@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
+from common.repeated_reads import read_once
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.execution.recipients import untold
@@ -125,6 +126,7 @@ def anything_open() -> Q:
     return reduce(or_, (point.stands() for point in POINTS))
 
 
+@read_once
 def refusals(case: DisclosureRequest) -> list[str]:
     """Why the request cannot be closed yet, each in words; one statement."""
     asked = {point.code: Case(When(point.stands(), then=Value(1)), default=Value(0)) for point in POINTS}

@@ -8,20 +8,21 @@ from collections.abc import Callable, Hashable, Sequence
 from copy import copy
 from typing import Any, TypeVar, cast
 
-from django.db.models import Prefetch, prefetch_related_objects
+from django.db.models import Exists, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
 
 from common.repeated_reads import read_once, remember
-from disclosures.models import DisclosureRequest
+from disclosures.models import DisclosureRequest, Letter, LetterStatus
 from disclosures.models.requests import AboutRequest
+from dispatches.models import Status
 
 # By the name of the relation, what is joined to its rows.
 RELATIONS = {
-    "appeals": ["outcome"],
+    "appeals": ["outcome", "organ"],
     "corrections": [],
     "documents": [],
     "executions": [],
     "handovers": ["execution"],
-    "letters": [],
+    "letters": ["organ"],
     "notes": [],
     "outcomes": [],
     "proofs": ["kind"],
@@ -29,6 +30,10 @@ RELATIONS = {
     "third_parties": ["document"],
     "withholdings": ["ground"],
 }
+_OF_THE_PAGE = RELATIONS | {
+    "appeal_events": [], "appeal_parties": [], "copies": [], "new_withholdings": ["ground"], "originals": [],
+    "recipient_notices": [],
+}  # fmt: skip
 # The key of a row that is only previewed: no stored row has it, and a query may ask for it.
 UNSAVED = -1
 T = TypeVar("T")
@@ -37,15 +42,31 @@ Row = TypeVar("Row", bound=AboutRequest)
 
 def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
     """One query for each relation; all of them unless named. For reading only: a later write is not seen."""
-    lookups = []
-    for name in names or RELATIONS:
-        model: Any = DisclosureRequest._meta.get_field(name).related_model
-        lookups.append(Prefetch(name, _joined(model.objects.all(), name), to_attr=f"prefetched_{name}"))
+    lookups = [Prefetch(one, _joined(_all(one), one), to_attr=f"prefetched_{one}") for one in names or RELATIONS]
     prefetch_related_objects(cases, *lookups)
     for case in () if names else cases:
         case.read_once = _kept(case)
         for name in RELATIONS:
             remember(_stored, every(case, name), case, name)
+
+
+def for_page(cases: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
+    """Each knows which of its relations have rows, for `prefetch_page`."""
+    return cases.annotate(**{f"has_{name}": Exists(_all(name).filter(case=OuterRef("pk"))) for name in _OF_THE_PAGE})
+
+
+def prefetch_page(case: DisclosureRequest) -> None:
+    """All rows of a request of `for_page`, which lead to one another without a query."""
+    for name in _OF_THE_PAGE:
+        found = _stored(case, name) if getattr(case, f"has_{name}") else []
+        setattr(case, f"prefetched_{name}", found)
+        remember(_stored, found, case, name)
+    case.read_once = _kept(case)
+    rows = {(type(row), row.pk): row for name in _OF_THE_PAGE for row in every(case, name)}
+    for row in rows.values():
+        for field in row._meta.concrete_fields:
+            if field.is_relation and (other := rows.get((field.related_model, getattr(row, field.attname)))):
+                setattr(row, field.name, other)
 
 
 def once(case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
@@ -78,6 +99,18 @@ def standing(case: DisclosureRequest, name: str) -> list[Any]:
     return [row for row in every(case, name) if not (row.is_removed or (name == "outcomes" and row.is_draft))]
 
 
+def of(parent: Any, name: str) -> list[Any]:
+    """The standing rows of a relation that belong to one row of the request: `of(appeal, "appeal_parties")`."""
+    key = f"{parent._meta.model_name}_id"
+    return [row for row in standing(parent.case, name) if getattr(row, key) == parent.pk]
+
+
+def issued(case: DisclosureRequest, kind: str) -> list[Letter]:
+    """The letters of a kind that were issued and not cancelled."""
+    found = (one for one in every(case, "letters") if one.kind == kind and one.status == LetterStatus.ISSUED)
+    return [one for one in found if one.stage != Status.CANCELLED]
+
+
 def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:
     """For a preview: a copy of the request that has these rows, by relation, in place of the stored ones."""
     preview = copy(case)
@@ -93,7 +126,10 @@ def copied(row: Row, case: DisclosureRequest) -> Row:
     return row
 
 
+def _all(name: str) -> QuerySet:
+    return cast(type[Model], DisclosureRequest._meta.get_field(name).related_model)._default_manager.all()
+
+
 def _joined(rows: Any, name: str) -> Any:
-    if name == "letters":
-        return rows.with_dispatch()
-    return rows.select_related(*RELATIONS[name]) if RELATIONS[name] else rows
+    rows = rows.with_dispatch() if name == "letters" else rows
+    return rows.select_related(*_OF_THE_PAGE[name]) if _OF_THE_PAGE[name] else rows

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from common import working_days
 from common.countdown import Countdown
-from disclosures.models import ClosedDay
+from disclosures.models.ordinances import ClosedDay, closed_days
 
 
 class OfficeDays:
@@ -17,7 +17,7 @@ class OfficeDays:
 
     @cached_property
     def _rows(self) -> Sequence[ClosedDay]:
-        return list(ClosedDay.objects.all()) if self._given is None else self._given
+        return closed_days() if self._given is None else self._given
 
     def is_closed(self, day: date) -> bool:
         """An ordinance adds days, and can open only those at the turn of the year."""

@@ -39,7 +39,7 @@ def _left(now: Progress) -> list[Letter]:
 def _unused(now: Progress) -> list[Outcome]:
     if not now.outcomes or now.case.lapsed_on:
         return []
-    used = {*now.case.executions.standing().values_list("outcome", flat=True), *(one.outcome_id for one in now.appeals)}
+    used = {one.outcome_id for one in (*now.rows("executions"), *now.appeals)}
     used |= {one.outcome_id for one in _left(now) if one.kind in (LetterKind.DECISION, LetterKind.TRANSFER)}
     is_free = under_revision(now.case) is None
     return [one for one in now.outcomes if one.pk not in used and (is_free or one.kind == OutcomeKind.REVOKED)]

@@ -6,7 +6,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request
@@ -27,7 +26,6 @@ class ExecuteAndClose(ExecuteDisclosureView):
         if fields["sheets"].initial:
             fields["method"].initial = case.wished_method or Method.COPY
         fields["paid_on"].initial = self.today if fields["fee"].initial else None
-        related_rows.prefetch([case], "outcomes", "appeals")
         if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) == 1:
             fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
             fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])

@@ -1,7 +1,7 @@
 """The desk's page: which form a request's next step shows, and which letter stands beside it."""
 
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -9,7 +9,7 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
-from common.repeated_reads import shares_reads
+from common.repeated_reads import remember, shares_reads
 from common.views import go_to
 from disclosures.cases import related_rows
 from disclosures.cases.steps import steps_of
@@ -17,7 +17,7 @@ from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.handling import answering
 from disclosures.cases.steps.progress import Progress
 from disclosures.cases.views import case as panels
-from disclosures.cases.views.answering import find_request
+from disclosures.cases.views.answering import REQUESTS, find_open, find_request
 from disclosures.cases.wording import present_subject
 from disclosures.decisions.outcomes import draft_of, is_decided_in_full, outcomes_of
 from disclosures.decisions.services.drafts import is_changeable, reopen_decision
@@ -26,7 +26,7 @@ from disclosures.desk.execution import ExecuteAndClose
 from disclosures.desk.letter_step import KIND, LetterStep
 from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.latest import offered_letter
-from disclosures.letters.paper_kind import LETTERS
+from disclosures.letters.paper_kind import LETTERS, stored_letter
 from disclosures.letters.services import SHEET, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.letters.views import gaps_to_mend
@@ -55,14 +55,14 @@ _DONE_IN_VIEW = 3
 @shares_reads
 def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
     """開示等請求. `?letter=` opens that letter's next step, and `?tab=` one of the folded parts."""
-    return _respond(request, find_request(request, "view_disclosurerequest", pk))
+    return _respond(request, _find(request, pk))
 
 
 @confidential
 @require_POST
 def advance_request(request: SignedInRequest, pk: int) -> HttpResponse:
     """The desk's form. `?step=` names the step that the page showed; `reopen` a decision that is to be changed."""
-    case = find_request(request, "view_disclosurerequest", pk)
+    case = _find(request, pk)
     rules.require_action(request.user, "view_letter")
     if "reopen" not in request.POST:
         return _respond(request, case)
@@ -73,12 +73,20 @@ def advance_request(request: SignedInRequest, pk: int) -> HttpResponse:
     return go_to(request, f"{case.get_absolute_url()}?{CHANGE}=1")
 
 
+def _find(request: SignedInRequest, pk: int) -> DisclosureRequest:
+    return cast(DisclosureRequest, find_open(request, related_rows.for_page(REQUESTS), "view_disclosurerequest", pk))
+
+
 def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     may = rules.allowed(request.user, {*panels.ACTIONS, *(one.action for one in bends.BENDS)}, case)
     context = {"case": case, "may": may}
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
-    related_rows.prefetch([case])
+    related_rows.prefetch_page(case)
+    for action in may:  # so a step need not find it again
+        remember(find_request, case, request, action, case.pk)
+    for letter in related_rows.every(case, "letters"):
+        remember(stored_letter, letter, letter.pk)
     if rules.may(request.user, "view_request_outcome"):
         return RequestDesk(request, case, may).respond()
     own = panels.read(request, case, panels.SUMMARY)  # a department sees nothing of the decision
@@ -110,11 +118,13 @@ class RequestDesk(PaperDesk[Letter]):
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         name, letter = Route.of(button.url).name, step.paper
         decides = name == "decide_request"
+        if name == "approve_dispatch":
+            return super().form_step(step, button)
         if name == "execute_disclosure":
             return self.step_at(button.url, ExecuteAndClose)
         if decides:
             letter = letter_of(draft_of(self.case))
-        if letter and letter.status == LetterStatus.DRAFT and name != "approve_dispatch":
+        if letter and letter.status == LetterStatus.DRAFT:
             if not (CHANGE in self.query or _is_being_written(letter, decides=decides)):
                 return self.step_at(self.issue_url(letter))
         elif not (decides or name == "draft_letter"):

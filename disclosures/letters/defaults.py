@@ -135,7 +135,8 @@ def notified_postage(outcome: Outcome) -> int:
 
 
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
-    last = Letter.objects.issued().filter(outcome=outcome, kind=LetterKind.DECISION, **writer).order_by("pk").last()
+    told = [one for one in related_rows.issued(outcome.case, LetterKind.DECISION) if one.outcome_id == outcome.pk]
+    last = max((one for one in told if writer in ({}, {"organ": one.organ})), key=lambda one: one.pk, default=None)
     return "".join(one["text"] for one in words_of(last)["sections"] if one["key"] == key) if last else ""
 
 

@@ -29,6 +29,7 @@ from printing.errors import BrokenLayout, NoLayout
 from printing.letterhead import SEAL
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
+from printing.sheets import layout_on
 
 FAMILY = "letter-"
 SHARED = "letter-texts"
@@ -261,7 +262,6 @@ def _layout_for(letter: Letter, code: str) -> SheetLayout:
 
 
 def _layout(code: str, day: date) -> SheetLayout:
-    layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).first()
-    if layout is None:
+    if (layout := layout_on(code, day)) is None:
         raise NoLayout("通知書等", day)
     return layout

@@ -2,10 +2,18 @@
 
 from collections.abc import Sequence
 
+from common.repeated_reads import read_once
+from disclosures.cases import related_rows
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, RequestStatus
 from dispatches.models import Status
 from dispatches.steps import UNDER_WAY
+
+
+@read_once
+def marks_in(case: DisclosureRequest) -> dict[int, str]:
+    """`LETTERS.marks` of all its letters."""
+    return LETTERS.marks([one.pk for one in related_rows.every(case, "letters")])
 
 
 def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter | None:
@@ -15,8 +23,7 @@ def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter
     """
     keeps_sent = case.status == RequestStatus.DECIDED
     live = [one for one in letters if one.stage in UNDER_WAY or (keeps_sent and one.outcome_id and one.sent_on)]
-    marks = LETTERS.marks([one.pk for one in live])
-    live = [one for one in live if one.pk not in marks and one.stage != Status.REPLACED]
+    live = [one for one in live if one.pk not in marks_in(case) and one.stage != Status.REPLACED]
     issued = {one.pk: one for one in live if one.status == LetterStatus.ISSUED}
     if len(issued) > 1:  # neither their dates nor their keys are in the order of issue
         last = Letter.history.filter(id__in=issued, status=LetterStatus.ISSUED).latest("history_id").id

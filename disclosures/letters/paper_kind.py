@@ -8,6 +8,7 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
+from common.repeated_reads import read_once
 from disclosures.decisions.services.deciding import first_decidable_day
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.gaps import AFTER_LAPSE
@@ -42,6 +43,12 @@ def _taken_back(kind: LetterKind, day: str) -> Q:
     return Q(kind=kind) & (Q((f"case__{day}", None)) | Q(paper_day__lt=since))
 
 
+@read_once
+def stored_letter(key: int) -> Letter:
+    """A page that has read the letter already says so with `repeated_reads.remember`."""
+    return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
+
+
 class Letters(PaperKind):
     code, label, model = Letter.PAPER_KIND, "通知書等", Letter
     action, route, read_action = "issue_letter", "view_letter", "view_letter"
@@ -51,7 +58,7 @@ class Letters(PaperKind):
     subject_models = (DisclosureRequest, Outcome, RequestCorrection, ThirdParty, Appeal, AppealParty, AppealEvent)
 
     def get(self, key: int) -> Any:
-        return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
+        return stored_letter(key)
 
     def lock(self, key: int) -> Any:
         DisclosureRequest.objects.select_for_update().get(pk__in=Letter.objects.filter(pk=key).values("case"))

@@ -16,8 +16,10 @@ from disclosures.letters.days import EXECUTE_ON, days_in
 from disclosures.letters.drafting import COUNTED_FROM, Words
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, subjects_of
 from disclosures.letters.waiting import EXECUTION
-from disclosures.models import Letter, LetterKind
+from disclosures.models import Letter, LetterKind, LetterStatus
+from dispatches import kinds
 from dispatches.models import Dispatch
+from dispatches.services.rows import of_draft
 from history.errors import DomainError
 
 # The sections that name the end of a period: one set for a reply, which must begin before it ends, and the others.
@@ -27,6 +29,8 @@ _PERIODS = (*_REPLY_PERIODS, "application", EXECUTION, EXECUTE_ON)
 
 def replaced_by(letter: Letter) -> Dispatch | None:
     """The paper that it corrects, or that came back."""
+    if letter.status == LetterStatus.DRAFT:
+        return of_draft(kinds.get(Letter.PAPER_KIND), letter).replaces if letter.pk else None
     own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
     return own.replaces if own else None
 

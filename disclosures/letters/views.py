@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.decorators import method_decorator
@@ -12,22 +12,24 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common.repeated_reads import shares_reads
+from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
 from disclosures.cases.steps.progress import TO_EDITOR, TO_ISSUE
-from disclosures.cases.views.answering import RequestFormView, admit, find_request
+from disclosures.cases.views.answering import RequestFormView, admit, find_request, row_of
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.letters.gaps import gaps_of, has_old_layout, why_outdated
+from disclosures.letters.latest import marks_in
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
-from disclosures.letters.subjects import ABOUT, subjects_of
+from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from dispatches.models import Mode, approval_mode
@@ -49,9 +51,12 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
-    may = rules.allowed(request.user, ["view_letter", "draft_letter", "print_request_form"], case)
-    letters = list(case.letters.with_dispatch().select_related("organ").order_by("paper_day", "pk"))
-    marks = LETTERS.marks([letter.pk for letter in letters])
+    may = {
+        one
+        for one in ("view_letter", "draft_letter", "print_request_form")
+        if rules.may_in_state(request.user, one, case.status)
+    }
+    letters, marks = related_rows.every(case, "letters"), marks_in(case)
     for letter in letters:
         letter.mark = marks.get(letter.pk, "")
     is_running = "draft_letter" in may and case.status != RequestStatus.CLOSED
@@ -292,11 +297,7 @@ class DropLetterView(ConfidentialMixin, ActionView):
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
-    case = find_request(request, action, pk)
-    rows = Letter.objects.with_dispatch().select_related(*ABOUT, "organ")
-    letter = get_object_or_404(rows, pk=number, case=case)
-    letter.case = case
-    return letter
+    return row_of(related_rows.every(find_request(request, action, pk), "letters"), number)
 
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:

@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator
 from django.db import models
 
+from common.repeated_reads import read_once
 from disclosures.models.dated import Dated
 from history.models import TrackedModel
 from history.periods import in_force
@@ -44,6 +45,12 @@ class ClosedDay(Dated):
             raise ValidationError({"day": "暦にない月日です。月と日を確認してください。"}) from None
         if self.is_open and (1, 3) < (self.month, self.day) < (12, 29):
             raise ValidationError({"is_open": "選択できるのは、12月29日から1月3日までの日です。"})
+
+
+@read_once
+def closed_days() -> list[ClosedDay]:
+    """Those of every time."""
+    return list(ClosedDay.objects.all())
 
 
 class FeeSchedule(Dated):

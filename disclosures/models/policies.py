@@ -12,7 +12,7 @@ from django.utils.functional import cached_property
 from common.municipality import localize_lazy
 from common.regime import Regime
 from disclosures.kinds import ACT_BEGINS, KINDS, RequestKind
-from disclosures.models.ordinances import ClosedDay
+from disclosures.models.ordinances import ClosedDay, closed_days
 from history.errors import DomainError
 from history.models import TrackedModel
 from history.periods import PeriodQuerySet, period_is_not_empty
@@ -134,7 +134,7 @@ class TermPolicy(TrackedModel):
     @cached_property
     def closed_days(self) -> list[ClosedDay]:
         """Those of the 休日条例, read only when a day has to be moved; none for a policy that is not stored."""
-        return list(ClosedDay.objects.all()) if self.pk else []
+        return closed_days() if self.pk else []
 
     @property
     def is_statutory_maximum(self) -> bool:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
+from disclosures.cases import related_rows
 from disclosures.models import Copy, Document, Outcome
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.drafts import Draft
@@ -25,8 +26,8 @@ class Offer(NamedTuple):
 
 def drafts_of(outcome: Outcome) -> list[Draft]:
     """Of the decision's documents those with originals."""
-    attached = outcome.case.originals.standing().values("document")
-    return [Draft(one) for one in outcome.case.documents.standing().filter(outcome=outcome, pk__in=attached)]
+    attached = {one.document_id for one in related_rows.standing(outcome.case, "originals")}
+    return [Draft(one) for one in related_rows.of(outcome, "documents") if one.pk in attached]
 
 
 def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[Offer]:

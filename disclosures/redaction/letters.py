@@ -32,7 +32,7 @@ def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
     if not documents:
         return {}
     case = documents[0].case
-    copied = related_rows.once(case, "copied", lambda: set(case.copies.values_list("document", flat=True)))
+    copied = related_rows.once(case, "copied", lambda: {one.document_id for one in related_rows.every(case, "copies")})
     return {one: copy.sheets if one.pk in copied and (copy := Draft(one).pending) else one.pages for one in documents}
 
 
@@ -84,13 +84,13 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _has_originals(letter: Letter) -> bool:
-    return related_rows.once(letter.case, "originals", letter.case.originals.exists)
+    return related_rows.once(letter.case, "originals", lambda: bool(related_rows.every(letter.case, "originals")))
 
 
 def _drafts(letter: Letter) -> list[Draft]:
     if letter.kind != LetterKind.DECISION or letter.outcome is None or not _has_originals(letter):
         return []
-    attached = set(letter.case.originals.standing().values_list("document", flat=True))
+    attached = {one.document_id for one in related_rows.standing(letter.case, "originals")}
     if not attached:
         return []
     documents = Holders(letter.case).documents_held(letter.outcome, letter.organ, is_overturned=letter.follows_ruling)

@@ -66,8 +66,7 @@ def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]
 def typed_parts(document: Document) -> list[Part]:
     """Those of the first decision."""
     found = []
-    for number, row in enumerate(document.withholdings.standing().select_related("ground"), 1):
-        row.case = document.case
+    for number, row in enumerate(related_rows.of(document, "withholdings"), 1):
         text = row.opened("part")
         found.append(Part(part_key(document, text, row.ground), number, text, row.ground, row.opened("reason"), row.pk))
     return found

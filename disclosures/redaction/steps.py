@@ -19,7 +19,7 @@ def copies(progress: Progress) -> Iterator[Step]:
     if "edit_redaction" not in progress.may or case.kind != RequestKind.DISCLOSURE or not documents:
         return
     awaited = {one.outcome.pk for one in progress.awaited}
-    attached = set(case.originals.standing().values_list("document", flat=True))
+    attached = {one.document_id for one in progress.rows("originals")}
     named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
     drafts = [Draft(one) for one in documents if one.pk in attached]
     drafts = [one for one in drafts if not one.basis.obstacle]

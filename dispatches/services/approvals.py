@@ -20,7 +20,7 @@ from dispatches import kinds
 from dispatches.errors import NotApprover, OtherStage
 from dispatches.kinds import Options, PaperKind
 from dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
-from dispatches.services.rows import describe, locked, of_draft, save
+from dispatches.services.rows import describe, locked, noted, of_draft, save
 from history.errors import DomainError, ReasonRequired
 from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
 from history.unchanged import held_rows
@@ -305,8 +305,9 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
 @read_once
 def present_stage(stage: str, dispatch: int | None) -> str:
     """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
-    one = dispatch and stage in SUBMITTED and Dispatch.objects.submitted().filter(pk=dispatch).first()
-    return LAPSED if one and is_void(one) else stage
+    rows = Dispatch.objects.submitted().select_related("key")
+    one = rows.filter(pk=dispatch).first() if dispatch and stage in SUBMITTED else None
+    return LAPSED if one and is_void(noted(one)) else stage
 
 
 def is_void(dispatch: Dispatch) -> bool:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from common.repeated_reads import read_once
+from common.repeated_reads import read_once, remember
 from dispatches.kinds import Options, PaperKind
 from dispatches.models import Dispatch, Status
 from history.writing import Actor
@@ -20,6 +20,12 @@ def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any
 def of_draft(kind: PaperKind, row: Any) -> Dispatch:
     """That of a paper which is yet to go out; unsaved where nothing was noted about it."""
     return _of_draft(kind.code, kind.key_of(row))
+
+
+def noted(draft: Dispatch) -> Dispatch:
+    """A page that has read it does not read it again for `of_draft`."""
+    remember(_of_draft, draft, draft.kind, draft.row)
+    return draft
 
 
 @read_once

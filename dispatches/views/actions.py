@@ -79,7 +79,7 @@ class ApproveDispatchView(DispatchFormView):
             "refusal": refusal or approvals.why_not_approver(dispatch, row, self.user, self.today),
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
             "changes": kind.changes(row, dispatch) if is_draft else [],
-            "mark": marks_of([dispatch]).get(dispatch.pk),
+            "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # a desk does not show it
             "cautions": list(kind.cautions(row)) if is_draft else [],
             "twin": with_same_number(kind, row, dispatch.options) if is_draft else None,
         }

@@ -93,7 +93,7 @@ class IncidentDesk(PaperDesk[Statement]):
         """None beside another paper that was asked for."""
         name, row = Route.of(button.url).name, step.paper
         if name == "approve_dispatch":
-            return self.step_at(button.url)
+            return super().form_step(step, button)
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
         if name == "draft_statement":

@@ -18,6 +18,7 @@ from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.execution.handovers import disclosed_by, documents_left, parts_key, told_disclosures
 from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
+from dispatches.models import UNDELIVERED, Status
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -97,9 +98,10 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         found.append(f"{left}を交付していません（実施を登録するか、交付しない理由を入力して終了してください）")
     if case.fee_owed:
         found.append("未受領の手数料があります")
-    if case.letters.filter(status=LetterStatus.DRAFT).exists():
+    letters = related_rows.every(case, "letters")
+    if any(one.status == LetterStatus.DRAFT for one in letters):
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
-    if case.letters.unsent().exists():
+    if any(one.stage in (Status.ISSUED, UNDELIVERED) for one in letters):
         found.append("未送付または返戻の通知書等があります（送付するか、送付が不要なときは書類を取り消してください）")
     return list(dict.fromkeys(found))
 

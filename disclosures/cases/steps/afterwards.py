@@ -77,7 +77,7 @@ def execution(progress: Progress) -> Iterator[Step]:
         yield replace(_execute(progress, title, awaited), code=StepCode.EXECUTE)
     elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
         yield Step(title, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
-    elif last := case.executions.standing().last():
+    elif last := next(reversed(progress.rows("executions")), None):
         yield Step(title, done=True, note=f"{day_text(last.executed_on)}　{last.get_method_display()}")
 
 
@@ -118,9 +118,7 @@ def fees(progress: Progress) -> Iterator[Step]:
     if owed := progress.case.fee_owed:
         button = progress.button("受領を登録", "record_request_fee")
         yield Step("手数料の受領", optional=progress.is_open, note=f"{owed:,}円", button=button)
-    if not progress.has_outcome_or_appeal:
-        return
-    for row in progress.case.executions.standing().filter(fee__gt=0, paid_on=None):
+    for row in (one for one in progress.rows("executions") if one.fee and not one.paid_on):
         yield Step("費用の受領", note=f"{row.fee:,}円", button=progress.button("受領を登録", "pay_fee", row.pk))
 
 

@@ -1,14 +1,17 @@
 """開示等請求のページの部品: the request of a page, and the base of its forms."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.repeated_reads import read_once
 from common.wareki import format_date
+from disclosures.cases.related_rows import Row
 from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import note_reading
 from disclosures.requesters.views.guarding import ConfidentialMixin
@@ -17,11 +20,13 @@ from history.errors import StaleEdit
 from organization import rules
 from web.editing import ServiceFormView
 
+REQUESTS = DisclosureRequest.objects.select_related("key", "requester_kind", "disclosure")
 
+
+@read_once
 def find_request(request: HttpRequest, action: str, pk: int) -> DisclosureRequest:
     """The request `pk` with its key. Http404 out of sight, NotPermitted when `action` is not theirs on it."""
-    rows = DisclosureRequest.objects.select_related("key", "requester_kind", "disclosure")
-    return find_open(request, rows, action, pk)
+    return find_open(request, REQUESTS.all(), action, pk)
 
 
 def find_open(request: HttpRequest, rows: QuerySet, action: str, pk: int) -> Any:
@@ -32,6 +37,13 @@ def find_open(request: HttpRequest, rows: QuerySet, action: str, pk: int) -> Any
     row = rules.find(rows, request.user, f"view_{rows.model._meta.model_name}", pk=pk)
     admit(request, action, row)
     return row
+
+
+def row_of(rows: Iterable[Row], pk: int) -> Row:
+    """Among those of a request. Raises Http404."""
+    if row := next((one for one in rows if one.pk == pk), None):
+        return row
+    raise Http404
 
 
 def admit(request: HttpRequest, action: str, row: Any) -> None:

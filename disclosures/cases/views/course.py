@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Q
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -87,12 +86,14 @@ class ShownThirdParty:
 
 def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """所管課への照会: to a department its own."""
-    rows = rules.permitted(case.referrals.standing(), request.user, "view_referral")
-    found = Count("documents", filter=Q(documents__is_removed=False))
-    rows = rows.select_related("department").annotate(found=found).order_by("asked_on", "pk")
+    rows, documents = related_rows.standing(case, "referrals"), related_rows.standing(case, "documents")
+    if not rules.may_on_all(request.user, "view_referral"):
+        rows = list(
+            rules.permitted(case.referrals.standing(), request.user, "view_referral").select_related("department")
+        )
     reads = rules.may(request.user, "return_referral")
     for row in rows:
-        row.said = opened(row, "opinion", reads=reads)
+        row.said, row.found = opened(row, "opinion", reads=reads), sum(one.referral_id == row.pk for one in documents)
     return {"referrals": list(rows), "today": timezone.localdate()}
 
 
@@ -100,12 +101,12 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
     reads = rules.may(request.user, "decide_request")
     approves = rules.may(request.user, "view_letter")  # who reads the letter reads what it is about
-    documents = documents_shown(case, case.documents.standing(), reads=approves)
+    documents = documents_shown(case, related_rows.standing(case, "documents"), reads=approves)
     documents = documents if reads else [replace(one, url="") for one in documents]
     appeals = appeals_shown(case, reads=reads)
     outcomes = _outcomes(case, documents, reads=approves)
     third_parties = _third_parties(case, outcomes, reads=reads)
-    correction, executions = corrected_on(case), case.executions.standing().select_related("outcome")
+    correction, executions = corrected_on(case), related_rows.standing(case, "executions")
     return {
         "documents": documents,
         "outcomes": outcomes,
@@ -115,14 +116,15 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         "earliest": _earliest(case, outcomes, third_parties),
         "appeals": appeals,
         "correction": correction,
-        "recipients": list(case.recipient_notices.standing()) if correction else [],
+        "recipients": related_rows.standing(case, "recipient_notices") if correction else [],
     }
 
 
 def _handovers(case: DisclosureRequest, *, reads: bool) -> list[tuple[int | None, str, str]]:
     """The key of the execution, the document's name, and the reason of one that was given up."""
     names = {document.pk: name for document, name in document_names(case).items()}
-    rows = case.handovers.standing().filter(document__in=names)
+    rows = [one for one in related_rows.standing(case, "handovers") if one.document_id in names]
+    rows = [one for one in rows if not (one.execution and one.execution.is_removed)]
     return [(row.execution_id, names[row.document_id], opened(row, "reason", reads=reads)) for row in rows]
 
 

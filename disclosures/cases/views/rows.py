@@ -2,11 +2,10 @@
 
 from typing import Any
 
-from django.shortcuts import get_object_or_404
-
+from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import DayForm, RemovalForm
 from disclosures.cases.services.entries import remove_row
-from disclosures.cases.views.answering import RequestFormView
+from disclosures.cases.views.answering import RequestFormView, row_of
 
 
 class RowFormView(RequestFormView):
@@ -15,7 +14,7 @@ class RowFormView(RequestFormView):
     rows: str
 
     def get_object(self) -> Any:
-        return get_object_or_404(getattr(super().get_object(), self.rows).standing(), pk=self.kwargs["row"])
+        return row_of(related_rows.standing(super().get_object(), self.rows), self.kwargs["row"])
 
     @property
     def subject(self) -> Any:

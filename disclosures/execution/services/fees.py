@@ -5,6 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.repeated_reads import read_once
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.kinds import RequestKind
@@ -12,6 +13,7 @@ from disclosures.models import DisclosureRequest, FeeSchedule
 from history.writing import Actor
 
 
+@read_once
 def schedule_on(day: date) -> FeeSchedule | None:
     """None where the office has entered none."""
     schedule: FeeSchedule | None = FeeSchedule.objects.as_of(day).last()

@@ -2,8 +2,6 @@
 
 import json
 
-from django.db import transaction
-
 from common import municipality
 from disclosures.letters import carrying
 from disclosures.letters.drafting import Words
@@ -21,7 +19,6 @@ def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
     return words
 
 
-@transaction.atomic
 def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = False) -> tuple[Words, list[Telling]]:
     """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased.
 

@@ -4,11 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet, Value
-
 from disclosures.appeals.decisions import Part, ruled_parts
+from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Document, Original, Outcome, OutcomeKind, Withholding
+from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, Withholding
 from history.casekeys import CaseKeyErased
 from organization import rules
 from organization.models import User
@@ -50,17 +49,19 @@ class ShownDocument:
 
 
 def documents_shown(
-    case: DisclosureRequest, documents: QuerySet, *, reads: bool, user: User | None = None
+    case: DisclosureRequest, documents: Iterable[Document], *, reads: bool, user: User | None = None
 ) -> list[ShownDocument]:
     """対象文書 with the 不開示部分 of the decision in force. With `user`, only those that they may open are linked."""
-    attached = Exists(Original.objects.standing().filter(document=OuterRef("pk")))
-    same = Document.objects.filter(pk=OuterRef("pk"))
-    may_open = Exists(rules.permitted(same, user, "view_document")) if user else Value(True)
-    rows = list(documents.select_related("outcome").annotate(has_originals=attached, may_open=may_open))
+    if not (rows := list(documents)):
+        return []
+    own = Document.objects.filter(case=case).values_list("pk", flat=True)
+    opens = set(rules.permitted(own, user, "view_document")) if user else {row.pk for row in rows}
+    attached = {one.document_id for one in related_rows.standing(case, "originals")}
     parts: dict[int, list[ShownPart]] = {}
-    for one in Withholding.objects.standing().filter(document__in=rows).select_related("ground"):
-        one.case = case
+    for one in related_rows.standing(case, "withholdings"):
         parts.setdefault(one.document_id, []).append(_part(one, reads=reads))
+    for row in rows:
+        row.has_originals, row.may_open = row.pk in attached, row.pk in opens
     ruled = {} if case.erased_on else ruled_parts(case)
     shown = [_document(case, row, number, parts.get(row.pk, []), reads=reads) for number, row in enumerate(rows, 1)]
     return [

@@ -22,11 +22,13 @@ _NAMING = ("about", "kind", "law")  # the fields of a button that say which pape
 
 
 class PaperDesk(Desk, Generic[Paper]):
-    """`parameter`: that of the query which asks for one of the `papers`."""
+    """`parameter` of the query asks for one of the `papers`: also after its issue, with `offers_issued`."""
 
     kind: ClassVar[PaperKind]
     parameter: ClassVar[str]
     papers: Sequence[Paper]
+    may_issue: bool
+    offers_issued = False
 
     @cached_property
     def asked(self) -> Paper | None:
@@ -38,12 +40,12 @@ class PaperDesk(Desk, Generic[Paper]):
         rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
         return list(rules.permitted(rows, self.request.user, "approve_dispatch"))
 
-    def with_paper(self, steps: list[Step], *, may_issue: bool) -> list[Step] | None:
+    def with_paper(self, steps: list[Step]) -> list[Step] | None:
         """With the approval that waits for the user, or the draft that a link has led to, as the next step."""
         own = {(self.kind.code, one.pk): one for one in ([self.asked] if self.asked else self.papers)}
         if one := next((one for one in self.waiting if (one.kind, one.row) in own), None):
             paper, button = own[one.kind, one.row], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
-        elif may_issue and self.asked and self.asked.status == PaperStatus.DRAFT:
+        elif self.may_issue and self.asked and self.asked.status == PaperStatus.DRAFT:
             paper, button = self.asked, Button("発出", self.issue_url(self.asked))
         else:
             return None
@@ -59,8 +61,29 @@ class PaperDesk(Desk, Generic[Paper]):
     def issue_url(self, paper: Paper) -> str:
         return reverse(self.kind.action, args=[self.case.pk, paper.pk])
 
+    def paper_url(self, paper: Paper) -> str:
+        return f"{self.case.get_absolute_url()}?{self.parameter}={paper.pk}"
+
+    def url_after(self, step: Step) -> str:
+        """A draft that was asked for stays open for its writer; an approver goes on to the next."""
+        if _is_draft(step) and self.may_issue:
+            is_issued = self.kind.get(step.paper.pk).status != PaperStatus.DRAFT
+            if self.offers_issued if is_issued else self.asked:
+                return self.paper_url(step.paper)
+        return super().url_after(step)
+
+    def listed(self, step: Step) -> Step:
+        """The button of a later step's draft opens it here."""
+        if step.button and _is_draft(step):
+            return replace(step, button=Button(step.button.label, self.paper_url(step.paper)))
+        return step
+
     def key_of(self, button: Button) -> str:
         return " ".join([button.url, *(str(button.fields[name]) for name in _NAMING if name in button.fields)])
+
+
+def _is_draft(step: Step) -> bool:
+    return bool(step.paper and step.paper.status == PaperStatus.DRAFT)
 
 
 def leading(steps: list[Step], step: Step, button: Button) -> list[Step]:

@@ -83,6 +83,10 @@ class Desk:
         """What the form's URL carries on."""
         return {name: str(text) for name, text in self.request.GET.items() if name != "tab"}
 
+    def listed(self, step: Step) -> Step:
+        """One that is not the next."""
+        return step
+
     def url_after(self, step: Step) -> str:
         return str(self.case.get_absolute_url())
 
@@ -125,7 +129,7 @@ class Desk:
             status = 422 if request.headers.get("HX-Request") else 409  # htmx would not show a 409
         elif self._is_final:
             status = 422
-        steps = [replace(one, body=shown.get("body", "")) if one is now else one for one in steps]
+        steps = [replace(one, body=shown.get("body", "")) if one is now else self.listed(one) for one in steps]
         context = {"may": self.may, "steps": steps, "typed": typed} | self.page_context(steps, shown)
         return render(request, self.template_name, context, status=status)
 

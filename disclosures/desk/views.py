@@ -1,11 +1,13 @@
 """The desk's page: which form a request's next step shows, and which letter stands beside it."""
 
 from datetime import date
+from functools import cached_property
 from typing import Any, cast
 
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
@@ -48,6 +50,7 @@ from web.steps import Button, Step, awaited, current
 _IN_SUMMARY = (StepCode.RECEIPT, StepCode.REFER, StepCode.DOCUMENTS)
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
 _DONE_IN_VIEW = 3
+_OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes
 
 
 @confidential
@@ -96,51 +99,40 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
 
 class RequestDesk(PaperDesk[Letter]):
     advance_route, template_name = "advance_request", "disclosures/request.html"
-    kind, parameter = LETTERS, "letter"
+    kind, parameter, offers_issued = LETTERS, "letter", True
     link_to = staticmethod(bends.link_to)
 
     def get_steps(self) -> list[Step]:
-        self.progress = Progress(self.case, self.may, timezone.localdate())
-        self.papers, draft = self.progress.letters, draft_of(self.case)
-        steps, change = (
-            steps_of(self.case, self.may, self.progress.today),
-            self.progress.button("変更", "decide_request"),
-        )
-        is_asked = CHANGE in self.query and (draft or KIND in self.query)
+        today, draft = timezone.localdate(), draft_of(self.case)
+        self.progress = Progress(self.case, self.may, today)
+        self.papers, self.may_issue = self.progress.letters, "issue_letter" in self.may
+        steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
+        is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
             step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
             return leading(steps, step, change)
-        if led := self.with_paper(steps, may_issue="issue_letter" in self.may and self.asked != letter_of(draft)):
-            return led
+        for _, term, url in self.unusual:
+            if url == self.query.get(_OPEN) and Route.of(url).name in _RECEIPTS:
+                return leading(steps, Step(term), Button(term, url))
         is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # which waits for no other step
-        return sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
+        steps = sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
+        return self.with_paper(steps) or steps
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         name, letter = Route.of(button.url).name, step.paper
-        decides = name == "decide_request"
-        if name == "approve_dispatch":
-            return super().form_step(step, button)
         if name == "execute_disclosure":
             return self.step_at(button.url, ExecuteAndClose)
-        if decides:
-            letter = letter_of(draft_of(self.case))
-        if letter and letter.status == LetterStatus.DRAFT:
-            if not (CHANGE in self.query or _is_being_written(letter, decides=decides)):
-                return self.step_at(self.issue_url(letter))
-        elif not (decides or name == "draft_letter"):
+        is_draft = letter and letter.status == LetterStatus.DRAFT
+        if name == "approve_dispatch" or not (is_draft or name in ("decide_request", "draft_letter")):
             return super().form_step(step, button)
+        decides = name == "decide_request" or bool(letter and letter == letter_of(draft_of(self.case)))
+        if letter and not (CHANGE in self.query or _is_being_written(letter, decides=decides)):
+            return self.step_at(self.issue_url(letter))
         self.query[CHANGE] = "1"
         day = date.fromisoformat(str(button.fields.get("paper_day", self.progress.today)))
         given = {"stored": letter, "about": button.fields.get("about"), "paper_day": day, "decides": decides}
-        return LetterStep(
-            request=self.request, route=Route.of(button.url) if decides else None, object=self.case, **given
-        )
-
-    def url_after(self, step: Step) -> str:
-        """A letter that has just been issued is yet to be printed."""
-        letter, url = step.paper, super().url_after(step)
-        is_issued = letter and letter.status == LetterStatus.DRAFT and self.case.letters.issued().filter(pk=letter.pk)
-        return f"{url}?letter={letter.pk}" if is_issued else url
+        url = reverse("decide_request" if decides else "draft_letter", args=[self.case.pk])
+        return self.step_at(url, LetterStep, object=self.case, **given)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         case, is_writing = self.case, isinstance(shown.get("view"), LetterStep)
@@ -154,7 +146,7 @@ class RequestDesk(PaperDesk[Letter]):
         return context | self._beside(steps, shown) | {
             "steps": [Step("請求と所管課の回答", done=True, body=body), *listed],
             "earlier": earlier,
-            "bends": self._bends(),
+            "bends": [(*words, self._opened(url)) for *words, url in self.unusual],
             "tab": self.request.GET.get("tab", ""),
             "sees_course": True,
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
@@ -163,7 +155,11 @@ class RequestDesk(PaperDesk[Letter]):
             "next_approval": None if shown else next(iter(self.waiting), None),
         }  # fmt: skip
 
-    def _bends(self) -> list[tuple[str, str, str]]:
+    def _opened(self, url: str) -> str:
+        return f"{self.case.get_absolute_url()}?{_OPEN}={url}" if Route.of(url).name in _RECEIPTS else url
+
+    @cached_property
+    def unusual(self) -> list[tuple[str, str, str]]:
         barred = bends.OF_THE_TERM if is_decided_in_full(self.case) else ()
         found = list(self.bends([one for one in bends.BENDS if one.action not in barred], self.progress))
         if "decide_request" in self.may and OutcomeKind.DISMISSED in outcomes_of(self.case):

@@ -16,7 +16,7 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
-from disclosures.cases.steps.progress import TO_EDITOR, TO_ISSUE
+from disclosures.cases.steps.progress import TO_EDITOR
 from disclosures.cases.views.answering import RequestFormView, admit, find_request, row_of
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
@@ -46,6 +46,7 @@ from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
 from web.word import word_response
 
+TO_ISSUE = "issue"  # as `?then=`: the editor leads on to the page of issue
 _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 
@@ -85,9 +86,7 @@ class DraftLetterView(RequestFormView):
         return {"about": told[-1]} if told else {}
 
     def get_next_url(self, result: Any) -> Any:
-        if self.then != TO_EDITOR:
-            return result
-        return f"{reverse('edit_letter', args=[result.case_id, result.pk])}?then={TO_ISSUE}"
+        return f"{self.get_back_url()}?letter={result.pk}" if self.then == TO_EDITOR else result
 
 
 @confidential

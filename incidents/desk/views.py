@@ -16,7 +16,7 @@ from dispatches.desk import PaperDesk
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from dispatches.steps import UNDER_WAY
-from incidents.cases.steps import Progress, paper_url
+from incidents.cases.steps import Progress
 from incidents.cases.views.answering import find_incident
 from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
@@ -70,6 +70,7 @@ class IncidentDesk(PaperDesk[Statement]):
         self.progress: Progress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab
         rows: Sequence[Any] = self.progress.statements if self.progress else []
         self.papers = [row for row in rows if not row.is_destroyed]
+        self.may_issue = "draft_statement" in self.may
         drafts = [row for row in self.papers if row.status == StatementStatus.DRAFT]
         if request.method != "POST":  # a service reads its own
             prefetch_related_objects(drafts, "sections")
@@ -78,7 +79,7 @@ class IncidentDesk(PaperDesk[Statement]):
 
     def get_steps(self) -> list[Step]:
         steps = self.progress.steps() if self.progress else []
-        led = self.with_paper(steps, may_issue="draft_statement" in self.may) if steps else None
+        led = self.with_paper(steps) if steps else None
         waits = any(row.stage == Approval.REQUESTED for row in self.papers)
         if led is None:
             return list(_held(steps)) if waits else steps
@@ -123,36 +124,22 @@ class IncidentDesk(PaperDesk[Statement]):
         url = reverse("complete_statement", args=[row.incident_id, row.pk or 0])
         return self.step_at(url, WritePaper, object=row, token=token)
 
-    def url_after(self, step: Step) -> str:
-        """A draft that was asked for stays open for its writer; an approver goes on to the next."""
-        drafts = Statement.objects.filter(status=StatementStatus.DRAFT)
-        if self.asked and "draft_statement" in self.may and drafts.filter(pk=self.asked.pk).exists():
-            return paper_url(self.case, self.asked)
-        return super().url_after(step)
-
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         now, step = current(steps), shown.get("view")
         row = shown.get("statement", now and now.paper)
         if not shown:
             row = self.asked or row or next((one for one in self.papers if one.stage == Approval.REQUESTED), None)
         context = self.context | {
-            "steps": [one if one is now else self._at_the_desk(one) for one in steps],
             "bends": list(self.bends(BENDS, self.context)),
             "has_form": bool(shown),
             "is_closing": step and step.url_name == "close_incident",
             "statement": row,
             "paper": row and (shown.get("fragment") or _sheet(row)),
-            "offers_change": not isinstance(step, WritePaper) and "draft_statement" in self.may,
+            "offers_change": not isinstance(step, WritePaper) and self.may_issue,
         }
         if context["tab"] == "steps" and not (row or (shown and self.papers)):
             context |= similar_panel(self.request, self.case)
         return context
-
-    def _at_the_desk(self, step: Step) -> Step:
-        """The button of a later step's draft opens it here."""
-        if step.button and step.paper and step.paper.status == StatementStatus.DRAFT:
-            return replace(step, button=replace(step.button, url=paper_url(self.case, step.paper)))
-        return step
 
 
 def _sheet(row: Statement) -> str:

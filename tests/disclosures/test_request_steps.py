@@ -74,7 +74,7 @@ def send(case, on=ON):
     button = current(steps(case, on)).button
     response = signed_in(Role.OFFICE).post(button.url, button.fields)
     letter = Letter.objects.latest("pk")
-    assert response["Location"] == f"{reverse('edit_letter', args=[case.pk, letter.pk])}?then=issue"
+    assert response["Location"] == f"{case.get_absolute_url()}?letter={letter.pk}"
     return issued(letter)
 
 

@@ -19,8 +19,7 @@ from dispatches.steps import UNDER_WAY, paper_step
 from organization.municipality import organ_name
 from web.steps import Button, Link, Step
 
-# `?then=…` on a form's URL: go on to the next step instead of back to the request.
-TO_EDITOR, TO_ISSUE = "edit", "issue"
+TO_EDITOR = "edit"  # as `?then=`: the new draft opens at the desk
 
 
 def day_text(day: date) -> str:
@@ -53,9 +52,9 @@ class Progress:
         """The disclosures that were notified and not carried out."""
         return awaited_executions(self.case) if self.has_outcome_or_appeal else []
 
-    def button(self, label: str, action: str, *rows: int, then: str = "") -> Button | None:
+    def button(self, label: str, action: str, *rows: int) -> Button | None:
         """None for a reader who may not."""
-        return Button(label, self._url(action, *rows, then=then)) if action in self.may else None
+        return Button(label, self._url(action, *rows)) if action in self.may else None
 
     def links(self, label: str, action: str, *rows: int) -> list[Link]:
         """One link, or none for a reader who may not."""
@@ -107,13 +106,12 @@ class Progress:
         if draft := self.letter(subject, LetterStatus.DRAFT):
             if draft.stage in UNDER_WAY:
                 return self._under_way(Step(title), draft, paper)
-            action, then = ("issue_letter", "") if draft.number else ("edit_letter", TO_ISSUE)
-            button = self.button(f"{paper}を確認して発出", action, draft.pk, then=then)
+            button = self.button(f"{paper}を確認して発出", "issue_letter", draft.pk)
             return replace(step, note="下書きを作成済みです。", button=button, paper=draft)
         if "draft_letter" not in self.may:
             return step
         fields = {"about": subject.key, "paper_day": (paper_day or self.today).isoformat()}
-        url = self._url("draft_letter", then=TO_EDITOR)
+        url = f"{self._url('draft_letter')}?then={TO_EDITOR}"
         return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
 
     def _returned_links(self, letter: Letter, paper: str) -> list[Link]:
@@ -130,6 +128,5 @@ class Progress:
         step = replace(step, paper=letter)
         return paper_step(step, letter.stage, dispatch, paper=paper, url=letter.get_absolute_url(), issue_url=url)
 
-    def _url(self, action: str, *rows: int, then: str = "") -> str:
-        url = reverse(action, args=[self.case.pk, *rows])
-        return f"{url}?then={then}" if then else url
+    def _url(self, action: str, *rows: int) -> str:
+        return reverse(action, args=[self.case.pk, *rows])

@@ -13,7 +13,7 @@ from common.fields import MAX_TYPED
 from common.values import dates
 from common.values.counts import PENDING, folded
 from common.values.dates import Around
-from common.wareki import BLANK, PartialDate, Precision
+from common.wareki import BLANK, PartialDate, Precision, format_date
 from common.wareki.errors import UnreadableError
 
 UNKNOWN = "不明"
@@ -103,3 +103,8 @@ def display(day: PartialDate) -> str:
         year = year_of(day)
         return unknown_in(year).text if year else UNKNOWN
     return "～".join(end.display() for end in ends_of(day) or [day])
+
+
+def month_words(day: date) -> str:
+    """「令和3年5月」."""
+    return format_date(day).partition("月")[0] + "月"

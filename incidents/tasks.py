@@ -204,7 +204,9 @@ class PublicationsToDo(TaskSource):
                 task = self.line(case, detail="基準では「直ちに公表」", since=since, **decide)
             elif case.publication:
                 task = self.line(case, detail="まとめて公表", step_url=reverse("publish_batch"), is_awaited=is_early)
-            elif policy and (case.status == IncidentStatus.CLOSED or not is_early):
+            elif policy and (
+                case.status == IncidentStatus.CLOSED or (case.status == IncidentStatus.OPEN and not is_early)
+            ):
                 task = self.line(case, detail="基準では「まとめて公表」", is_awaited=is_early, **decide)
             else:
                 continue

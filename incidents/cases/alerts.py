@@ -2,8 +2,6 @@
 
 from datetime import date
 
-from django.db.models import Q
-
 from common.municipality import localize
 from common.wareki import format_date
 from history.writing import Actor
@@ -14,14 +12,15 @@ from organization.charge_holders import holders
 from organization.models import Assignment, Role, User
 
 
-def alert_office(incident: Incident, on: date, actor: Actor) -> None:
-    """Its staff and its head, and of an attack the IT section too."""
-    charges = Assignment.objects.as_of(on).filter(user__is_active=True)
+def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: bool) -> None:
+    """Its staff, who are to accept it, and its head; of an attack the IT section too."""
+    charges, staff, text = Assignment.objects.as_of(on), holders([Role.OFFICE], on), _text(incident)
     offices = charges.filter(role=Role.OFFICE, stands_in_for=None).values("department")
-    of_office = charges.filter(Q(role=Role.OFFICE) | Q(role=Role.HEAD, department__in=offices))
-    office, text = list(User.objects.filter(pk__in=of_office.values("user"))), _text(incident)
+    heads = charges.filter(role=Role.HEAD, department__in=offices).values("user")
+    office = list(dict.fromkeys([*staff, *User.objects.filter(pk__in=heads, is_active=True)]))
     for user in (one for one in office if one != actor):
-        tell(user, text, incident.get_absolute_url())
+        tasks = [("incidents_to_accept", incident)] if user in staff and not is_accepted else []
+        tell(user, text, incident.get_absolute_url(), tasks)
     if incident.is_attack:
         alert_it(incident, on, [actor, *office])
 
@@ -37,8 +36,9 @@ def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
     """The department that was given a measure may know nothing of the incident."""
     due = f"期限：{format_date(measure.due_on)}" if measure.due_on else ""
     staff = holders([Role.CLERK, Role.HEAD, Role.IT], on, measure.owner) if measure.owner else []
+    text = f"{measure.outside_name}（再発防止策）の担当課になりました。{due}"
     for user in (one for one in staff if one != actor and not measure.done_on):
-        tell(user, f"{measure.outside_name}（再発防止策）の担当課になりました。{due}", measure.get_absolute_url())
+        tell(user, text, measure.get_absolute_url(), [("measures", measure)])
 
 
 def _text(incident: Incident) -> str:

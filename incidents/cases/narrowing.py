@@ -15,9 +15,9 @@ from django.utils import timezone
 from common import fiscal_year
 from common.leaks import Law
 from common.views import url_with
-from common.wareki import format_date
+from incidents import occurrence
 from incidents.cases.sharing import LONGEST
-from incidents.duties.standing import may_owe, owing
+from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
 from incidents.search import KIND
 from organization.models import Department
@@ -98,9 +98,7 @@ def month_words(month: str) -> str:
     """「令和3年5月」; 「月不明」."""
     if month == UNKNOWN:
         return "月不明"
-    year, number = month.split("-")
-    words = format_date(date(int(year), int(number), 1))
-    return words[: words.index("月") + 1]
+    return occurrence.month_words(date.fromisoformat(f"{month}-01"))
 
 
 def _told_the_commission(rows: QuerySet, text: str) -> QuerySet:
@@ -117,8 +115,9 @@ def _to_do(rows: QuerySet, text: str) -> QuerySet:
     """The cases that the first page of today counts."""
     if text == TO_FINISH:
         return rows.unfinished()
-    owed = owing(list(may_owe(rows)), timezone.localdate())
-    return rows.filter(pk__in=[incident.pk for incident, _ in owed])
+    cases = list(may_owe(rows))
+    found = zip(cases, duties_of_all(cases, timezone.localdate()), strict=True)
+    return rows.filter(pk__in=[case.pk for case, duties in found if duties.open_points])
 
 
 def _named(label: str, model: Any, key: str) -> str:

@@ -237,12 +237,6 @@ def may_owe(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     return incidents.filter(Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN]) | ended)
 
 
-def owing(incidents: Sequence[Incident], day: date) -> list[tuple[Incident, Duties]]:
-    """Those of `incidents` in which something is owed on `day`: an answer, a report, a notice, the day of knowing."""
-    found = zip(incidents, duties_of_all(incidents, day), strict=True)
-    return [(incident, duties) for incident, duties in found if duties.open_points]
-
-
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     """報告義務 of each case on `day`, in five queries for all; more only for exemptions, tellings and older papers."""
     numbers = [incident.pk for incident in incidents]

@@ -4,9 +4,10 @@ import re
 import unicodedata
 from collections.abc import Iterable, Mapping
 
-from common.wareki import PartialDate, format_date
+from common.wareki import PartialDate
 from history.errors import DomainError
 from history.facts import ChangedFact
+from incidents import occurrence
 from incidents.cases.figures import UNITS
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.publication.wording import public_words
@@ -70,5 +71,4 @@ def _month_words(day: PartialDate) -> str:
     """「令和6年5月」, never the day; the year where no month is known."""
     if day.start is None or day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month):
         return day.display()
-    words = format_date(day.start)
-    return words[: words.index("月") + 1]
+    return occurrence.month_words(day.start)

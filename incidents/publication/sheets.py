@@ -104,8 +104,7 @@ def month_words(day: PartialDate) -> str:
     era = era_of(day.start)
     if day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month) or era_of(day.end) != era:
         return day.display().removeprefix(_UNDERSTOOD)
-    month = format_date(day.start)
-    return month[: month.index("月") + 1].removeprefix(_UNDERSTOOD)
+    return occurrence.month_words(day.start).removeprefix(_UNDERSTOOD)
 
 
 def actor_words(incident: Incident) -> str:

@@ -65,7 +65,8 @@ def missing_parts(
         if row.is_removed or field in empty:
             continue
         if statement.pk and row.pk is None:
-            if statement.kind != StatementKind.PRESS_RELEASE:  # no law asks for its items: it goes out as drafted
+            # Without what no law asks for, it goes out as drafted.
+            if statement.kind != StatementKind.PRESS_RELEASE and row.key not in ("advice", "after"):
                 found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
             way_out = "。まだ分からない場合は、「未判明」にチェックを入れ、追完の予定日を入力してください"

@@ -231,8 +231,9 @@ def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
 def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What the ward did, and whom it told where no line of the timeline says so."""
     lines = facts.strands[Strand.RESPONSE]
-    words = _told_politely if facts.is_polite else told_words
-    told = [Entry(one.told_on, "", words(one)) for one in facts.tellings if not _is_said(one, facts)]
+    told = [
+        Entry(one.told_on, "", told_words(one, facts.is_polite)) for one in facts.tellings if not _is_said(one, facts)
+    ]
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
@@ -246,22 +247,19 @@ def _is_said(telling: Telling, facts: Facts) -> bool:
     return any(line.day.start == telling.told_on.start and any(name in line.text for name in names) for line in lines)
 
 
-def told_words(telling: Telling) -> str:
+def told_words(telling: Telling, is_polite: bool = False) -> str:
     """「文教委員会で当該事案を報告」, 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
     group = telling.get_reach_display() if telling.reach in (Reach.RETURNED, Reach.TOLD) else ""
     to = telling.name or group or telling.get_audience_display()
+    did, became = ("しました。", "となりました。") if is_polite else ("", "")
     if telling.reach == Reach.UNDELIVERED:
-        return f"{to}（{telling.persons:,}名）への通知が不達"
+        return f"{to}（{telling.persons:,}名）への通知が不達{became}"
     if telling.means == Means.MEETING:
-        return f"{to}で当該事案を報告"
+        return f"{to}で当該事案を報告{did}"
     if telling.means == Means.FORM and (report := re.search("[速確]報", telling.note)):
-        return f"{to}に報告（{report[0]}）"
+        return f"{to}に{report[0]}を提出{did}" if is_polite else f"{to}に報告（{report[0]}）"
     number = f"（{telling.persons:,}名）" if telling.persons else ""
-    return f"{to}{number}に{'通知' if telling.audience == Audience.PERSONS else '報告'}"
-
-
-def _told_politely(telling: Telling) -> str:
-    return told_words(telling) + ("となりました。" if telling.reach == Reach.UNDELIVERED else "しました。")
+    return f"{to}{number}に{'通知' if telling.audience == Audience.PERSONS else '報告'}{did}"
 
 
 def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:

@@ -9,7 +9,7 @@ from incidents.models import Strand
 from incidents.publication.polite_style import polite
 from incidents.statements.composition import told_words
 from incidents.statements.facts import Facts
-from incidents.timeline.printed_rows import Entry
+from incidents.timeline.printed_rows import Entry, in_order
 
 
 def for_outside(facts: Facts) -> Facts:
@@ -22,14 +22,17 @@ def for_outside(facts: Facts) -> Facts:
         setattr(incident, name, polite(getattr(incident, name)))
     strands = {strand: list(_public_lines(lines)) for strand, lines in facts.strands.items()}
     days = ((incident.occurred_on, "事故が発生しました。"), (incident.first_known_on, "事故が判明しました。"))
-    strands[Strand.COURSE] = strands[Strand.COURSE] or [Entry(day, "", text) for day, text in days if day]
+    told = {line.day.start for line in strands[Strand.COURSE]}
+    untold = [Entry(day, "", text) for day, text in days if day and day.start not in told]
+    strands[Strand.COURSE] = in_order([*strands[Strand.COURSE], *untold])
     return replace(facts, incident=incident, strands=strands, measures=[*map(_measure, facts.measures)], is_polite=True)
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:
     """Without the tellings, and the measures, of which `text` says nothing."""
     measures = [one for one in facts.measures if not with_measures or _measure(one) in text or one in text]
-    return replace(facts, tellings=[one for one in facts.tellings if told_words(one) in text], measures=measures)
+    tellings = [one for one in facts.tellings if told_words(one) in text or told_words(one, True) in text]
+    return replace(facts, tellings=tellings, measures=measures)
 
 
 def _measure(text: str) -> str:

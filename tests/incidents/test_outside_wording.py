@@ -96,7 +96,8 @@ def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(peopl
     assert (
         send(office, shown, "この文で確定", telephone="1", **{f"line_{lines[1].pk}": "本人から連絡"}).status_code == 303
     )
-    assert texts(drafted(incident, RELEASE, day=TODAY))["course"].endswith("日｜本人から連絡がありました。")
+    course = [line.partition("｜")[2] for line in texts(drafted(incident, RELEASE, day=TODAY))["course"].splitlines()]
+    assert course == ["事故が発生しました。", "事故が判明しました。", "本人から連絡がありました。"]
     assert "この文で確定" not in words(opened(office, incident, f"?paper={release.pk}"))
     lines[1].refresh_from_db()
     edit_event(lines[1], values={"text": "別の経過"}, lock=lines[1].history.latest().history_id, actor=SYSTEM)

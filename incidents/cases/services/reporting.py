@@ -93,7 +93,7 @@ def report_incident(
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
     count(incident, figures, Counted.AFFECTED, actor, "report_incident")
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
-    alert_office(incident, on, actor)
+    alert_office(incident, on, actor, is_accepted=accept)
     return accept_incident(incident, actor=actor) if accept else incident
 
 

@@ -49,6 +49,7 @@ class Municipality:
     has_one_officer: bool = False
     started_on: date | None = None  # of the eight questions; None where it was set up without them
     head_approves_filings: bool = False
+    publication_method: str = "server"  # see `common.publication`
 
     def began_after(self, day: date) -> bool:
         """Whether nothing was recorded here yet on `day`, so that an empty register says nothing of it."""

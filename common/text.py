@@ -150,3 +150,8 @@ def company_key(text: str) -> str:
 def name_key(text: str) -> str:
     """名称の同一視: names of departments as they are compared, without blanks (区民部 収納課 = 区民部収納課)."""
     return search_key(text).replace(" ", "")
+
+
+def foldings() -> dict[str, str]:
+    """The single characters that `search_key` replaces, for a search that runs in the browser."""
+    return {chr(code): folded for code, folded in sorted(_FOLDED.items()) if chr(code) != folded}

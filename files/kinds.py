@@ -15,6 +15,7 @@ class FileType(models.TextChoices):
     DOCX = "docx", "Word文書（.docx）"
     XLS = "xls", "Excel 97-2003ブック（.xls）"
     ODS = "ods", "LibreOffice Calc（.ods）"
+    ZIP = "zip", "ZIP"  # only made here, never taken as an upload
 
 
 MEDIA_TYPES = {
@@ -27,6 +28,7 @@ MEDIA_TYPES = {
     FileType.DOCX: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
     FileType.XLS: "application/vnd.ms-excel",
     FileType.ODS: "application/vnd.oasis.opendocument.spreadsheet",
+    FileType.ZIP: "application/zip",
 }
 SUFFIXES = {
     FileType.PDF: [".pdf"],
@@ -38,6 +40,7 @@ SUFFIXES = {
     FileType.DOCX: [".docx"],
     FileType.XLS: [".xls"],
     FileType.ODS: [".ods"],
+    FileType.ZIP: [".zip"],
 }
 # What a browser shows by itself; the rest is only kept.
 SHOWN = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})

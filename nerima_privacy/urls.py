@@ -22,6 +22,7 @@ urlpatterns = [
     path("disposal/", include("disposal.urls")),
     path("dispatches/", include("dispatches.urls")),
     path("public/", include("public.urls")),
+    path("site/", include("public.site.views")),
     # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
     path("", include("records.urls")),
     path("", include("operations.urls")),

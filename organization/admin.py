@@ -12,6 +12,7 @@ from django.shortcuts import redirect
 from django_tasks_db.models import DBTaskResult
 
 from common.municipality import KINDS, MODEL_WARD, NEUTRAL, localize_lazy
+from common.publication import UNDECIDED
 from organization import access_changes, accounts, services
 from organization.admin_base import ReferenceAdmin
 from organization.models import (
@@ -43,6 +44,8 @@ class WardForm(forms.ModelForm):
             if self.instance.pk is None:
                 self.initial[name] = NEUTRAL[name]
         self.initial["head_approves_filings"] = self.instance.pk is None or self.instance.head_approves_filings
+        if self.instance.pk is None:
+            self.instance.publication_method = UNDECIDED
         if field := self.fields.get("number_format"):
             field.help_text = field.help_text.replace("9999-99", "99999")
 

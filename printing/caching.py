@@ -4,21 +4,50 @@ A changed 資料 then costs one print, not that of the whole packet.
 """
 
 import os
-from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
 from hashlib import sha256
 from importlib.metadata import version
+from pathlib import Path
 from typing import Any, cast
 
 from django.conf import settings
 from django.core.cache import caches
 from django.utils import timezone
 
+from common import scratch
 from printing import imprint, pdf
 
 CACHE = "prints"
+
+
+@dataclass
+class FolderCache:
+    """Prints that are kept without a limit of age or number; with the keys that were asked for, and those made anew."""
+
+    path: Path
+    used: set[str] = field(default_factory=set)
+    printed: set[str] = field(default_factory=set)
+
+
+_folder: ContextVar[FolderCache | None] = ContextVar("print_folder", default=None)
+
+
+@contextmanager
+def in_folder(path: Path) -> Iterator[FolderCache]:
+    """For work that prints much the same each time: the folder ends up with exactly the prints that the block used."""
+    path.mkdir(mode=0o700, parents=True, exist_ok=True)
+    token = _folder.set(folder := FolderCache(path))
+    try:
+        yield folder
+    finally:
+        _folder.reset(token)
+    for unused in set(os.listdir(path)) - folder.used:
+        (path / unused).unlink(missing_ok=True)
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> bytes:
@@ -29,7 +58,10 @@ def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = Non
 
 def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
     """The PDF that `made` makes of nothing but `texts`, imprint and styles; from the cache where it is there."""
-    return _kept(key_of([repr(imprint.current()), *texts]), made)
+    about = imprint.current()
+    # In a folder a PDF keeps the day of its first print, or each day would print everything again.
+    mark = (about.author, about.numbers_pages) if _folder.get() else about
+    return _kept(key_of([repr(mark), *texts]), made)
 
 
 def key_of(texts: Iterable[str]) -> str:
@@ -48,14 +80,24 @@ def key_of_document(html: str, pictures: pdf.Pictures) -> str:
 
 def find(key: str) -> bytes | None:
     """What was kept under `key`, if it is still there."""
+    if folder := _folder.get():
+        folder.used.add(key)
+        with suppress(FileNotFoundError):
+            return (folder.path / key).read_bytes()
+        return None
     return caches[CACHE].get(key)
 
 
 def keep(key: str, content: bytes) -> None:
     """Have `content` found under `key`."""
     with suppress(OSError):  # of a full disk only the next print hears, by taking as long again
-        caches[CACHE].set(key, content)
-        tidy(timezone.now())
+        if folder := _folder.get():
+            folder.printed.add(key)
+            with scratch.whole_file(folder.path / key) as file:
+                file.write(content)
+        else:
+            caches[CACHE].set(key, content)
+            tidy(timezone.now())
 
 
 def tidy(now: datetime) -> None:

@@ -8,13 +8,18 @@ class PublicConfig(AppConfig):
     verbose_name = "公表"
 
     def ready(self) -> None:
-        from common import counter
+        from common import counter, publication
+        from history.signals import rows_written
         from public import incidents, setting
         from public.demo import load_policies
         from public.documents import register_documents
+        from public.site import changes, middleware, services
         from records.demo.demo import register_part
 
         counter.register("hours", setting.request_hours)
         register_documents()
         incidents.register_documents()
         register_part(load_policies)
+        publication.CHECKS.append(changes.is_pending)
+        rows_written.connect(middleware.note_action)
+        services.register_export()

@@ -9,12 +9,11 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
-from common.paging import page_of
 from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
 from printing import caching, imprint, output, pdf, sheets
-from public.framing import for_everybody, inline_pdf, show, today
+from public.framing import for_everybody, inline_pdf, listed, show, today
 
 
 def published_minutes() -> QuerySet[Minutes]:
@@ -27,7 +26,7 @@ def published_minutes() -> QuerySet[Minutes]:
 @for_everybody
 def minutes_list(request: HttpRequest) -> HttpResponse:
     """会議要録の一覧, newest meeting first."""
-    page = page_of(request, published_minutes())
+    page = listed(request, published_minutes())
     context = {"current": "minutes", "page": page, "rows": editions.as_published(page.rows)}
     return show(request, "minutes_list", today(), context)
 

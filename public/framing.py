@@ -1,10 +1,12 @@
 """公表のページの枠: what every page for everybody shares."""
 
 from collections.abc import Callable
+from contextvars import ContextVar
 from functools import wraps
 from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -13,11 +15,13 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page, require_safe
 
+from common.paging import ListPage, page_of
 from public import setting
 from public.registers import open_today
 from public.setting import Setting
 
 View = Callable[..., HttpResponse]
+EXPORTED: ContextVar[Setting | None] = ContextVar("exported_setting", default=None)
 
 
 def for_everybody(view: View) -> View:
@@ -28,7 +32,15 @@ def for_everybody(view: View) -> View:
 
 def today() -> Setting:
     """What the ward publishes today."""
-    return setting.read(timezone.localdate())
+    return EXPORTED.get() or setting.read(timezone.localdate())
+
+
+def listed(request: HttpRequest, rows: QuerySet) -> ListPage:
+    """One page of a list; in an export the whole list."""
+    if not EXPORTED.get():
+        return page_of(request, rows)
+    every = list(rows)
+    return ListPage(every, len(every), "", "", "")
 
 
 def show(request: HttpRequest, template: str, known: Setting, context: dict[str, Any], status: int = 200) -> Any:

@@ -5,7 +5,11 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F
+from django.urls import reverse
+from django.utils import timezone
 
+from common.wareki import format_date
+from files.models import StoredFile
 from history.models import TrackedModel
 from history.periods import PeriodQuerySet, period_is_not_empty
 from public import synonyms
@@ -131,3 +135,26 @@ class SynonymList(TrackedModel):
             synonyms.parse(self.text)
         except ValidationError as faults:
             raise ValidationError({"text": faults}) from None
+
+
+class SiteExport(TrackedModel):
+    """公表サイトの出力: the public pages of one moment as a ZIP, and when it was put up."""
+
+    exported_at = models.DateTimeField("作成日時")
+    file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="ファイル")
+    # {URL: the fields of a public.site.catalog.Listed}
+    pages = models.JSONField("収録したページ", editable=False)
+    uploaded_at = models.DateTimeField("掲載を記録した日時", null=True, blank=True)
+
+    class Meta:
+        verbose_name = "公表サイトの出力"
+        verbose_name_plural = "公表サイトの出力"
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        made = timezone.localtime(self.exported_at)
+        return f"{format_date(made.date())} {made:%H:%M}作成のZIP"
+
+    def get_absolute_url(self) -> str:
+        """The page that lists them."""
+        return reverse("site_status")

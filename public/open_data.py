@@ -70,12 +70,16 @@ def as_json(register: Register, setting: Setting, absolute: Absolute) -> dict[st
     }
 
 
-def as_csv(register: Register, setting: Setting, absolute: Absolute) -> bytes:
-    """The register of today as UTF-8 with BOM, Japanese headings, in the order of the JSON."""
+def as_table(register: Register, setting: Setting, absolute: Absolute) -> tuple[list[str], list[list[str]]]:
+    """The register of today as Japanese headings and rows, in the order of the JSON."""
     columns = _frame(register.kind) | labels(register.fields(setting))
     cells = (_frame_of(entry, day, absolute) | entry.told for entry, day in _today(register, setting))
-    rows = ([row[key] or "" for key in columns] for row in cells)
-    return csv_bytes(list(columns.values()), rows, "utf-8-sig").content
+    return list(columns.values()), [[row[key] or "" for key in columns] for row in cells]
+
+
+def as_csv(register: Register, setting: Setting, absolute: Absolute) -> bytes:
+    """The same as UTF-8 with BOM."""
+    return csv_bytes(*as_table(register, setting, absolute), "utf-8-sig").content
 
 
 def twin(page: Page, setting: Setting, absolute: Absolute) -> dict[str, Any]:

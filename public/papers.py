@@ -1,52 +1,51 @@
 """公表する単票の印刷: the official sheet with its public content only, made once for equal content."""
 
-from functools import lru_cache
-from uuid import UUID
-
-from django.utils.safestring import SafeString
+from datetime import date
+from typing import NamedTuple
 
 from file_register import sheets as file_sheets
 from file_register.models import PublishedState
-from printing import output, pdf, sheets
+from printing import caching, imprint, output, pdf, sheets
 from public import activities, files
 from public.entries import Page
+from public.registers import REGISTERS
 from public.setting import Setting
 from registry import sheets as activity_sheets
+from registry.models import ActivityVersion
 
-# The kinds of entries that have a sheet of their own.
-PRINTED = (files.KIND, activities.KIND)
+# The kinds of entries that have a sheet of their own, with its code.
+PRINTED = {files.KIND: file_sheets.CODE, activities.KIND: activity_sheets.CODE}
+_TOKENS = {files.KIND: "entry__file__token", activities.KIND: "activity__token"}
+
+
+class Paper(NamedTuple):
+    """One entry's sheet; `day` is the first on which it said this."""
+
+    fragment: str
+    title: str
+    day: date
+
+    @property
+    def document(self) -> str:
+        """The whole HTML, which is the same until the entry changes."""
+        with imprint.using(day=self.day):
+            return pdf.document([self.fragment], self.title, imprint.current())
+
+
+def paper(row: PublishedState | ActivityVersion, setting: Setting) -> Paper:
+    """Of a row of a register; a character without a shape prints as 〓. Raises NoLayout."""
+    if isinstance(row, PublishedState):
+        sheet, version, day = sheets.get(file_sheets.CODE), row.version, row.since
+        values = sheet.values(version)
+    else:
+        sheet, version, day = sheets.get(activity_sheets.CODE), row, row.valid_from
+        values = activities.boxes(row, setting)
+    fragment = sheets.render_fragment(sheet, values, sheets.layout_for(sheet, version, today=setting.today))
+    return Paper(output.checked([fragment], allow_missing=True)[0], f"{sheet.title} {version.name}", day)
 
 
 def printed(page: Page, setting: Setting) -> bytes:
-    """The PDF of the entry on `page`, which must still be there; a character without a shape prints as 〓.
-
-    Raises NoLayout when the sheet has no layout on its day.
-    """
-    make = _file_fragment if page.ref.kind == files.KIND else _activity_fragment
-    fragment, title = make(page.ref.key, setting)
-    return _pdf(fragment, f"{title} {page.ref.name}")
-
-
-@lru_cache(maxsize=64)
-def _pdf(fragment: str, title: str) -> bytes:
-    """Equal input gives equal bytes, and anybody may ask: half a second each, only once."""
-    return pdf.render(output.checked([fragment], allow_missing=True), title=title)
-
-
-def _file_fragment(key: UUID, setting: Setting) -> tuple[SafeString, str]:
-    state = (
-        PublishedState.objects.as_of(setting.today)
-        .filter(entry__file__token=key, entry__register__in=files.open_registers(setting))
-        .select_related("version")
-        .get()
-    )
-    sheet = sheets.get(file_sheets.CODE)
-    layout = sheets.layout_for(sheet, state.version, today=setting.today)
-    return sheets.render_fragment(sheet, sheet.values(state.version), layout), sheet.title
-
-
-def _activity_fragment(key: UUID, setting: Setting) -> tuple[SafeString, str]:
-    version = activities.versions(setting, setting.today).get(activity__token=key)
-    sheet = sheets.get(activity_sheets.CODE)
-    layout = sheets.layout_for(sheet, version, today=setting.today)
-    return sheets.render_fragment(sheet, activities.boxes(version, setting), layout), sheet.title
+    """The PDF of the entry on `page`, which must still be there. Raises NoLayout."""
+    row = REGISTERS[page.register].rows(setting, setting.today).get(**{_TOKENS[page.ref.kind]: page.ref.key})
+    html = paper(row, setting).document
+    return caching.once([html], lambda: pdf.printed(html))

@@ -49,7 +49,7 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
 
     def url(code: str, organ: str) -> str:
         asked = urlencode({"as_of": format_date(day, "short"), "organ": organ})
-        return f"{reverse('public_register', args=[code])}?{asked}"
+        return "" if known.is_export else f"{reverse('public_register', args=[code])}?{asked}"
 
     lines = [
         Line(organ, [Cell(organs.get(organ, 0), url(register.code, organ)) for register, organs in counted.items()])

@@ -3,11 +3,11 @@
 `?files=KEY` or `?activities=KEY` names the published entry that the request is about; the forms then bear its name.
 """
 
+from datetime import date
 from itertools import groupby
 from uuid import UUID
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.utils import timezone
 
 from common import municipality
 from disclosures.cases.sheets.request_form import PROXY, REQUEST_FORM, blank_form, blank_forms, title_of
@@ -15,11 +15,11 @@ from disclosures.execution.services.fees import schedule_on
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import ProofKind, RequesterKind, TermPolicy
 from file_register.defaults import public_request_office
-from printing import caching, imprint, output, pdf
+from printing import caching, output, pdf
 from printing.errors import NoLayout
 from public import activities, files
 from public.entries import Entry
-from public.framing import for_everybody, show, today
+from public.framing import for_everybody, inline_pdf, show, today
 from public.registers import KINDS
 from public.setting import Setting
 from web.word import word_response
@@ -36,35 +36,37 @@ _NAMED_AS = {files.KIND: "個人情報ファイルの名称", activities.KIND: "
 def guide(request: HttpRequest) -> HttpResponse:
     """The steps of a request, from the municipality's policies of today."""
     known = today()
-    day = known.today
-    terms = {policy.kind: policy for policy in TermPolicy.objects.as_of(day)}
-    proofs = ProofKind.objects.as_of(day).order_by("proves", "position", "pk")
-    by_subject = {label: list(rows) for label, rows in groupby(proofs, lambda row: row.get_proves_display())}
     entry = _entry(request, known)
     context = {
         "current": "requests",
         "about": entry and _name_of(entry),
         "query": f"?{entry.ref.kind}={entry.ref.key}" if entry else "",
         "is_unknown": entry is None and any(kind in request.GET for kind in _NAMED_AS),
+    }
+    return show(request, "request_guide", known, context | steps(known.today))
+
+
+def steps(day: date) -> dict[str, object]:
+    """What the guide says to everybody."""
+    terms = {policy.kind: policy for policy in TermPolicy.objects.as_of(day)}
+    proofs = ProofKind.objects.as_of(day).order_by("proves", "position", "pk")
+    by_subject = {label: list(rows) for label, rows in groupby(proofs, lambda row: row.get_proves_display())}
+    return {
         "fees": schedule_on(day),
         "kinds": [(kind, title_of(kind), PURPOSES.get(kind, ""), terms.get(kind)) for kind in kinds_on(day)],
         "proxy": PROXY if PROXY in blank_forms(day) else "",
-        "requesters": RequesterKind.objects.as_of(day),
+        "requesters": list(RequesterKind.objects.as_of(day)),
         "proofs": sorted(by_subject.items(), key=lambda pair: pair[1][0].position),
         "office": public_request_office(day),
     }
-    return show(request, "request_guide", known, context)
 
 
 @for_everybody
 def form_pdf(request: HttpRequest, kind: str) -> HttpResponse:
     """A form to be filled in by hand; a character without a shape prints as 〓."""
     (fragment,), title = output.checked([_form(request, kind)], allow_missing=True), title_of(kind)
-    with imprint.using(day=timezone.localdate()):
-        content = caching.once([title, fragment], lambda: pdf.render([fragment], title=title))
-    response = HttpResponse(content, content_type="application/pdf")
-    response.headers["Content-Disposition"] = f'inline; filename="{REQUEST_FORM}-{kind}.pdf"'
-    return response
+    content = caching.once([title, fragment], lambda: pdf.render([fragment], title=title))
+    return inline_pdf(content, f"{REQUEST_FORM}-{kind}")
 
 
 @for_everybody

@@ -1,5 +1,6 @@
 """公表の検索: entries of the open registers, and published 要録, whose public texts of today hold every word typed."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -21,7 +22,7 @@ from search import marking
 from search.marking import Passage, Piece, Told
 from search.queries import MOST
 from search.queries import find as find_documents
-from search.words import Query, key
+from search.words import Query, key, understand
 
 LONGEST = 100  # characters; what is typed beyond that is not asked for
 # A search with one of these in it is about making a request. The office's synonyms may lead to them too.
@@ -29,6 +30,8 @@ GUIDE_WORDS = (
     "開示", "請求", "訂正", "利用停止", "自己情報", "保有個人情報", "自分の", "私の", "わたしの", "本人確認", "委任状",
     "代理人", "手数料", "閲覧", "写し", "コピー", "見たい", "削除", "消去", "情報公開", "かいじ", "せいきゅう",
 )  # fmt: skip
+# What residents call the minutes. With further words, the minutes are searched for those.
+MINUTES_WORDS = ("議事録", "会議録", "議事要旨", "議事概要", "会議要録")
 Reading = tuple[Query, tuple[str, ...]]  # what is looked for, and the synonyms in it
 
 
@@ -85,7 +88,18 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
         places = {identity: place for (kind, identity), place in order.items() if kind == register.found_as}
         hits += sorted(_entries(register, list(places), readings, setting), key=lambda hit: places[hit.identity])
     said = _minutes([pk for kind, pk in order if kind == MINUTES], readings)
-    return Results(hits + sorted(said, key=lambda hit: order[MINUTES, hit.identity]), is_capped)
+    hits += sorted(said, key=lambda hit: order[MINUTES, hit.identity])
+    known = {hit.url for hit in hits}
+    return Results(hits + ([] if within else [hit for hit in _by_name(text) if hit.url not in known]), is_capped)
+
+
+def _by_name(text: str) -> Iterator[Hit]:
+    """The minutes for somebody who asks for 議事録: all of them, or those with the other words."""
+    rest, count = re.subn(f"の?(?:{'|'.join(MINUTES_WORDS)})", " ", text[:LONGEST])
+    if count:
+        variants = synonyms.readings(rest, SynonymList.current().synonyms)
+        wanted = list(published_minutes().values_list("pk", flat=True)[:MOST])
+        yield from _minutes(wanted, [(understand(words), official) for words, official in variants])
 
 
 def _guide(readings: list[Reading]) -> list[Hit]:

@@ -24,6 +24,10 @@ class Setting:
     policy: PublicPolicy | None
     publishes_small: bool
     publishes_incidents: bool = False
+    public_url: str = ""
+    accessibility_url: str = ""
+    contact_url: str = ""
+    is_export: bool = False  # the pages are being written as files, so no server will answer a query
 
     @property
     def activity_fields(self) -> frozenset[str]:
@@ -60,13 +64,16 @@ def read(today: date) -> Setting:
     """Three statements."""
     # Without criteria nothing has been decided, so no case is shown.
     criteria = Exists(PublicationPolicy.objects.as_of(today))
-    ward = Ward.objects.annotate(publishes_incidents=criteria).first()
-    municipality.remember(ward.facts if ward else municipality.Municipality())
+    ward = Ward.objects.annotate(publishes_incidents=criteria).first() or Ward()
+    municipality.remember(ward.facts if ward.pk else municipality.Municipality())
     return Setting(
         today=today,
-        ward=ward.name if ward else "",
+        ward=ward.name,
         policy=PublicPolicy.objects.as_of(today).first(),
         # Without a policy nothing has been decided, so nothing small is shown.
         publishes_small=FilePolicy.objects.as_of(today).filter(publishes_small=True).exists(),
-        publishes_incidents=ward.publishes_incidents if ward else False,
+        publishes_incidents=getattr(ward, "publishes_incidents", False),
+        public_url=ward.public_url,
+        accessibility_url=ward.accessibility_url,
+        contact_url=ward.contact_url,
     )

@@ -1,11 +1,17 @@
 """What was issued for the public and has not reached it."""
 
-from django.db.models import Exists, QuerySet
+from collections import Counter
+from typing import NamedTuple
 
+from django.db.models import Exists, QuerySet
+from django.urls import reverse
+
+from common import municipality, publication
 from organization import modules
-from organization.models import Role
+from organization.models import Role, Ward
 from public.models import PublicPolicy
 from public.policy_urls import publishing_url
+from public.site import changes
 from reports.models import AnnualReport
 from web.tasks import Task, TaskSource, register
 
@@ -27,3 +33,67 @@ class ReportsToPublish(TaskSource):
 
     def task(self, row: AnnualReport) -> Task:
         return self.line(row, state=("waiting", "未公表"), step_url=publishing_url(row, None))
+
+
+class _Update(NamedTuple):
+    """`turn` tells one round from the next, so that each is notified."""
+
+    turn: str
+    pending: list[changes.Change]
+
+
+@register
+class SiteToUpdate(TaskSource):
+    """One task for all that differs. It is registered twice, and only one of the two has it."""
+
+    code, title, order = "site_update", "公表サイトの更新", 8
+    verb, button, assumed_days = "公表サイトを更新する", "更新", 7
+    actions, counted_in = ("record_site_upload",), "site_status"
+    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+
+    def is_on(self) -> bool:
+        return publication.is_carried_out()
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def read(self, rows: QuerySet) -> list[_Update]:
+        pending = list(changes.pending(self.day).values())
+        if not pending or pending[0].is_urgent != self.is_urgent:
+            return []
+        last = changes.uploads().values_list("pk", flat=True).first()
+        return [_Update(f"{last} {sum(change.is_urgent for change in pending)}", pending)]
+
+    def task(self, row: _Update) -> Task:
+        counts, first = Counter(change.kind for change in row.pending), row.pending[0]
+        detail = "、".join(f"{kind.label}{counts[kind]:,}件" for kind in reversed(changes.Kind) if counts[kind])
+        if not self.is_urgent:
+            return Task(self.title, reverse("site_status"), detail, ("waiting", "未更新"))
+        detail += f"（{first.page.label}の{first.kind.label}を含む）"
+        return Task(self.title, reverse("site_status"), detail, ("found", "至急"), countdown=self.countdown(self.day))
+
+
+register(SiteToUpdate, is_urgent=True)
+
+
+@register
+class MethodToChoose(TaskSource):
+    """A new municipality is asked once it has published something."""
+
+    code, title, order = "publication_method", "公表の方法", 9
+    verb, button, assumed_days = "公表の方法を選択する", "選択", 0
+    actions, counted_in = ("edit_site",), "site_status"
+    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+
+    def is_on(self) -> bool:
+        return municipality.last_read().publication_method == publication.UNDECIDED
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+    def read(self, rows: QuerySet) -> list[str]:
+        return [self.title] if changes.has_publications(self.day) else []
+
+    def task(self, row: str) -> Task:
+        detail = "公表した内容を、住民が閲覧できるかどうかの確認が必要です。"
+        return Task(row, reverse("site_status"), detail, ("waiting", "未選択"), step_url=reverse("edit_site"))

@@ -9,9 +9,10 @@ from common.paging import page_of
 from public import feeds, incidents, listing, open_data, papers, searching
 from public.annual import issued_reports
 from public.entries import Page
-from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, show, today
+from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, listed, show, today
 from public.registers import KINDS, REGISTERS, Register, newest, open_today
 from public.setting import Setting
+from public.site import catalog
 from public.yearly import issued_tables
 
 NEW_ON_FRONT = 8
@@ -43,7 +44,7 @@ def register_page(request: HttpRequest, register: str) -> HttpResponse:
     found = searching.find(asked.keyword, known, within=wanted) if asked.keyword else None
     if found is not None:
         rows = rows.filter(**{f"{wanted.identity}__in": [hit.identity for hit in found.hits]})
-    page = page_of(request, rows)
+    page = listed(request, rows)
     context = {
         "register": wanted,
         "current": register,
@@ -159,6 +160,9 @@ def feed(request: HttpRequest) -> HttpResponse:
 def search(request: HttpRequest) -> HttpResponse:
     """公表の検索: all open registers and the published 要録 at once."""
     known = today()
+    if known.is_export:
+        items = [item for source in catalog.SOURCES for item in source(known) if item.texts]
+        return show(request, "contents", known, {"items": items})
     text = request.GET.get("q", "").strip()[: searching.LONGEST]
     found, kind = searching.find(text, known), request.GET.get("kind", "")
     page = page_of(request, [hit for hit in found.hits if kind in ("", hit.kind)])

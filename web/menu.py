@@ -90,6 +90,7 @@ PAGES = {
     "training_list": Page("研修"),
     "disposal_list": Page("廃棄予定一覧", "廃棄予定"),
     "annual_report": Page("運用状況"),
+    "site_status": Page("公表サイト"),
     "survey_list": Page("状況調査"),
     "survey_sheet_list": Page("状況調査票"),
     "matter_list": Page("個人情報保護委員会対応", "委員会対応"),
@@ -137,7 +138,7 @@ MENU = (
         "点検",
         "shield",
         (*_CHECKS, "annual_report", "survey_list", "survey_sheet_list", "change_list"),
-        ("matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list"),
+        ("site_status", "matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list"),
     ),
     Entry(
         "設定",

@@ -3,7 +3,7 @@
 from django.db import transaction
 from django.utils import timezone
 
-from common import municipality
+from common import municipality, publication
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from disclosures.models.policies import STATUTORY_DAYS
@@ -34,6 +34,8 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     ward.name, ward.kind, ward.office = answers.name, "", answers.office
     ward.has_one_officer, ward.started_on = answers.has_one_officer, timezone.localdate()
     ward.head_approves_filings = True
+    if ward.pk is None:
+        ward.publication_method = publication.UNDECIDED
     services.save_ward(ward, actor=actor, reason=_REASON)
     services.choose_modules(used=answers.modules_used, actor=actor)
     office = services.section_named(answers.office, actor=actor)

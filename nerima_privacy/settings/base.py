@@ -75,6 +75,7 @@ MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django_permissions_policy.PermissionsPolicyMiddleware",
     "csp.middleware.CSPMiddleware",  # before who answers for the static files: their headers are as strict
+    "public.site.middleware.public_assets",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "history.middleware.RequestIdMiddleware",
     "operations.health.middleware.WatchMiddleware",
@@ -94,6 +95,7 @@ MIDDLEWARE = [
     "signin.limits.LimitMiddleware",
     "registry.transfers.middleware.DueTransfersMiddleware",
     "registry.copies.middleware.CopiesMiddleware",
+    "public.site.middleware.publication_messages",
     "dispatches.middleware.LapsedApprovalsMiddleware",
     "web.menu_counts.MenuCountsMiddleware",
     "web.tasks.notices.DoneNoticesMiddleware",

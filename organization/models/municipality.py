@@ -11,7 +11,7 @@ from django.db import models
 from django.db.models import F, Func, Q, Subquery
 from django.dispatch import Signal
 
-from common import municipality
+from common import municipality, publication
 from common.municipality import Municipality
 from history.models import TrackedModel
 from history.periods import PeriodQuerySet, period_is_not_empty
@@ -26,7 +26,12 @@ _FACTS: tuple[str, ...] = (
     "review_board",
     "number_format",
 )
-_FACTS += ("modules_off", "has_one_officer", "started_on", "head_approves_filings")
+_FACTS += ("modules_off", "has_one_officer", "started_on", "head_approves_filings", "publication_method")
+PUBLICATION_METHODS = {
+    publication.SERVER: "このサーバーから公開する",
+    publication.FILES: "ファイルを持ち出して掲載する",
+    publication.UNDECIDED: "未選択",
+}
 
 # Sent with `ward` while it is validated; the apps above raise ValidationError where their rows would no longer fit.
 ward_validating = Signal()
@@ -88,6 +93,15 @@ class Ward(TrackedModel):
         help_text="業務と個人情報ファイルの登録、変更および廃止の申請を、課長の承認を経て提出します。",
     )
     started_on = models.DateField("初期設定の日", null=True, blank=True, editable=False)
+    # The office sets these four on the page 公表サイト.
+    publication_method = models.CharField(
+        "公表の方法", max_length=10, choices=PUBLICATION_METHODS, default=publication.SERVER, editable=False
+    )
+    public_url = models.URLField("公表サイトのアドレス", blank=True, default="", editable=False)
+    accessibility_url = models.URLField("ウェブアクセシビリティ方針のURL", blank=True, default="", editable=False)
+    contact_url = models.URLField("問合せページのURL", blank=True, default="", editable=False)
+    # Answered on the first report's page. A 公表の方針 in force decides in its place.
+    publishes_reports = models.BooleanField("発行した運用状況を公表する", default=False, editable=False)
 
     class Meta:
         verbose_name = "自治体"

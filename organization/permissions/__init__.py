@@ -13,7 +13,7 @@ from organization.permissions.home import PAGES
 from organization.permissions.incidents import INCIDENTS
 from organization.permissions.notices import NOTICES
 from organization.permissions.organization import ORGANIZATION, REFERENCE
-from organization.permissions.public import PUBLIC_PAGES, PUBLISHED
+from organization.permissions.public import PUBLIC_PAGES, PUBLISHED, SITE
 from organization.permissions.records import RECORDS
 from organization.permissions.redaction import REDACTION
 from organization.permissions.registry import FILES, REGISTRY
@@ -39,6 +39,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "assessments": ASSESSMENTS,
     "disposal": DISPOSALS,
     "reports": REPORTS,
+    "public": SITE,
     "audits": AUDITS,
     "safeguards": SAFEGUARDS,
     "notices": NOTICES,

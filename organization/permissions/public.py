@@ -1,4 +1,33 @@
-"""The pages that need no rule, because anybody may open them."""
+"""The pages that need no rule, because anybody may open them; and the rules of the public site's upkeep."""
+
+from organization.permissions.grants import EDITS, READS, Rule, page, ward
+from organization.roles import Role
+
+_OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
+SITE = {
+    "site_status": page("公表サイトの状況", Role.OFFICE, Role.AUDITOR),
+    "edit_site": Rule("公表サイトの設定", _OFFICE, only=EDITS),
+    "export_site": Rule("公表サイトのZIPの作成", _OFFICE, only=READS),
+    "record_site_upload": Rule("公表サイトへの掲載の記録", _OFFICE, reverse="undo_site_upload"),
+    "undo_site_upload": Rule(
+        "公表サイトへの掲載の記録の取消し", _OFFICE, needs_reason=True, reverse="record_site_upload"
+    ),
+}
+# Steps that do nothing but publish or withdraw. Where files are carried out, their own message would say too much.
+PUBLISHING = frozenset({
+    "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
+    "publish_minutes", "republish_minutes", "unpublish_minutes",
+    "publish_incident", "publish_batch", "publish_yearly_table",
+    "publish_errata", "withdraw_errata",
+})  # fmt: skip
+# Steps that may change a public page besides.
+AFFECTING_THE_SITE = PUBLISHING | {
+    "register_activity", "undo_activity_registration", "number_activity", "abolish_activity", "transfer_activity",
+    "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
+    "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",
+    "return_minutes", "edit_correction_note", "cancel_incident", "undo_incident_cancellation", "edit_yearly_table",
+    "issue_annual_report", "edit_reference",
+}  # fmt: skip
 
 # The published registers (app `public`): the same for everybody.
 PUBLISHED = frozenset(

@@ -2,8 +2,10 @@
 
 from history.conflicts import Difference
 from history.writing import SYSTEM
+from public.site.services import record_site_upload
 from reports.services.errata import publish_errata
 from tests.e2e.page import Page
+from tests.public.factories import listed_export
 from tests.reports.factories import TODAY, carried, issued, matter, table_issued
 
 
@@ -13,7 +15,11 @@ def reports():
     publish_errata(2021, typed=[Difference("前文", "見本の誤り", "見本の訂正")], on=TODAY, actor=SYSTEM)
     table_issued(2022)
     row, office, auditor = matter(), "kokai-tanto", "kansa"
+    export = record_site_upload(listed_export(), actor=SYSTEM)
     return [
+        *[Page("site_status", username) for username in (office, auditor)],
+        Page("edit_site", office),
+        Page("undo_site_upload", office, [export.pk]),
         *[Page("annual_report", username, query="?year=2021") for username in (office, auditor)],
         Page("annual_report", office),
         Page("annual_report", office, query="?year=2026"),

@@ -26,14 +26,14 @@ from files.purposes import Purpose
 from tests.files.conftest import LIMIT, SAMPLES, archive, pdf, picture
 
 
-@pytest.mark.parametrize("kind", FileType)
+@pytest.mark.parametrize("kind", sorted(set(FileType) - {FileType.ZIP}))
 def test_a_file_is_what_is_in_it(purpose, kind):
     # Any text is a table where a purpose takes both.
     taken = TEXTS if kind in TEXTS else set(FileType) - TEXTS
     assert examine("台帳R4.4.1", SAMPLES[kind], purpose(*taken)) == Examined(kind, False)
 
 
-@pytest.mark.parametrize("kind", FileType)
+@pytest.mark.parametrize("kind", sorted(set(FileType) - {FileType.ZIP}))
 def test_a_kind_that_the_purpose_does_not_take_is_refused_with_what_it_takes(purpose, kind):
     allowed = TABLES if kind in SCANS else SCANS
     with pytest.raises(WrongType) as refusal:

@@ -113,6 +113,7 @@ OF_THE_WARD = {
     "public",
     "reports/#",
     "safeguards/#",
+    "site/exports/#",
 }
 
 

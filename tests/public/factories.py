@@ -5,12 +5,15 @@ from datetime import date
 from typing import Any
 
 from django.db import models
+from django.utils import timezone
 
 from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from history.writing import SYSTEM
 from organization.models import Ward
-from public.models import PublicPolicy
+from public import setting
+from public.models import PublicPolicy, SiteExport
+from public.site import catalog, services
 from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm
 from tests.file_register.factories import token
 
@@ -29,6 +32,18 @@ def public_policy(**values: Any) -> PublicPolicy:
     row = PublicPolicy(**{"basis": "試験の要綱第2条", "activity_fields": SHOWN} | values)
     row.full_clean()
     return row.save_as(SYSTEM, action="edit_reference")
+
+
+def publishing_by(method: str, **urls: str) -> Ward:
+    """How the municipality publishes."""
+    empty = dict.fromkeys(("public_url", "accessibility_url", "contact_url"), "")
+    return services.edit_site(publication_method=method, actor=SYSTEM, **empty | urls)
+
+
+def listed_export() -> SiteExport:
+    """An export of what is public now, without the cost of its files."""
+    pages = catalog.listing(setting.read(timezone.localdate()))
+    return services.store_export(services.Built(b"PK\x05\x06" + bytes(18), pages, 0), actor=SYSTEM)
 
 
 class Marks:

@@ -131,3 +131,9 @@ def test_published_minutes_stay_linked_after_the_meetings_are_switched_off(clien
     assert reverse("public_minutes_list") not in client.get("/public/").text
     publish_minutes(minutes, actor=SYSTEM)
     assert reverse("public_minutes_list") in client.get("/public/").text
+
+
+@pytest.mark.parametrize(("words", "total"), [("議事録", 1), ("住所の議事録", 1), ("会議録 予算", 0)])
+def test_the_search_knows_what_residents_call_the_minutes(client, meeting, words, total):
+    publish_minutes(settled(meeting), actor=SYSTEM)
+    assert client.get(reverse("public_search"), {"q": words}).context["page"].total == total

@@ -9,6 +9,7 @@ from urllib.parse import quote
 from zipfile import ZipFile
 
 import pytest
+from django.http import HttpResponse
 from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
@@ -28,6 +29,8 @@ from organization.permissions import PUBLISHED
 from public import searching, setting
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS
 from public.models import PublicPolicy
+from public.site import services as site
+from public.site.middleware import ASSETS
 from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
 from reports.models import AnnualReport, Erratum
@@ -42,6 +45,7 @@ from tests.public.factories import (
     collecting_form,
     count,
     file_version,
+    listed_export,
     personal_file,
     stood,
     ward,
@@ -51,6 +55,7 @@ from tests.wards import shared
 
 ADDRESS = re.compile(r'href="([^"#]+)"|"url": "([^"]+)"|<link href="([^"]+)"')
 PERSONS = 987654
+NOT_PAGES = ("static/", "attachments/")
 DAYS = ["R5.4.1", "2023-04-01", "2025-01-01", "R99.1.1", "きのう", "1900-01-01"]
 
 
@@ -261,7 +266,7 @@ def walk(client, scene):
     waiting, read, statuses = addresses(scene), {}, {}
     while waiting:
         address = waiting.pop().removeprefix("http://testserver")
-        if address in read or not address.startswith("/public/"):
+        if address in read or not address.startswith("/public/") or address.startswith(ASSETS):
             continue
         answer = client.get(address)
         statuses[address] = answer.status_code
@@ -302,6 +307,26 @@ def test_nothing_that_is_not_public_is_read_anywhere_and_all_that_is_public_is(s
     assert {resolve(address.split("?")[0]).url_name for address in read} == PUBLISHED
 
 
+def exported():
+    """{name: text} of every file of the site's ZIP."""
+    with ZipFile(BytesIO(site.build().content)) as archive:
+        kinds = {name: "application/pdf" if name.endswith(".pdf") else "text/plain" for name in archive.namelist()}
+        return {name: name + readable(HttpResponse(archive.read(name), kind)) for name, kind in kinds.items()}
+
+
+@pytest.mark.quick
+def test_the_same_holds_for_every_file_of_the_export(scene, settings, tmp_path):
+    settings.VAR_DIR = tmp_path
+    read = exported()
+    assert seen(scene.marks.secret, read) == {}
+    assert seen([str(PERSONS), f"{PERSONS:,}", scene.actor.username, "testserver", reverse("login")], read) == {}
+    # A former name stands only in the list of a former day, which an export does not have.
+    former = ActivityVersion.objects.filter(valid_to=date(2024, 4, 1)).values_list("name", flat=True)
+    assert scene.marks.public - seen(scene.marks.public, read).keys() - set(former) == set()
+    addresses = {"/public/" + name.removesuffix("index.html") for name in read if not name.startswith(NOT_PAGES)}
+    assert {resolve(address.replace("-as-issued", "")).url_name for address in addresses} == PUBLISHED
+
+
 @pytest.mark.quick
 def test_the_walk_sees_what_a_policy_opens(scene):
     scene.policy.activity_fields = [field.key for field in ACTIVITY_FIELDS]
@@ -324,11 +349,13 @@ def test_no_secret_is_found_by_the_search(scene, client):
 
 
 @pytest.mark.quick
-def test_without_a_policy_nothing_of_the_businesses_is_read(scene):
+def test_without_a_policy_nothing_of_the_businesses_is_read(scene, settings, tmp_path):
+    settings.VAR_DIR = tmp_path
+    site.record_site_upload(listed_export(), actor=SYSTEM)
     scene.policy.valid_to = scene.today
     scene.policy.valid_from = scene.today - timedelta(days=1)
     scene.policy.save_as(SYSTEM, action="edit_reference")
     read = walk(Client(), scene)
     names = set(ActivityVersion.objects.values_list("name", flat=True))
-    assert seen(names, read) == {}
+    assert seen(names, read | exported()) == {}
     assert '"licence": null' in read[reverse("public_register_json", args=["files"])]

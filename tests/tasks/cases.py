@@ -34,6 +34,7 @@ from tests.dispatches.desk import dispatch_of
 from tests.file_register import factories as files
 from tests.incidents import factories as cases
 from tests.organization.factories import person
+from tests.public.factories import publishing_by
 from tests.records import factories as made
 from tests.records.survey_factories import submitted_sheet
 from tests.registry import factories as activities
@@ -369,6 +370,11 @@ def handlers_owed(w):
     plan(DAY)
 
 
+@start(reports.issued)
+def method_undecided(w):
+    publishing_by("undecided")
+
+
 A_PERSON = {"people*number": ["11", "", ""], "people*name": ["見本", "", ""]}
 OVERSIGHT = [
     Case("administration.AccessChanges", own_role_asked, "second"),
@@ -382,6 +388,8 @@ OVERSIGHT = [
     Case("dispatches.PapersToSend", requests.letter_issued, "office"),
     Case("dispatches.PolicyToChoose", no_policy, "office", typed={"mode": True}),
     Case("home.SettingsToConfirm", just_started, "office"),
+    Case("public.SiteToUpdate", reports.exported, "office"),
+    Case("public.MethodToChoose", method_undecided, "office"),
     Case("reports.MattersToAnswer", asked_by_the_commission, "office"),
     Case("reports.VisitFindings", visit_finding, "office", typed={"improved_on": str(DAY)}),
     Case("reports.OutdatedErrata", erratum_outdated, "office", press=["掲載の取消し"]),

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 from django.db import transaction
 
-from common import municipality
+from common import municipality, publication
 from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from organization import services
@@ -38,7 +38,8 @@ class Command(ProjectCommand):
             with transaction.atomic():
                 if name := options["municipality"]:
                     words = {} if name == municipality.MODEL_WARD else municipality.NEUTRAL
-                    services.name_ward(name, actor=SYSTEM, words={**words, "head_approves_filings": True})
+                    begins = {"head_approves_filings": True, "publication_method": publication.UNDECIDED}
+                    services.name_ward(name, actor=SYSTEM, words={**words, **begins})
                 department = _department(options["department"] or municipality.current().head)
                 added = services.add_user(username=user.username, name=user.name, password=password, actor=SYSTEM)
                 services.assign(added, department, Role.ADMIN, actor=SYSTEM)

@@ -5,10 +5,12 @@ from datetime import date, timedelta
 from disposal.services import extending
 from disposal.services.drawing_up import draw_up_disposal
 from history.conflicts import Difference
+from public.site import services as site
 from reports.models import MatterKind
 from reports.services import errata
 from reports.visits import services as visits
 from tests.disclosures.standing import closed
+from tests.public.factories import listed_export, publishing_by
 from tests.reports import factories
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
@@ -36,7 +38,19 @@ def ran_out(w):
     w.item = draw_up_disposal(on=date(2026, 4, 1), actor=w.office).items.get()
 
 
+@start(on=DAY)
+def exported(w):
+    publishing_by("files")
+    w.export = listed_export()
+
+
 PAIRS = [
+    Pair(
+        "record_site_upload",
+        exported,
+        lambda w: site.record_site_upload(w.export, actor=w.office),
+        lambda w: site.undo_site_upload(w.export, reason=REASON, actor=w.office),
+    ),
     Pair(
         "publish_errata",
         issued,

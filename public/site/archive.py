@@ -1,0 +1,128 @@
+"""Writes the public pages into a ZIP: each is rendered by its own view, and its links lead to further files."""
+
+import posixpath
+import re
+from collections import deque
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from functools import partial
+from html import unescape
+from pathlib import Path
+from urllib.parse import urlsplit
+from zipfile import ZipFile
+
+from django.contrib.staticfiles import finders
+from django.contrib.staticfiles.storage import staticfiles_storage
+from django.http import Http404, HttpRequest, QueryDict
+from django.urls import resolve
+
+from common.tables.writing import xlsx_bytes
+from printing.press import Press
+from public import open_data
+from public.framing import EXPORTED
+from public.registers import open_today
+from public.setting import Setting
+from public.site import volumes
+from public.site.middleware import ASSETS, ROOT
+
+_LINK = re.compile(rf'(?<= )(href|src|action)="({ROOT}[^"]*)"')
+_AS_ISSUED = "as_issued=1"  # the one query that names another file; the others only narrow or fill in
+_FILES_A_PAGE = 3  # HTML, JSON and PDF
+
+
+def file_name(url: str) -> str:
+    """Of a public URL, from the top of the ZIP."""
+    parts = urlsplit(url)
+    name = parts.path.removeprefix(ROOT) + ("index.html" if parts.path.endswith("/") else "")
+    return name.replace(".pdf", "-as-issued.pdf") if parts.query == _AS_ISSUED else name
+
+
+class _Request(HttpRequest):
+    """Without a host: what a view makes absolute gets the public address."""
+
+    def __init__(self, url: str, absolute: Callable[[str], str]) -> None:
+        super().__init__()
+        parts = urlsplit(url)
+        self.method, self.path, self.resolver_match = "GET", parts.path, resolve(parts.path)
+        self.GET = QueryDict(_AS_ISSUED if parts.query == _AS_ISSUED else "")  # type: ignore[assignment]
+        self._absolute = absolute
+
+    def build_absolute_uri(self, location: str | None = None) -> str:
+        return self._absolute(location or self.path)
+
+
+class Archive:
+    """One export. `report` hears how many files are written, and of about how many."""
+
+    def __init__(self, target: ZipFile, setting: Setting, report: Callable[[int, int], None]) -> None:
+        self._target, self._setting, self._report = target, replace(setting, is_export=True), report
+        self._waiting: deque[str] = deque()
+        self._names: set[str] = set()
+        self._expected = 0
+
+    def write(self, urls: Collection[str]) -> None:
+        """The front page, those of `urls` that exist, all that they lead to, and the registers as attachments."""
+        self._expected = _FILES_A_PAGE * len(urls)
+        token = EXPORTED.set(self._setting)
+        try:
+            self._write_registers()
+            for url in (ROOT, *urls):
+                self._follow(url)
+            while self._waiting:
+                self._write_page(self._waiting.popleft())
+            self._report(len(self._target.filelist), len(self._target.filelist))
+        finally:
+            EXPORTED.reset(token)
+
+    def _write_registers(self) -> None:
+        """First, so that the sheets are printed side by side and not one by one by their view."""
+        with Press() as press:
+            for register in open_today(self._setting):
+                name = f"attachments/{register.code}"
+                for url, content in volumes.prints(register, self._setting, press):
+                    self._add(file_name(url) if url else f"{name}.pdf", content)
+                table = open_data.as_table(register, self._setting, partial(self._absolute, name))
+                self._add(f"{name}.xlsx", xlsx_bytes(*table, title=str(register.label)))
+
+    def _write_page(self, url: str) -> None:
+        name = file_name(url)
+        if name in self._target.NameToInfo:
+            return
+        if url.startswith(ASSETS):
+            self._add(name, _asset(url.removeprefix(ASSETS)))
+            return
+        request = _Request(url, partial(self._absolute, name))
+        view, args, kwargs = resolve(request.path)
+        try:
+            response = view(request, *args, **kwargs)
+        except Http404:  # withdrawn without a page that says so
+            return
+        if name.endswith(".html"):
+            text = _LINK.sub(lambda link: f'{link[1]}="{self._relative(name, unescape(link[2]))}"', response.text)
+            response.content = text
+        self._add(name, response.content)
+
+    def _follow(self, url: str) -> str:
+        name = file_name(url)
+        if name not in self._names:
+            self._names.add(name)
+            self._waiting.append(url)
+        return name
+
+    def _relative(self, here: str, url: str) -> str:
+        place = urlsplit(url).fragment
+        return posixpath.relpath(f"/{self._follow(url)}", posixpath.dirname(f"/{here}")) + (place and f"#{place}")
+
+    def _absolute(self, here: str, url: str) -> str:
+        address = self._setting.public_url
+        return address + self._follow(url) if address else self._relative(here, url)
+
+    def _add(self, name: str, content: bytes) -> None:
+        self._target.writestr(name, content)
+        done = len(self._target.filelist)
+        self._report(done, max(done, self._expected))
+
+
+def _asset(name: str) -> bytes:
+    """From the source, or under the name that `collectstatic` gave it."""
+    return Path(str(finders.find(name) or staticfiles_storage.path(name))).read_bytes()

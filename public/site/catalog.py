@@ -1,0 +1,160 @@
+"""What is public today, page by page. The export, its search and the office's task all start from `SOURCES`."""
+
+import json
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import asdict, dataclass
+from functools import partial
+from hashlib import sha256
+from typing import NamedTuple
+
+from django.db.models import Model, Q
+from django.forms import model_to_dict
+from django.urls import reverse
+
+from common import municipality
+from common.wareki import format_date
+from councils.minutes import editions
+from councils.minutes.search_minutes import public_texts
+from councils.models import CorrectionStatus, MinutesCorrection
+from councils.models.minutes import HEADINGS
+from disclosures.cases.sheets.request_form import REQUEST_FORM
+from history.memo import Memo
+from printing.models import SheetLayout
+from public import activities, incidents, papers, request_guide
+from public.annual import issued_reports
+from public.councils import published_minutes
+from public.models import SynonymList
+from public.registers import REGISTERS, Register
+from public.searching import GUIDE_WORDS, MINUTES_WORDS
+from public.setting import Setting
+from public.yearly import issued_tables
+from reports.models import Erratum
+
+
+@dataclass(frozen=True)
+class Item:
+    """One public page with its PDF and data, or (with a # in its URL) a part of many pages.
+
+    texts      what the search finds it by; without any it is not listed there
+    facts      whatever else the page shows, as far as it can change
+    is_urgent  a new or changed one cannot wait
+    leads      a search that contains one of these words finds it
+    """
+
+    url: str
+    label: str
+    title: str
+    texts: Sequence[str] = ()
+    facts: object = None
+    where: str = ""
+    is_urgent: bool = False
+    leads: Sequence[str] = ()
+
+
+class Listed(NamedTuple):
+    """What an export remembers of an item."""
+
+    label: str
+    title: str
+    digest: str
+    is_urgent: bool
+
+
+def _entries(register: Register, setting: Setting) -> Iterator[Item]:
+    rows = list(register.rows(setting, setting.today))
+    updated = register.updated(rows, setting)
+    for entry in register.entries(rows, setting):
+        yield Item(
+            entry.ref.url,
+            str(register.label),
+            entry.ref.title,
+            texts=list(entry.values.values()),
+            facts=[register.code, entry.withheld, entry.published_on, updated.get(entry.ref.key)],
+            where=f"{entry.organ}　{entry.section}",
+            is_urgent=register.kind == incidents.KIND or bool(entry.withheld),
+        )
+
+
+def _minutes(setting: Setting) -> Iterator[Item]:
+    rows = editions.as_published(published_minutes())
+    texts = public_texts(rows)
+    corrections = MinutesCorrection.objects.filter(status=CorrectionStatus.PUBLISHED).order_by("pk")
+    notes = list(corrections.values_list("minutes", "corrected_on", "note"))
+    for row in rows:
+        said = [text for line in texts[row.pk] for text in line]
+        yield Item(
+            reverse("public_minutes", args=[row.meeting.token]),
+            "審議会の会議要録",
+            row.title,
+            texts=[row.title, *MINUTES_WORDS, *said],
+            facts=[[getattr(row, name) for name in HEADINGS], [note[1:] for note in notes if note[0] == row.pk]],
+            where=format_date(row.meeting.held_on),
+        )
+
+
+def _reports(setting: Setting) -> Iterator[Item]:
+    lines = list(Erratum.objects.filter(withdrawn_on=None).values_list("report", "place", "wrong", "right", "note"))
+    for report in issued_reports(setting).defer("printed"):
+        errata = [line[1:] for line in lines if line[0] == report.pk]
+        yield Item(reverse("public_report", args=[report.fiscal_year]), "運用状況", str(report), [str(report)], errata)
+
+
+def _incident_tables(setting: Setting) -> Iterator[Item]:
+    for table in issued_tables():
+        url, facts = reverse("public_incident_year", args=[table.fiscal_year]), [table.printed, table.note]
+        yield Item(url, "事故の年度別一覧", str(table), [str(table)], [*facts, table.issued_on])
+
+
+def _guide(setting: Setting) -> Iterator[Item]:
+    title, facts = "開示等の請求の手続", [request_guide.steps(setting.today), setting.hours]
+    yield Item(reverse("public_request_guide"), "手続の案内", title, [title], facts, leads=GUIDE_WORDS)
+
+
+def _frame(setting: Setting) -> Iterator[Item]:
+    """A field of its own for each item of 業務登録, so that a narrower policy is a withdrawal."""
+    front, label, town = reverse("public_front"), "各ページの共通部分", municipality.current()
+    names = ("licence", "licence_url", "contact", "request_url", "postal_guide", "notice", "keeps_names")
+    chosen = [getattr(setting.policy, name, "") or "" for name in names]
+    links = [setting.public_url, setting.accessibility_url, setting.contact_url]
+    facts = [town.name, town.address, town.telephone, town.office, chosen, links]
+    yield Item(f"{front}#frame", label, "名称、問合せ先、注記、利用条件", facts=facts)
+    yield Item(f"{front}#synonyms", label, "言い換え辞書", facts=SynonymList.current().text)
+    codes = Q(code__in=papers.PRINTED.values()) | Q(code__startswith=REQUEST_FORM)
+    layouts = SheetLayout.objects.as_of(setting.today).filter(codes).order_by("code")
+    yield Item(f"{front}#layouts", label, "PDFの様式", facts=[one.as_mapping() for one in layouts])
+    for field in activities.fields(setting):
+        yield Item(f"{front}#{field.key}", "業務登録簿の項目", field.page_label or field.label)
+
+
+Source = Callable[[Setting], Iterable[Item]]
+PUBLICATIONS: list[Source] = [
+    *(partial(_entries, register) for register in REGISTERS.values()),
+    _minutes,
+    _reports,
+    _incident_tables,
+]
+SOURCES: list[Source] = [_guide, *PUBLICATIONS, _frame]
+_LISTED: Memo[dict[str, Listed]] = Memo()
+
+
+def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, Listed]:
+    """By URL. A source is read again only after a write to its tables."""
+    state = _digest(asdict(setting)), municipality.last_read()
+    trail: dict[int, object] = {}
+    parts = (_LISTED.get((source, state), partial(_listed, source, setting), trail) for source in sources)
+    return {url: listed for part in parts for url, listed in part.items()}
+
+
+def _listed(source: Source, setting: Setting) -> dict[str, Listed]:
+    return {
+        item.url: Listed(item.label, item.title, _digest([item.title, item.texts, item.facts]), item.is_urgent)
+        for item in source(setting)
+    }
+
+
+def _digest(facts: object) -> str:
+    return sha256(json.dumps(facts, default=_plain, sort_keys=True).encode()).hexdigest()[:20]
+
+
+def _plain(value: object) -> object:
+    return model_to_dict(value) if isinstance(value, Model) else str(value)

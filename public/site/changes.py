@@ -1,0 +1,70 @@
+"""How the public pages differ from the copy that was last put up."""
+
+from datetime import date
+from typing import NamedTuple
+
+from django.db import models
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from common.repeated_reads import read_once
+from history.memo import Memo
+from public import setting
+from public.models import SiteExport
+from public.site import catalog
+from public.site.catalog import Listed
+
+
+class Kind(models.TextChoices):
+    """In the order in which they are listed."""
+
+    REMOVED = "removed", "削除"
+    CHANGED = "changed", "変更"
+    NEW = "new", "新規"
+
+
+class Change(NamedTuple):
+    """One page that differs."""
+
+    kind: Kind
+    url: str
+    page: Listed
+
+    @property
+    def is_urgent(self) -> bool:
+        """A withdrawal, a leak, or an entry with withheld items."""
+        return self.kind == Kind.REMOVED or self.page.is_urgent
+
+
+_PENDING: Memo[dict[str, Change]] = Memo()
+
+
+def uploads() -> QuerySet[SiteExport]:
+    """The exports that were put up, the last one first."""
+    return SiteExport.objects.exclude(uploaded_at=None).order_by("-uploaded_at", "-pk")
+
+
+def since(export: SiteExport | None, day: date) -> dict[str, Change]:
+    """By URL, the urgent ones first; without an export everything is new."""
+    old = {url: Listed(*page) for url, page in export.pages.items()} if export else {}
+    new = catalog.listing(setting.read(day))
+    found = [Change(Kind.REMOVED, url, page) for url, page in old.items() if url not in new]
+    found += [Change(Kind.CHANGED, url, page) for url, page in new.items() if old.get(url, page).digest != page.digest]
+    found += [Change(Kind.NEW, url, page) for url, page in new.items() if url not in old]
+    return {change.url: change for change in sorted(found, key=lambda change: not change.is_urgent)}
+
+
+@read_once
+def pending(day: date) -> dict[str, Change]:
+    """Since the last upload. One query while nothing that they are made of has been written."""
+    return _PENDING.get(day, lambda: since(uploads().first(), day))
+
+
+def is_pending(url: str) -> bool:
+    """For `common.publication`."""
+    return url in pending(timezone.localdate())
+
+
+def has_publications(day: date) -> bool:
+    """Whether there is anything but the guide for residents to read."""
+    return bool(catalog.listing(setting.read(day), catalog.PUBLICATIONS))

@@ -1,0 +1,134 @@
+"""The writes of the public site: how it is published, its export, and the record that an export was put up."""
+
+from collections.abc import Callable
+from io import BytesIO
+from pathlib import Path
+from typing import NamedTuple
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from django.conf import settings
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
+
+from common import municipality
+from files import purposes
+from files import services as files
+from files.kinds import FileType
+from files.models import StoredFile
+from history.errors import DomainError
+from history.writing import Actor
+from notices import jobs
+from notices.models import Job, JobState
+from notices.progress import Progress
+from organization import rules
+from organization.models import User, Ward
+from printing import caching
+from public import setting
+from public.models import SiteExport
+from public.site import catalog, changes
+from public.site.archive import Archive
+
+KIND = PURPOSE = "public-site"
+KEEP_DAYS = 30
+_TRIES = 3
+
+
+class Built(NamedTuple):
+    """A ZIP, what it holds, and how many PDFs or parts of them had to be printed for it."""
+
+    content: bytes
+    pages: dict[str, catalog.Listed]
+    printed: int
+
+
+def register_export() -> None:
+    """Called while the application starts."""
+    jobs.register(KIND, _work, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
+    types = frozenset({FileType.ZIP})
+    purposes.register(purposes.Purpose(PURPOSE, "公表サイト", types, 0, _may_read, KEEP_DAYS, is_uploaded=False))
+
+
+def _may_read(user: User, stored: StoredFile) -> bool:
+    return rules.may(user, "site_status")
+
+
+@transaction.atomic
+def edit_site(
+    *, publication_method: str, public_url: str, accessibility_url: str, contact_url: str, actor: Actor
+) -> Ward:
+    """公表サイトの設定. Raises ValidationError."""
+    rules.require_action(actor, "edit_site")
+    ward = Ward.objects.select_for_update().first()
+    if ward is None:
+        raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
+    ward.publication_method, ward.public_url = publication_method, public_url and f"{public_url.rstrip('/')}/"
+    ward.store_as(actor, action="edit_site", accessibility_url=accessibility_url, contact_url=contact_url)
+    municipality.remember(ward.facts)
+    return ward
+
+
+def start_export(*, actor: User) -> Job:
+    """The export as a job; the user's own, if one has not ended yet."""
+    rules.require_action(actor, "export_site")
+    running = Job.objects.filter(kind=KIND, owner=actor, state__in=[JobState.WAITING, JobState.RUNNING]).first()
+    return running or jobs.start(KIND, title="公表サイトのZIPの作成", owner=actor)
+
+
+def _work(job: Job, progress: Progress) -> None:
+    def report(done: int, total: int) -> None:
+        progress.step(done, total)
+        jobs.go_on(job)
+
+    built = build(report)
+    with jobs.completing(job, progress):
+        store_export(built, actor=job.owner)
+        job.message = "ZIPを作成しました。ダウンロードして公表サイトに掲載し、掲載を記録してください。"
+        job.result_url = reverse("site_status")
+
+
+def build(report: Callable[[int, int], None] = lambda done, total: None) -> Built:
+    """The public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
+    # The pages of earlier copies stay, where they say that their entry was removed.
+    former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator() for url in pages}
+    with caching.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
+        for _ in range(_TRIES):
+            known = setting.read(timezone.localdate())
+            pages, content = catalog.listing(known), BytesIO()
+            with ZipFile(content, "w", ZIP_DEFLATED) as target:
+                Archive(target, known, report).write([*pages, *sorted(former - pages.keys())])
+            if catalog.listing(setting.read(timezone.localdate())) == pages:
+                return Built(content.getvalue(), pages, len(prints.printed))
+    raise DomainError("作成中に、公表する内容が繰り返し変更されました。しばらくしてから、再度作成してください。")
+
+
+@transaction.atomic
+def store_export(built: Built, *, actor: Actor) -> SiteExport:
+    """Earlier ZIPs are discarded, so that nobody puts up what has been withdrawn since."""
+    rules.require_action(actor, "export_site")
+    now = timezone.now()
+    earlier = StoredFile.objects.filter(purpose=PURPOSE, discarded_at=None)
+    files.discard(earlier, action="export_site", actor=actor, at=now)
+    name = f"public-site-{timezone.localtime(now):%Y%m%d-%H%M}.zip"
+    stored = files.put(name, built.content, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
+    return SiteExport(exported_at=now, file=stored, pages=built.pages).store_as(actor, action="export_site")
+
+
+@transaction.atomic
+def record_site_upload(export: SiteExport, *, actor: Actor) -> SiteExport:
+    """掲載の記録: from now on this export is what residents read."""
+    rules.require_action(actor, "record_site_upload")
+    export = SiteExport.objects.select_for_update().get(pk=export.pk)
+    if export.uploaded_at:
+        raise DomainError("このZIPの掲載は、既に記録されています。")
+    return export.store_as(actor, action="record_site_upload", uploaded_at=timezone.now())
+
+
+@transaction.atomic
+def undo_site_upload(export: SiteExport, *, reason: str, actor: Actor) -> SiteExport:
+    """The upload before it counts again. Raises ReasonRequired."""
+    rules.require_action(actor, "undo_site_upload")
+    export = SiteExport.objects.select_for_update().get(pk=export.pk)
+    if not export.uploaded_at:
+        raise DomainError("このZIPの掲載は、記録されていません。")
+    return export.store_as(actor, action="undo_site_upload", reason=reason, uploaded_at=None)

@@ -1,0 +1,172 @@
+"""The public site as a ZIP: whole, closed in itself, and printed only where it has changed."""
+
+import json
+import posixpath
+import re
+from datetime import date, timedelta
+from io import BytesIO, StringIO
+from zipfile import ZipFile
+
+import pikepdf
+import pytest
+from django.core.management import CommandError, call_command
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from common import paging
+from common.tables.reading import read_table
+from file_register.services import correct_file_entry, remove_file_entry
+from history.writing import SYSTEM
+from notices import jobs
+from notices.models import Job
+from organization.models import Role
+from public.models import SiteExport
+from public.site import services
+from tests.ending import end_transaction
+from tests.file_register.factories import changed_file, published, registered_file
+from tests.organization.factories import DepartmentFactory, person
+from tests.printing.papers import fold, text_of
+from tests.public.factories import publishing_by
+from tests.public.test_incidents import published as published_incident
+from tests.public.test_incidents import ward_with_criteria
+from tests.visiting import Visitor
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+ADDRESS, LATER = "https://www.example.jp/privacy/", date(2024, 4, 1)
+
+
+def two_files():
+    ward_with_criteria()
+    department = DepartmentFactory()
+    return [published(registered_file(department, name=name)) for name in ("課税台帳", "相談ファイル")]
+
+
+_rows, entries = shared(two_files)
+
+
+@pytest.fixture(scope="module")
+def var_dir(tmp_path_factory):
+    return tmp_path_factory.mktemp("site")
+
+
+@pytest.fixture(autouse=True)
+def _prints(settings, var_dir):
+    """One folder for the module, so that the forms are printed once."""
+    settings.VAR_DIR = var_dir
+
+
+def files_of(content):
+    with ZipFile(BytesIO(content)) as archive:
+        assert len(set(archive.namelist())) == len(archive.namelist())
+        return {name: archive.read(name) for name in archive.namelist()}
+
+
+def broken_links(files):
+    links = [
+        (name, link)
+        for name, content in files.items()
+        if name.endswith(".html")
+        for link in html.fromstring(content).xpath("//@href | //@src | //@action")
+        if not link.startswith(("#", "https://"))
+    ]
+    return [
+        (name, link)
+        for name, link in links
+        if posixpath.normpath(posixpath.join(posixpath.dirname(name), link.partition("#")[0])) not in files
+    ]
+
+
+@pytest.mark.parametrize("address", [ADDRESS, ""])
+def test_every_link_stays_inside_and_the_data_names_the_public_address(entries, address):
+    publishing_by("files", public_url=address.rstrip("/"))
+    files = files_of(services.build().content)
+    page = f"files/{entries[0].file.token}/index.html"
+    assert broken_links(files) == []
+    assert [name for name in files if not re.fullmatch(r"[a-z0-9./-]+", name)] == []
+    assert json.loads(files["files.json"])["entries"][0]["url"] == address + page
+    assert f'href="{address}{page}"' in files["changes.atom"].decode()
+    assert "職員ログイン" not in files["index.html"].decode()
+
+
+def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet():
+    for _ in range(paging.PER_PAGE + 1):
+        published_incident()
+    files = files_of(services.build().content)
+    assert len(html.fromstring(files["incidents/index.html"]).xpath("//li[@data-words]")) == paging.PER_PAGE + 1
+    with pikepdf.open(BytesIO(files["attachments/files.pdf"])) as volume, volume.open_outline() as outline:
+        assert [item.title for item in outline.root] == ["目次", "相談ファイル", "課税台帳"]
+    assert fold("通知を別の世帯に送付") in fold(text_of(files["attachments/incidents.pdf"]))
+    book, table = (read_table(files[name], name) for name in ("attachments/files.xlsx", "files.csv"))
+    assert (book.columns, len(book.rows)) == (table.columns, 2)
+
+
+def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
+    first = files_of(services.build().content)
+    now = timezone.now()
+    monkeypatch.setattr(timezone, "now", lambda: now + timedelta(days=40))
+    assert services.build().printed == 0
+    changed_file(entries[0].version, LATER, scope="納税義務者")
+    correct_file_entry(entries[0].file, on=LATER, actor=SYSTEM)
+    built = services.build()
+    differing = {name for name, content in files_of(built.content).items() if content != first[name]}
+    assert {name for name in differing if name.endswith(".pdf")} == {
+        f"files/{entries[0].file.token}.pdf",
+        "attachments/files.pdf",
+    }
+    assert built.printed == 3  # the sheet, its part of the volume, and the volume
+
+
+def test_an_entry_that_was_up_leaves_only_the_page_that_says_so(entries):
+    services.record_site_upload(services.store_export(services.build(), actor=SYSTEM), actor=SYSTEM)
+    remove_file_entry(entries[0].file, on=LATER, reason="保有をやめた", actor=SYSTEM)
+    files, key = files_of(services.build().content), entries[0].file.token
+    assert f"files/{key}.pdf" not in files
+    assert "消除しました" in files[f"files/{key}/index.html"].decode()
+    assert [name for name, content in files.items() if "課税台帳".encode() in content] == []
+
+
+def test_what_is_withdrawn_while_the_export_runs_is_not_in_it(entries):
+    waiting = [entries[0].file]
+
+    def withdraw(done, total):
+        if waiting and done > 2:
+            remove_file_entry(waiting.pop(), on=LATER, reason="保有をやめた", actor=SYSTEM)
+            end_transaction()
+
+    files = files_of(services.build(withdraw).content)
+    assert (f"files/{entries[0].file.token}.pdf" in files, broken_links(files)) == (False, [])
+
+
+def test_the_office_exports_as_a_job_downloads_and_records_the_upload():
+    publishing_by("files")
+    office = Visitor(person(Role.OFFICE))
+    page = office.open(reverse("site_status"))
+    for _ in range(2):  # a second press starts no second job
+        office.press(page, page.primary()[0])
+    jobs.run(Job.objects.get().pk)
+    end_transaction()
+    job = Job.objects.get()
+    page = office.open(job.result_url)
+    (link,) = page.root.xpath("//main//a[contains(., 'ダウンロード')]/@href")
+    assert job.done == job.total == len(files_of(office.client.get(link).getvalue()))
+    assert Visitor(person(Role.CLERK, DepartmentFactory())).open(link).status == 404
+    page = office.press(page, page.primary()[0])
+    assert (SiteExport.history.first().action, page.root.xpath("//*[@id='changes']")) == ("record_site_upload", [])
+
+
+def test_the_command_writes_the_zip_or_says_why_not(tmp_path):
+    call_command("export_site", tmp_path / "site.zip", stdout=StringIO())
+    assert "index.html" in files_of((tmp_path / "site.zip").read_bytes())
+    with pytest.raises(CommandError, match="出力先を確認"):
+        call_command("export_site", tmp_path / "none" / "site.zip")
+    assert SiteExport.objects.count() == 1
+
+
+def test_a_proxy_needs_to_pass_nothing_but_the_public_prefix(client):
+    links = {"accessibility_url": f"{ADDRESS}a11y/", "contact_url": f"{ADDRESS}contact/"}
+    publishing_by("server", public_url=ADDRESS, **links)
+    found = html.fromstring(client.get(reverse("public_front")).text).xpath("//@href")
+    assert {link for link in found if not link.startswith(("/public/", "#"))} == set(links.values())
+    assert {client.get(link).status_code for link in found if link.startswith("/public/static/")} == {200}

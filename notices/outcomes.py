@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.municipality import localize
+from common.publication import is_carried_out
 from common.wareki import format_date
 from history.models import TrackedModel
 from history.writing import current_request_id, current_write
@@ -90,7 +91,8 @@ def _text(outcome: Outcome, row: TrackedModel) -> str:
         value = attrgetter(path)(row)
         if value := value() if callable(value) else value:
             facts.append(f"{label}：{format_date(value) if isinstance(value, date) else value}")
-    return f"{outcome.subject.name.format(row=row)}{localize(outcome.words)}{'　'.join(facts)}"
+    words = outcome.before_upload if outcome.before_upload and is_carried_out() else outcome.words
+    return f"{outcome.subject.name.format(row=row)}{localize(words)}{'　'.join(facts)}"
 
 
 def _url(subject: Subject, row: TrackedModel) -> str:

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from organization.models import Ward
 from public.fields import ACTIVITY_CHOICES
 from public.models import PublicPolicy
 
@@ -36,6 +37,9 @@ class PublicPolicyForm(forms.ModelForm):
 
     def __init__(self, *args: object, **kwargs: object) -> None:
         super().__init__(*args, **kwargs)
+        # A first policy must not take down the reports that are public without one.
+        if self.instance.pk is None and Ward.objects.filter(publishes_reports=True).exists():
+            self.initial["publishes_reports"] = True
         for name in self.fields.keys() & {*PublicPolicyForm.Meta.fields}:
             column, field = PublicPolicy._meta.get_field(name), self.fields[name]
             field.label, field.help_text = column.verbose_name, column.help_text

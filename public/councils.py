@@ -41,6 +41,7 @@ def minutes(request: HttpRequest, key: UUID) -> HttpResponse:
         "minutes": found,
         "attendees": [sheet.unbroken(values[name]) for name in ("members", "ward_side")],
         "said": values["said"],
+        "begun": {one["begins"] for one in values["said"]},
         "corrections": values["corrections"],
         "parts": sheet.context(values, layout)["parts"],
         "closed": layout["wording"]["phrases"]["closed"],

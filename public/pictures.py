@@ -22,7 +22,7 @@ from reports import errata
 from reports.facts import STOCKS
 from reports.models import AnnualReport
 from reports.pictures import total_picture, with_marks
-from reports.provenance import CARRIED_OVER, MARK_KEYS, detail_mark, mark_in, marked, section_of
+from reports.provenance import MARK_KEYS, detail_mark, marked, printed_mark, section_of
 from reports.trends import FIGURES
 
 
@@ -35,7 +35,7 @@ def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
 def _stocks(said: Mapping[str, Any]) -> Picture:
     codes = [code for code in STOCKS if section_of(code) not in said.get("omitted", ())]
     lines = [Line(FIGURES[code][0], [Cell(said["figures"].get(code))]) for code in codes]
-    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: mark_in(said, code) for code in codes})
+    what = with_marks(f"{said['at_end']}現在", {FIGURES[code][0]: printed_mark(said, code) for code in codes})
     return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 
@@ -63,7 +63,7 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
 def _days(said: Mapping[str, Any]) -> Iterator[Picture]:
     """表3, where the ward has laid down its bands."""
     if not said["tables"]:
-        total, mark = said["figures"].get("requests"), mark_in(said, "requests")
+        total, mark = said["figures"].get("requests"), printed_mark(said, "requests")
         yield total_picture("requests", "開示等請求", said["label"], total, mark)
     for table in said["tables"][2:]:
         lines = [Line(line["label"], [Cell(line["cells"][0][0])]) for part in table["parts"] for line in part["lines"]]
@@ -76,7 +76,7 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
     """表6 by 種別 and by 原因, in its own words."""
     if said["incidents"] is None:
         total = said.get("carried_over", {}).get("incidents")
-        yield total_picture("incidents", "事故", said["label"], total, CARRIED_OVER)
+        yield total_picture("incidents", "事故", said["label"], total, printed_mark(said, "incidents"))
         return
     for key, heading in {"kind": "種別", "cause": "原因"}.items():
         found = Counter(row[key] for row in said["incidents"]["rows"])

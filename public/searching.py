@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from common.wareki import format_date
 from councils.minutes.editions import as_published
 from councils.minutes.search_minutes import KIND as MINUTES
 from councils.minutes.search_minutes import public_texts
@@ -152,7 +151,7 @@ def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, of
         name=minutes.title,
         url=reverse("public_minutes", args=[minutes.meeting.token]),
         title=marking.marked(minutes.title, query),
-        where=format_date(minutes.meeting.held_on),
+        where=minutes.when,
         passages=marking.passages_of(told, query, minutes.title),
         kind="minutes",
         kind_label="審議会の会議要録",

@@ -24,6 +24,7 @@ class Setting:
     policy: PublicPolicy | None
     publishes_small: bool
     publishes_incidents: bool = False
+    publishes_reports: bool = False
     public_url: str = ""
     accessibility_url: str = ""
     contact_url: str = ""
@@ -49,15 +50,16 @@ class Setting:
         """What was published stays within reach after the meetings are switched off."""
         return modules.is_on("meeting_list") or editions.online().exists()
 
-    @property
-    def publishes_reports(self) -> bool:
-        """Whether the issued 運用状況 may be read."""
-        return self.policy is not None and self.policy.publishes_reports
-
 
 def request_hours(day: date) -> str:
     """A source of `common.counter`."""
     return PublicPolicy.objects.as_of(day).values_list("request_hours", flat=True).first() or ""
+
+
+def publishes_reports(day: date) -> bool:
+    """As `Setting.publishes_reports`, with fewer queries."""
+    policy = PublicPolicy.objects.as_of(day).first()
+    return policy.publishes_reports if policy else Ward.objects.filter(publishes_reports=True).exists()
 
 
 def read(today: date) -> Setting:
@@ -66,13 +68,15 @@ def read(today: date) -> Setting:
     criteria = Exists(PublicationPolicy.objects.as_of(today))
     ward = Ward.objects.annotate(publishes_incidents=criteria).first() or Ward()
     municipality.remember(ward.facts if ward.pk else municipality.Municipality())
+    policy = PublicPolicy.objects.as_of(today).first()
     return Setting(
         today=today,
         ward=ward.name,
-        policy=PublicPolicy.objects.as_of(today).first(),
+        policy=policy,
         # Without a policy nothing has been decided, so nothing small is shown.
         publishes_small=FilePolicy.objects.as_of(today).filter(publishes_small=True).exists(),
         publishes_incidents=getattr(ward, "publishes_incidents", False),
+        publishes_reports=(policy or ward).publishes_reports,
         public_url=ward.public_url,
         accessibility_url=ward.accessibility_url,
         contact_url=ward.contact_url,

@@ -1,17 +1,20 @@
-"""What was issued for the public and has not reached it."""
+"""What was meant for the public and has not reached it, or has reached it and is no longer true."""
 
 from collections import Counter
 from typing import NamedTuple
 
-from django.db.models import Exists, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.urls import reverse
 
 from common import municipality, publication
+from councils.minutes.changes import outdated_headings
+from councils.models import Attendance, Meeting, Minutes, MinutesStatus
 from organization import modules
 from organization.models import Role, Ward
 from public.models import PublicPolicy
-from public.policy_urls import publishing_url
 from public.site import changes
+from reports import errata
+from reports.corrections import corrections
 from reports.models import AnnualReport
 from web.tasks import Task, TaskSource, register
 
@@ -21,18 +24,62 @@ class ReportsToPublish(TaskSource):
     """A municipality that has a policy has chosen, and may publish elsewhere; only one without is asked."""
 
     code, title, order = "reports_to_publish", "未公表の運用状況", 123
-    verb, button, assumed_days = "運用状況を公表する", "設定", 7
-    actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "annual_report"
+    verb, button, assumed_days = "運用状況を公表する", "確認", 7
+    actions, roles, counted_in = ("publish_reports",), [Role.OFFICE], "annual_report"
     due, counts_down = "issued_on", False
 
     def is_on(self) -> bool:
         return modules.is_on("annual_report")
 
     def rows(self) -> QuerySet:
-        return AnnualReport.objects.filter(~Exists(PublicPolicy.objects.as_of(self.day)), issued_on__isnull=False)
+        has_chosen = Exists(PublicPolicy.objects.as_of(self.day)) | Exists(Ward.objects.filter(publishes_reports=True))
+        return AnnualReport.objects.filter(~has_chosen, issued_on__isnull=False)
 
     def task(self, row: AnnualReport) -> Task:
-        return self.line(row, state=("waiting", "未公表"), step_url=publishing_url(row, None))
+        return self.line(row, state=("waiting", "未公表"))
+
+
+@register
+class ReportsToCorrect(TaskSource):
+    """The newest public report, once the registers say something else. Each year costs a whole count."""
+
+    code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
+    verb, button = "運用状況の正誤表を掲載する", "確認"
+    actions, counted_in = ("publish_errata",), "annual_report"
+    is_computed, memo = True, code
+    detail = "発行した後に、台帳の内容が変わりました。"
+
+    def rows(self) -> QuerySet:
+        policy = PublicPolicy.objects.as_of(self.day)
+        by_itself = ~Exists(policy) & Exists(Ward.objects.filter(publishes_reports=True))
+        return AnnualReport.objects.as_of(self.day).filter(Exists(policy.filter(publishes_reports=True)) | by_itself)
+
+    def read(self, rows: QuerySet) -> list[AnnualReport]:
+        return [row for row in rows[:1] if errata.unpublished(corrections(row), errata.standing(row))]
+
+    def task(self, row: AnnualReport) -> Task:
+        return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))
+
+
+@register
+class MinutesToCorrect(TaskSource):
+    """Published minutes whose meeting or attendance was edited afterwards, and now gives other headings."""
+
+    code, title, order = "minutes_to_correct", "会議の記録と異なる会議要録", 50
+    verb, button, assumed_days = "公開した会議要録を訂正する", "訂正", 7
+    actions, counted_in, form = ("correct_minutes",), "meeting_list", "correct_minutes"
+    is_computed, detail = True, "公開した後に、日時、場所または出席者が変わりました。"
+
+    def rows(self) -> QuerySet:
+        publications = Minutes.history.filter(id=OuterRef("pk"), action__in=["publish_minutes", "republish_minutes"])
+        last = Subquery(publications.order_by("-history_id").values("history_date")[:1])
+        since = {"history_date__gt": OuterRef("published_at")}
+        meeting = Exists(Meeting.history.filter(id=OuterRef("meeting"), **since))
+        attendance = Exists(Attendance.history.filter(meeting=OuterRef("meeting"), **since))
+        return Minutes.objects.annotate(published_at=last).filter(meeting | attendance, status=MinutesStatus.PUBLISHED)
+
+    def read(self, rows: QuerySet) -> list[Minutes]:
+        return [row for row in rows.filter(meeting__is_public=True) if outdated_headings(row)]
 
 
 class _Update(NamedTuple):

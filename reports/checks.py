@@ -79,6 +79,13 @@ def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:
     return [name for name, code in unknown.items() if _is_printed(code, values)]
 
 
+def open_figures(facts: Facts, values: Mapping[str, Any]) -> dict[str, int | None]:
+    """The totals that are unknown (None) or provisional, by code."""
+    numbers = {code: facts.provenance.number(code) for code in facts.provenance.counted} | values["figures"]
+    pending = (code for code in CARRIED_FIGURES if code in numbers and _is_printed(code, values))
+    return {code: numbers[code] for code in pending if numbers[code] is None or code in values.get("provisional", ())}
+
+
 def _is_printed(code: str, values: Mapping[str, Any]) -> bool:
     return section_of(code) not in values.get("omitted", ())
 

@@ -24,7 +24,9 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
     if report.printed is None:
         return []
     now = as_it_stands(report, facts_of(report.fiscal_year, as_recorded=True, declarations=declarations))
-    return differences(report.printed["sheet"], now)
+    issued = report.printed["sheet"]
+    # One that marked its carried-over figures is compared in the same words.
+    return differences(issued, {**now, "is_plain": issued.get("is_plain", "carried_over" not in issued)})
 
 
 def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Difference]:
@@ -43,10 +45,10 @@ def between(old: Mapping[str, str], new: Mapping[str, str]) -> list[Difference]:
 
 def places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """(Where, what it says) of everything that comes from the registers."""
-    carried = values.get("carried_over", {})
+    carried, mark = values.get("carried_over", {}), "" if values.get("is_plain") else CARRIED_OVER
     for code, number in values["figures"].items():
         name, unit = _UNITS[code]
-        yield name, figure_words(number, unit, CARRIED_OVER if code in carried else "")
+        yield name, figure_words(number, unit, mark if code in carried else "")
     yield "審査請求", values["appeals"]
     for table in values["tables"]:
         for part in [*table["parts"], {"heading": "", "lines": [table["total"]]}]:
@@ -55,23 +57,23 @@ def places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
                     # A 市 may have issued 表1 while its rows were called 区民.
                     where = (table["heading"], part["heading"], localize(line["label"]), column)
                     yield "　".join(filter(None, where)), f"{number:,}"
-    yield from _reviews(values["reviews"], carried.get("reviews"))
-    yield from _incidents(values["incidents"], carried.get("incidents"))
+    yield from _reviews(values["reviews"], figure_words(carried.get("reviews"), "件", mark))
+    yield from _incidents(values["incidents"], figure_words(carried.get("incidents"), "件", mark))
 
 
-def _reviews(tables: list[Mapping[str, Any]] | None, carried: int | None) -> Iterator[tuple[str, str]]:
+def _reviews(tables: list[Mapping[str, Any]] | None, total: str) -> Iterator[tuple[str, str]]:
     if tables is None:
-        yield "第三者点検", figure_words(carried, "件", CARRIED_OVER)
+        yield "第三者点検", total
         return
     for table in tables:
         for row in table["rows"]:
             yield f"{table['kind']}　{row['name']}　{row['day']}", "、".join(row["departments"])
 
 
-def _incidents(told: Mapping[str, Any] | None, carried: int | None) -> Iterator[tuple[str, str]]:
+def _incidents(told: Mapping[str, Any] | None, total: str) -> Iterator[tuple[str, str]]:
     """A case is known by its words: its number follows from the others. Equal words are told apart by their order."""
     if told is None:
-        yield "事務処理ミス", figure_words(carried, "件", CARRIED_OVER)  # released: errata store this place
+        yield "事務処理ミス", total  # released: errata store this place
         return
     seen: dict[str, int] = {}
     for row in told["rows"]:

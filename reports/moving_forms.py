@@ -1,6 +1,6 @@
 """The forms of moving in: carried-over figures, and which registers are complete."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any
 
@@ -74,6 +74,19 @@ class EditCarriedOverForm(FiguresForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {"values": self.values, "lock": self.cleaned_data["lock"]}
+
+
+class ReportFiguresForm(EditCarriedOverForm):
+    """The figures that a report still lacks; `asked` has what the registers count of each so far."""
+
+    def __init__(self, *args: Any, year: int, asked: Mapping[str, int | None], **kwargs: Any) -> None:
+        row = CarriedOverYear.objects.filter(fiscal_year=year).first() or CarriedOverYear()
+        super().__init__(*args, **kwargs | {"initial": {"source": row.source, "lock": row.lock}})
+        # What was typed stays, also if a register has come to know it meanwhile.
+        for code in CARRIED_FIGURES.keys() - asked.keys() - {name for name in self.data if self.data[name]}:
+            self.fields.pop(code, None)
+        for code in (code for code, number in asked.items() if number is not None):
+            self.fields[code].help_text = f"台帳に登録済みの数：{asked[code]:,}"
 
 
 class DeclareRegistersForm(CaseForm):

@@ -44,6 +44,12 @@ def mark_in(values: Mapping[str, Any], code: str) -> str:
     return PROVISIONAL if code in values.get("provisional", ()) else ""
 
 
+def printed_mark(values: Mapping[str, Any], code: str) -> str:
+    """The mark that a reader sees. Only a report issued without `is_plain` calls a figure carried over."""
+    mark = mark_in(values, code)
+    return "" if mark == CARRIED_OVER and values.get("is_plain") else mark
+
+
 def detail_mark(values: Mapping[str, Any], code: str) -> str:
     """The mark of a table: it always comes from the register, so it is provisional or a fact."""
     return PROVISIONAL if mark_in(values, code) == PROVISIONAL else ""

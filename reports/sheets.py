@@ -29,7 +29,7 @@ from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
-from reports.provenance import CARRIED_OVER, PROVISIONAL, detail_mark, mark_in, marked
+from reports.provenance import CARRIED_OVER, PROVISIONAL, detail_mark, mark_in, marked, printed_mark
 from reports.texts import BLOCKS, FIGURES, figure_words, pieces
 
 CODE = "annual-report"
@@ -76,6 +76,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         **({"omitted": off} if (off := [key for key in SECTIONS if not modules.is_on(key)]) else {}),
         # What was issued without this key keeps its sentences.
         **({"counts_unknown": True} if None in figures.values() else {}),
+        **({"is_plain": True} if provenance.carried or None in figures.values() else {}),
         **provenance.as_data(),
     }
 
@@ -188,8 +189,11 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
 def legend(values: Mapping[str, Any]) -> list[str]:
     """What the marks of a report mean; nothing where it has none."""
     lines = []
-    if values.get("carried_over"):
-        source = f"（出典：{values['carried_over_source']}）" if values.get("carried_over_source") else ""
+    source = values.get("carried_over_source")
+    if values.get("is_plain"):
+        lines += [f"数の出典：{source}"] if source else []
+    elif values.get("carried_over"):
+        source = f"（出典：{source}）" if source else ""
         lines.append(f"「{CARRIED_OVER}」は、台帳の移行前に集計した数を引き継いだものである{source}。")
     if values.get("provisional"):
         lines.append(f"「{PROVISIONAL}」は、台帳の登録が完了しておらず、登録済みの分だけを数えたものである。")
@@ -198,10 +202,10 @@ def legend(values: Mapping[str, Any]) -> list[str]:
 
 def _no_reviews(values: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
     if number := values.get("carried_over", {}).get("reviews"):
-        return _CARRIED_REVIEWS.format(count=figure_words(number, "件", CARRIED_OVER))
+        return _CARRIED_REVIEWS.format(count=figure_words(number, "件", printed_mark(values, "reviews")))
     mark = mark_in(values, "reviews")
     if mark == CARRIED_OVER:
-        return marked(phrases["no_reviews"], mark)
+        return marked(phrases["no_reviews"], printed_mark(values, "reviews"))
     return phrases["unknown_reviews" if mark or values.get("reviews") is None else "no_reviews"]
 
 
@@ -209,7 +213,7 @@ def _no_incidents(values: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
     number = values.get("carried_over", {}).get("incidents")
     if number is None:
         return phrases["unknown_incidents"]
-    return _CARRIED_INCIDENTS.format(count=figure_words(number, "件", CARRIED_OVER))
+    return _CARRIED_INCIDENTS.format(count=figure_words(number, "件", printed_mark(values, "incidents")))
 
 
 def _shown(table: Mapping[str, Any], links: Mapping[str, str]) -> dict[str, Any]:

@@ -5,24 +5,32 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cached_property
 
+from django.http import HttpRequest
+from django.template.loader import render_to_string
 from django.urls import reverse
 
-from common import fiscal_year
+from common import fiscal_year, publication
 from common.municipality import localize
 from common.wareki import format_date
 from dispatches.steps import awaits_request, request_step
 from incidents.publication.services.yearly_tables import obstacles
 from organization import modules
-from reports.checks import Check, mismatches, unknown_figures
+from reports.checks import Check, mismatches, open_figures, unknown_figures
 from reports.facts import Facts
 from reports.models import AnnualReport, ReportedRegister
-from reports.moving_forms import DeclareRegistersForm
+from reports.moving_forms import DeclareRegistersForm, ReportFiguresForm
 from reports.provenance import register_of, section_of
-from reports.services.annual import PAPER_KIND, awaits_table, is_over_by
+from reports.services.annual import PAPER_KIND, awaits_table, is_before_the_move, is_over_by
 from reports.services.moving_in import Completions
 from web.steps import Button, Link, Step
 
-ACTIONS = ("edit_annual_report", "issue_annual_report", "declare_registers", "publish_yearly_table")
+ACTIONS = (
+    "edit_annual_report",
+    "issue_annual_report",
+    "declare_registers",
+    "publish_yearly_table",
+    "enter_report_figures",
+)
 _OBSTACLES_SHOWN = 3
 _YEAR, _TABLE, _ISSUE = "年度の集計", "事故の年度別一覧の公表", "発行"
 
@@ -38,6 +46,7 @@ class Preparation:
     may: Collection[str]
     today: date
     has_layout: bool = True
+    request: HttpRequest | None = None  # for the form inside a step
 
     @cached_property
     def is_over(self) -> bool:
@@ -55,7 +64,7 @@ class Preparation:
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
             return [self._year(), *table, Step(_ISSUE, done=True, note=note)]
-        advisable = [step for step in (self._registers(), self._gaps()) if step]
+        advisable = [step for step in (self._figures() or self._gaps(), self._registers()) if step]
         return [self._year(), *advisable, *table, self._sums(), self._issue()]
 
     def _year(self) -> Step:
@@ -63,6 +72,21 @@ class Preparation:
         if self.is_over:
             return Step(_YEAR, done=True, note=f"{format_date(last_day)}現在の台帳から集計済み")
         return Step(_YEAR, note=f"年度の途中です。{format_date(last_day + timedelta(days=1))}から発行できます。")
+
+    def _figures(self) -> Step | None:
+        """Asked once, for a year that was not kept here; who does not know them may still issue."""
+        asked, year = open_figures(self.facts, self.sheet), self.facts.year
+        is_first = is_before_the_move(self.facts) and not self.facts.provenance.carried
+        if not (self.is_over and is_first and None in asked.values() and "enter_report_figures" in self.may):
+            return None
+        url = reverse("enter_report_figures", args=[year])
+        context = {"form": ReportFiguresForm(year=year, asked=asked), "url": url}
+        return Step(
+            "年度の数の入力",
+            note="利用を開始する前の数は、台帳にありません。集計した数を入力してください。該当がなければ0と入力します。",
+            button=Button("数を入力", url),
+            body=render_to_string("reports/_figures_form.html", context, self.request),
+        )
 
     def _registers(self) -> Step | None:
         """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
@@ -89,16 +113,21 @@ class Preparation:
             notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
         if not notes:
             return None
-        pages = {"状況調査": "survey_list", "移行値": "carried_over_list"}
-        links = [Link(label, reverse(page)) for label, page in pages.items() if modules.is_on(page)]
+        links = [Link("状況調査", reverse("survey_list"))] if modules.is_on("survey_list") else []
+        links += self._figures_link()
         return Step("未登録の数の確認（任意）", optional=True, note="".join(notes), links=links)
+
+    def _figures_link(self) -> list[Link]:
+        url = reverse("enter_report_figures", args=[self.facts.year])
+        return [Link("数を入力", url)] if self.is_over and "enter_report_figures" in self.may else []
 
     def _table(self) -> Step:
         year, published_on = self.facts.year, self.facts.table.issued_on
         links = [Link("一覧の内容", f"{reverse('incident_year')}?year={year}")]
         if published_on:
+            pending = publication.pending_note("public_incident_year", year)
             links.append(Link("公表ページ", reverse("public_incident_year", args=[year])))
-            return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表", links=links)
+            return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表{pending}", links=links)
         if self.report.issued_on or not awaits_table(self.facts):
             return self._no_table()
         if not self.is_over:
@@ -125,9 +154,9 @@ class Preparation:
 
     def _no_table(self) -> Step:
         if self.report.issued_on or self.facts.provenance.number("incidents") is not None:
-            return Step(_TABLE, unneeded=True, note="移行前の年度で、掲載する事故がありません。")
-        note = "利用開始前の期間は記録がないため、件数を「不明」と記載します。分かる場合は、移行値を登録します。"
-        return Step(_TABLE, unneeded=True, note=note, links=[Link("移行値", reverse("carried_over_list"))])
+            return Step(_TABLE, unneeded=True, note="利用開始前の年度で、掲載する事故がありません。")
+        note = "利用開始前の期間は記録がありません。件数を入力しない場合は、「不明」と記載します。"
+        return Step(_TABLE, unneeded=True, note=note, links=self._figures_link())
 
     def _awaits_request(self) -> bool:
         """A mismatch needs its reason, which is typed on the page of issue."""

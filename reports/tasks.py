@@ -56,4 +56,4 @@ class OutdatedErrata(TaskSource):
         return [row for one in reports for row in errata.outdated(corrections(one), errata.standing(one))[:1]]
 
     def task(self, row: Erratum) -> Task:
-        return self.line(row, state=("submitted", "公表中"))
+        return self.line(row, state=("submitted", "要訂正"))

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from common.municipality import current
-from reports.provenance import CARRIED_OVER, PROVISIONAL, mark_in, marked
+from reports.provenance import PROVISIONAL, marked, printed_mark
 
 UNKNOWN = "不明"
 # The blocks in the order of the sheet, with what the office reads beside their boxes.
@@ -44,6 +44,7 @@ WORDS = {"区": "ward", "年度": "label", "年度末": "at_end", "点検機関"
 _PLACE = re.compile(r"[{｛]([^{}｛｝]*)[}｝]")
 _BRACE = re.compile(r"[{}｛｝]")
 _PREDICATE = re.compile(r"(数?)([はが])([{｛]([^{}｛｝]*)[}｝])(だった|であった)?")
+_REQUESTERS = re.compile(r"(?:で|であり)、請求者(?:の?数)?は、?[{｛]請求者数[}｝]")
 _COUNT = re.compile(r"([0-9,]+)(?=件)")
 
 
@@ -81,27 +82,32 @@ def figure_words(number: int | None, unit: str, mark: str = "") -> str:
 
 
 def pieces(text: str, values: Mapping[str, Any], links: Mapping[str, str]) -> list[Piece]:
-    """A block with its figures; `links` (by the figure's code) on a screen alone. KeyError for an unknown place."""
+    """A block with its figures; `links` (by the figure's code) on a screen alone. KeyError for an unknown place.
+
+    No list stands behind a carried-over figure.
+    """
     found: list[Piece] = []
+    links = {code: url for code, url in links.items() if code not in values.get("carried_over", ())}
     if values.get("counts_unknown") and text not in values["texts"].values():  # the office's own words stay
+        if values.get("is_plain") and values["figures"].get("requesters") is None:
+            text = _REQUESTERS.sub("", text)
         text = _PREDICATE.sub(lambda said: _of_the_count(said, values["figures"]), text)
     for at, part in enumerate(_PLACE.split(text)):
         if at % 2 == 0:
             found.append(Piece(part))
         elif part in FIGURES:
             code, unit = FIGURES[part]
-            found += _figure(values.get("figures", {}).get(code), unit, mark_in(values, code), links.get(code, ""))
+            found += _figure(values.get("figures", {}).get(code), unit, printed_mark(values, code), links.get(code, ""))
         elif part == "審査請求の文":
-            mark = mark_in(values, "appeals")
-            url = "" if mark == CARRIED_OVER else links.get("appeals", "")
-            found += _counts(marked(values.get("appeals", ""), mark), url)
+            sentence = marked(values.get("appeals", ""), printed_mark(values, "appeals"))
+            found += _counts(sentence, links.get("appeals", ""))
         else:
             found.append(Piece(values.get(WORDS[part], "")))
     return [piece for piece in found if piece.text]
 
 
 def _of_the_count(said: re.Match[str], figures: Mapping[str, int | None]) -> str:
-    """It is the number that is unknown, and still is: 「請求者の数は不明である」, not 「請求者は不明だった」."""
+    """It is the number that is unknown, and still is: 「登録数は不明である」, not 「登録は不明だった」."""
     count, particle, place, name, past = said.groups()
     if name not in FIGURES or figures.get(FIGURES[name][0]) is not None:
         return said[0]
@@ -114,12 +120,11 @@ def plain(text: str, values: Mapping[str, Any]) -> str:
 
 
 def _figure(number: int | None, unit: str, mark: str, url: str) -> list[Piece]:
-    """No list stands behind a carried-over figure."""
     if number is None:
         return [Piece(UNKNOWN)]
     if mark == PROVISIONAL:
         return [Piece(f"{PROVISIONAL}（登録済み"), Piece(f"{number:,}", url), Piece(f"{unit}）")]
-    return [Piece(f"{number:,}", "" if mark else url), Piece(marked(unit, mark))]
+    return [Piece(f"{number:,}", url), Piece(marked(unit, mark))]
 
 
 def _counts(text: str, url: str) -> list[Piece]:

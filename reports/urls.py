@@ -21,6 +21,7 @@ urlpatterns = [
         path("<int:year>.pdf", annual.print_annual_report, name="print_annual_report"),
         path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
         path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),
+        path("<int:year>/figures/", annual.EnterFiguresView.as_view(), name="enter_report_figures"),
         path("<int:year>/issue/", annual.IssueAnnualReportView.as_view(), name="issue_annual_report"),
         path("<int:year>/errata/", errata.PublishErrataView.as_view(), name="publish_errata"),
         path("<int:year>/errata/withdraw/", errata.WithdrawErrataView.as_view(), name="withdraw_errata"),

@@ -68,6 +68,7 @@ def clock(at: time | None) -> str:
 
 def _item(line: Line) -> dict[str, Any]:
     return {
+        "key": line.item.pk,
         "number": line.number,
         "mark": line.consultation_mark,
         "title": line.item.title,

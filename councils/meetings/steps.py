@@ -8,6 +8,7 @@ from functools import cached_property
 from django.urls import reverse
 
 from common.municipality import localize
+from common.publication import pending_note
 from common.wareki import format_date
 from councils.agenda.agenda import Part
 from councils.agenda.services.carry_overs import carried_over
@@ -252,7 +253,8 @@ class MeetingSteps:
         title, minutes = "会議要録の公開", self.minutes
         link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
         if minutes is not None and minutes.published_on and not minutes.is_being_corrected:
-            return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開", links=[link])
+            pending = pending_note("public_minutes", self.meeting.token)
+            return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開{pending}", links=[link])
         refusal = publication_refusal(self.meeting)
         if not self.meeting.is_public:
             return Step(title, unneeded=True, note=str(refusal))

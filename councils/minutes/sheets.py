@@ -45,15 +45,20 @@ def public_values(minutes: Minutes) -> Mapping[str, Any]:
 
 
 def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
-    """[{speaker, paragraphs}] of one 要録 in its order (read with `item`), without what belongs to closed items."""
+    """[{speaker, paragraphs, begins}] of one 要録 in its order (read with `item`), without closed items.
+
+    `begins` is the key of the item whose first utterance it is.
+    """
     found: list[dict[str, Any]] = []
-    told: set[int] = set()
+    told: set[int | None] = set()
     for one in utterances:
+        begins = None if one.item_id in told else one.item_id
+        told.add(one.item_id)
         if one.item is None or one.item.is_public:
-            found.append({"speaker": one.speaker, "paragraphs": one.text.splitlines()})
-        elif one.item_id not in told:
-            told.add(one.item_id)
-            found.append({"speaker": "非公開", "paragraphs": [f"「{one.item}」は、非公開で審議しました。"]})
+            found.append({"speaker": one.speaker, "paragraphs": one.text.splitlines(), "begins": begins})
+        elif begins:
+            words = f"「{one.item}」は、非公開で審議しました。"
+            found.append({"speaker": "非公開", "paragraphs": [words], "begins": begins})
     return found
 
 

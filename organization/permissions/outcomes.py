@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from common.publication import PENDING
+
 
 @dataclass(frozen=True)
 class Subject:
@@ -38,6 +40,7 @@ class Outcome:
     changes: str = "status"
     to: str = ""
     task: str = ""
+    before_upload: str = ""  # in place of `words` where the public pages are carried out as files
 
 
 _ACTIVITY = Subject(
@@ -73,8 +76,9 @@ _REFERRAL = Subject("complaints.ComplaintReferral", "{row}", request="refer_comp
 _ANOMALY = Subject("safeguards.LogReview", "{row}のログの異常", ("system.department",))
 
 _UNREGISTERED = "の登録が取り消され、情報公開課の審査待ちに戻りました。"
-_LISTED = Outcome(_ENTRY, "が公表されました。", {"公表日": "published_on"}, changes="")
-_PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="published_on")
+_ENTERED = f"の公表が登録されました。{PENDING}"
+_LISTED = Outcome(_ENTRY, "が公表されました。", {"公表日": "published_on"}, changes="", before_upload=_ENTERED)
+_PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="published_on", before_upload=_ENTERED)
 _DAY = {"予定日": "planned_on"}
 
 OUTCOMES: dict[str, Outcome] = {
@@ -93,8 +97,12 @@ OUTCOMES: dict[str, Outcome] = {
     "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
     "publish_file_entry": _LISTED,
     "publish_migrated_files": _LISTED,
-    "correct_file_entry": Outcome(_ENTRY, "の公表内容が修正されました。", changes=""),
-    "remove_file_entry": Outcome(_ENTRY, "の公表が終了しました。", changes="removed_on"),
+    "correct_file_entry": Outcome(
+        _ENTRY, "の公表内容が修正されました。", changes="", before_upload=f"の修正が登録されました。{PENDING}"
+    ),
+    "remove_file_entry": Outcome(
+        _ENTRY, "の公表が終了しました。", changes="removed_on", before_upload=f"の消除が登録されました。{PENDING}"
+    ),
     "approve_proposal": Outcome(_PROPOSAL, "を課長が承認し、情報公開課に提出しました。"),
     "send_back_proposal": Outcome(_PROPOSAL, "を課長が差し戻しました。", task="drafts"),
     "return_proposal": Outcome(_PROPOSAL, "を情報公開課が差し戻しました。", task="drafts"),

@@ -6,7 +6,9 @@ from organization.roles import Role
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 SITE = {
     "site_status": page("公表サイトの状況", Role.OFFICE, Role.AUDITOR),
+    "view_siteexport": Rule("公表サイトの出力の閲覧", {**_OFFICE, Role.AUDITOR: ward()}),
     "edit_site": Rule("公表サイトの設定", _OFFICE, only=EDITS),
+    "publish_reports": Rule("運用状況の公表ページへの掲載", _OFFICE, only=EDITS),
     "export_site": Rule("公表サイトのZIPの作成", _OFFICE, only=READS),
     "record_site_upload": Rule("公表サイトへの掲載の記録", _OFFICE, reverse="undo_site_upload"),
     "undo_site_upload": Rule(
@@ -18,7 +20,7 @@ PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
     "publish_minutes", "republish_minutes", "unpublish_minutes",
     "publish_incident", "publish_batch", "publish_yearly_table",
-    "publish_errata", "withdraw_errata",
+    "publish_reports", "publish_errata", "withdraw_errata",
 })  # fmt: skip
 # Steps that may change a public page besides.
 AFFECTING_THE_SITE = PUBLISHING | {

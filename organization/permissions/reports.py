@@ -27,6 +27,7 @@ REPORTS: dict[str, Rule] = {
     "view_carriedoveryear": Rule("移行値の閲覧", _SEE),
     "record_carried_over": Rule("移行値の登録", _OFFICE, only=EDITS),
     "edit_carried_over": Rule("移行値の編集", _OFFICE, only=EDITS),
+    "enter_report_figures": Rule("運用状況の数の入力", _OFFICE, only=EDITS),
     "declare_registers": Rule("台帳の登録完了", _OFFICE, only=EDITS),
     "commission_answers": page("国の調査への回答案", Role.OFFICE, Role.AUDITOR),
     "matter_list": Rule("個人情報保護委員会対応の一覧", _SEE),

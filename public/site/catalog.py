@@ -12,7 +12,6 @@ from django.forms import model_to_dict
 from django.urls import reverse
 
 from common import municipality
-from common.wareki import format_date
 from councils.minutes import editions
 from councils.minutes.search_minutes import public_texts
 from councils.models import CorrectionStatus, MinutesCorrection
@@ -88,7 +87,7 @@ def _minutes(setting: Setting) -> Iterator[Item]:
             row.title,
             texts=[row.title, *MINUTES_WORDS, *said],
             facts=[[getattr(row, name) for name in HEADINGS], [note[1:] for note in notes if note[0] == row.pk]],
-            where=format_date(row.meeting.held_on),
+            where=row.when,
         )
 
 

@@ -1,6 +1,7 @@
 """The writes of the public site: how it is published, its export, and the record that an export was put up."""
 
 from collections.abc import Callable
+from datetime import date
 from io import BytesIO
 from pathlib import Path
 from typing import NamedTuple
@@ -25,7 +26,7 @@ from organization import rules
 from organization.models import User, Ward
 from printing import caching
 from public import setting
-from public.models import SiteExport
+from public.models import PublicPolicy, SiteExport
 from public.site import catalog, changes
 from public.site.archive import Archive
 
@@ -59,12 +60,27 @@ def edit_site(
 ) -> Ward:
     """公表サイトの設定. Raises ValidationError."""
     rules.require_action(actor, "edit_site")
-    ward = Ward.objects.select_for_update().first()
-    if ward is None:
-        raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
+    ward = _locked_ward()
     ward.publication_method, ward.public_url = publication_method, public_url and f"{public_url.rstrip('/')}/"
     ward.store_as(actor, action="edit_site", accessibility_url=accessibility_url, contact_url=contact_url)
     municipality.remember(ward.facts)
+    return ward
+
+
+@transaction.atomic
+def publish_reports(*, on: date, actor: Actor) -> None:
+    """運用状況の掲載: changes that one answer of the policy in force. Without a policy it makes none."""
+    rules.require_action(actor, "publish_reports")
+    row = PublicPolicy.objects.select_for_update().as_of(on).first() or _locked_ward()
+    if not row.publishes_reports:
+        row.publishes_reports = True
+        row.save_as(actor, action="publish_reports")
+
+
+def _locked_ward() -> Ward:
+    ward: Ward | None = Ward.objects.select_for_update().first()
+    if ward is None:
+        raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
     return ward
 
 

@@ -2,13 +2,15 @@
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.urls import path
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
 from common import publication
 from common.paging import page_of
+from common.year_input import requested_year
+from notices.models import Job
 from organization.models import Ward
 from public.models import SiteExport
 from public.site import changes, services
@@ -53,9 +55,25 @@ class EditSiteView(ServiceFormView):
         return came_from if returns and not publication.is_carried_out() else "site_status"
 
 
+class PublishReportsView(ActionView):
+    service = services.publish_reports
+    success_message = "発行した運用状況を、公表ページに掲載しました。"
+
+    def get_back_url(self) -> str:
+        """To the year whose page asked."""
+        year, _error = requested_year(self.request.GET.get("year", ""), self.today)
+        return reverse("annual_report", query={"year": year} if year else None)
+
+    def get_next_url(self, result: None) -> str:
+        return self.get_back_url()
+
+
 class ExportSiteView(ActionView):
     service = services.start_export
     list_page = ("公表サイト", "site_status")
+
+    def get_next_url(self, result: Job) -> str:
+        return reverse("view_job", args=[result.pk])
 
 
 class RecordUploadView(ActionView):
@@ -78,6 +96,7 @@ urlpatterns = in_menu(
     "site_status",
     path("", site_status, name="site_status"),
     path("settings/", EditSiteView.as_view(), name="edit_site"),
+    path("reports/", PublishReportsView.as_view(), name="publish_reports"),
     path("export/", ExportSiteView.as_view(), name="export_site"),
     path("exports/<int:pk>/upload/", RecordUploadView.as_view(), name="record_site_upload"),
     path("exports/<int:pk>/upload/undo/", UndoUploadView.as_view(), name="undo_site_upload"),

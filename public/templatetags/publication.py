@@ -10,9 +10,9 @@ from django.utils.html import json_script
 from common import publication
 from common.templatetags.ui import chip
 from common.text import foldings
-from organization import modules, rules
-from public.models import PublicPolicy, SynonymList
-from public.policy_urls import publishing_url
+from organization import rules
+from public import setting
+from public.models import SynonymList
 from reports.models import AnnualReport
 from search.words import key
 
@@ -43,10 +43,10 @@ def search_vocabulary() -> str:
 @register.inclusion_tag("public/_report_publication.html", takes_context=True)
 def report_publication(context: template.Context, report: AnnualReport) -> dict[str, Any]:
     """`{% report_publication report %}`: issuing does not publish; the municipality's policy does."""
-    policy = PublicPolicy.objects.as_of(timezone.localdate()).first()
     return {
         "report": report,
-        "is_public": policy is not None and policy.publishes_reports,
-        "settles_activities": policy is None and "activities" not in modules.codes_off(),
-        "policy_url": publishing_url(report, policy) if rules.may(context["user"], "edit_reference") else "",
+        "is_public": setting.publishes_reports(timezone.localdate()),
+        "is_pending": publication.awaits_upload("public_report", report.fiscal_year),
+        "may_publish": rules.may(context["user"], "publish_reports"),
+        "csrf_token": context.get("csrf_token"),
     }

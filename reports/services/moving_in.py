@@ -53,6 +53,16 @@ def edit_carried_over(
     return _save(row, values, on, actor, "edit_carried_over")
 
 
+@transaction.atomic
+def enter_report_figures(year: int, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> CarriedOverYear:
+    """The same from the report's page, whether the year has figures already or not. Raises as `edit_carried_over`."""
+    rules.require_action(actor, "enter_report_figures")
+    row = CarriedOverYear.objects.select_for_update().filter(fiscal_year=year).first()
+    if row is not None:
+        row.check_lock(lock)
+    return _save(row or CarriedOverYear(fiscal_year=year), values, on, actor, "enter_report_figures")
+
+
 def _save(row: CarriedOverYear, values: Mapping[str, Any], on: date, actor: Actor, action: str) -> CarriedOverYear:
     for name in (*CARRIED_FIGURES, "source"):
         if name in values:

@@ -7,6 +7,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
@@ -25,15 +26,17 @@ from printing.answering import answer_pdf
 from printing.errors import NoLayout
 from registry import statistics
 from reports import errata, sheets, trends
-from reports.checks import checks, mismatches
+from reports.checks import checks, mismatches, open_figures
 from reports.corrections import corrections
 from reports.exports import FIGURES, INCIDENTS, figure_rows, incident_rows
 from reports.facts import Facts, facts_of
 from reports.forms import EditReportForm, IssueReportForm
 from reports.links import links_of
 from reports.models import AnnualReport
+from reports.moving_forms import ReportFiguresForm
 from reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from reports.services import annual as services
+from reports.services.moving_in import enter_report_figures
 from reports.steps import ACTIONS, Preparation
 from reports.texts import shown_text
 from reports.years import choose_year
@@ -64,7 +67,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     may = {name for name in ACTIONS if rules.may(request.user, name) and report.printed is None}
     differences, published = corrections(report, declarations), errata.standing(report)
     context = {
-        "steps": Preparation(report, facts, told, found, may, today, has_layout="fragment" in paper).steps(),
+        "steps": Preparation(report, facts, told, found, may, today, "fragment" in paper, request).steps(),
         "report": report,
         "label": fiscal_year.label(year),
         "years": years,
@@ -163,6 +166,28 @@ class EditAnnualReportView(ReportFormView):
     def get_initial(self) -> dict[str, Any]:
         texts = {key: shown_text(text) for key, text in {**self.usual, **self.object.texts}.items()}
         return {**texts, "lock": self.object.lock}
+
+
+class EnterFiguresView(ReportFormView):
+    form_class = ReportFiguresForm
+    service = enter_report_figures
+    heading = "年度の数の入力"
+    explanation = "台帳にない数を入力します。該当がなければ0と入力し、分からない数は空欄にします。"
+    submit_label = "保存して内容を確認"
+    success_message = "{object}の数を保存しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {}
+
+    def form_options(self) -> dict[str, Any]:
+        facts = facts_of(self.kwargs["year"])
+        return {"year": facts.year, "asked": open_figures(facts, sheets.as_it_stands(self.object, facts))}
+
+    def get_next_url(self, result: Any) -> str:
+        """To the page of issue, unless a step comes first."""
+        year = self.kwargs["year"]
+        is_next = self.object.issued_on is None and not services.awaits_table(facts_of(year))
+        return reverse("issue_annual_report", args=[year]) if is_next else self.get_back_url()
 
 
 class IssueAnnualReportView(IssueMixin, ReportFormView):

@@ -22,7 +22,7 @@ from web.editing import ServiceFormView
 from web.lists import ListView
 
 _FIGURES_HELP = (
-    "移行前に集計した年度の数を入力します。入力した数は、台帳の件数に代えて、運用状況に「移行値」と付けて表示します。"
+    "移行前に集計した年度の数を入力します。入力した数は、台帳の件数に代えて、運用状況に記載します。"
     "空欄の数は、台帳から集計します。"
 )
 

@@ -30,6 +30,7 @@ def reports():
         Page("public_report_pictures", "", [2021]),
         *[Page(name, office, [2021]) for name in ("publish_errata", "withdraw_errata")],
         Page("edit_annual_report", office, [2022]),
+        Page("enter_report_figures", office, [2022]),
         Page("issue_annual_report", office, [2022]),
         *[Page("commission_answers", office, query=query) for query in ("", "?of=my_number")],
         Page("carried_over_list", office),

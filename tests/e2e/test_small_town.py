@@ -16,7 +16,7 @@ from tests.e2e.access import axe_findings
 from tests.e2e.conftest import WardOffice
 from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.filing import field, fill
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.e2e.serving import served
 from tests.e2e.test_moving_in import FOREIGN, PASSWORD, City, open_the_menu, today
 from tests.printing.papers import fold
@@ -65,17 +65,24 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
 
     walk = Walk(page)
     walk.start("運用状況を作成")
-    walk.next("内容を確認して発行")
+    figures = {"開示等請求の件数": 4, "開示等請求の請求者数": 3, "審査請求の件数": 0, "業務の登録数": 212}
+    figures |= {"個人情報ファイルの登録数": 48, "公表しているファイル数": 31, "事故の件数": 1, "漏えい等報告の件数": 0}
+    for label, number in figures.items():
+        field(page, label).fill(str(number))
+    town.picture(page, "report-figures")
+    assert axe_findings(page) == []
+    walk.next("保存して内容を確認")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
     walk.next("発行")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()
     walk.next("公表ページに掲載")
-    field(page, "根拠").fill("見本町個人情報保護法施行条例")
-    walk.next("登録")
+    town.picture(page, "publication-method")
+    follow(page.get_by_role("button", name="このサーバーから公開"))
     assert walk.loads <= 6, walk.visited
     walk.start("公表ページを開く")
-    expect(page.get_by_role("article")).to_contain_text("事務処理ミスの件数は不明である")
+    expect(page.get_by_role("article")).to_contain_text("請求件数は4件で、請求者は3人だった")
+    expect(page.get_by_role("article")).not_to_contain_text(re.compile("不明|移行値|未確定"))
     assert page.url.startswith(f"{town.address}/public/reports/")
 
 

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from councils.agenda.services.agenda import edit_agenda_item
 from councils.minutes.services.minutes import (
@@ -137,3 +138,11 @@ def test_published_minutes_stay_linked_after_the_meetings_are_switched_off(clien
 def test_the_search_knows_what_residents_call_the_minutes(client, meeting, words, total):
     publish_minutes(settled(meeting), actor=SYSTEM)
     assert client.get(reverse("public_search"), {"q": words}).context["page"].total == total
+
+
+def test_an_agenda_item_links_to_where_it_begins(client, meeting):
+    item = told(meeting)
+    minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
+    root = html.fromstring(client.get(address(minutes)).text)
+    (link,) = root.xpath("//section[@aria-labelledby='items']//a[contains(., $title)]/@href", title=item.title)
+    assert len(root.xpath("//dt[@id=$place]", place=link.removeprefix("#"))) == 1

@@ -82,9 +82,9 @@ def broken_links(files):
 def test_every_link_stays_inside_and_the_data_names_the_public_address(entries, address):
     publishing_by("files", public_url=address.rstrip("/"))
     files = files_of(services.build().content)
-    page = f"files/{entries[0].file.token}/index.html"
+    page = f"files/{entries[1].file.token}/index.html"
     assert broken_links(files) == []
-    assert [name for name in files if not re.fullmatch(r"[a-z0-9./-]+", name)] == []
+    assert [name for name in files if not re.fullmatch(r"[a-z0-9./_-]+", name)] == []
     assert json.loads(files["files.json"])["entries"][0]["url"] == address + page
     assert f'href="{address}{page}"' in files["changes.atom"].decode()
     assert "職員ログイン" not in files["index.html"].decode()
@@ -98,7 +98,7 @@ def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet()
     with pikepdf.open(BytesIO(files["attachments/files.pdf"])) as volume, volume.open_outline() as outline:
         assert [item.title for item in outline.root] == ["目次", "相談ファイル", "課税台帳"]
     assert fold("通知を別の世帯に送付") in fold(text_of(files["attachments/incidents.pdf"]))
-    book, table = (read_table(files[name], name) for name in ("attachments/files.xlsx", "files.csv"))
+    book, table = (read_table(name, files[name]) for name in ("attachments/files.xlsx", "files.csv"))
     assert (book.columns, len(book.rows)) == (table.columns, 2)
 
 
@@ -115,7 +115,7 @@ def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
         f"files/{entries[0].file.token}.pdf",
         "attachments/files.pdf",
     }
-    assert built.printed == 3  # the sheet, its part of the volume, and the volume
+    assert built.printed == 4  # the sheet, its part of the volume, the page numbers, and the volume
 
 
 def test_an_entry_that_was_up_leaves_only_the_page_that_says_so(entries):
@@ -144,7 +144,7 @@ def test_the_office_exports_as_a_job_downloads_and_records_the_upload():
     office = Visitor(person(Role.OFFICE))
     page = office.open(reverse("site_status"))
     for _ in range(2):  # a second press starts no second job
-        office.press(page, page.primary()[0])
+        assert office.press(page, page.primary()[0]).status == 200
     jobs.run(Job.objects.get().pk)
     end_transaction()
     job = Job.objects.get()

@@ -50,6 +50,7 @@ def pending():
 
 def publish_on_its_page(office):
     version = counted(registered_file(DepartmentFactory(), name="課税台帳"), "5,000人")
+    end_transaction()
     visitor = Visitor(office)
     form = visitor.open(reverse("publish_file_entry", args=[version.file_id]))
     return visitor, visitor.fill_and_press(form, form.primary()[0])

@@ -23,12 +23,12 @@ def layouts() -> None:
         seed_layouts(SYSTEM)
 
 
-def table_issued(year: int = 2024, on: date = TODAY) -> YearlyTable:
+def table_issued(year: int = 2024, on: date = TODAY, reason: str = "") -> YearlyTable:
     """表6 of a year, as the log is now."""
     layouts()
     lock = YearlyTable.objects.of_year(year).lock
     return edit_yearly_table(
-        year, breaks="", note="", issued_on=on, reason="", lock=lock, on=on, actor=SYSTEM
+        year, breaks="", note="", issued_on=on, reason=reason, lock=lock, on=on, actor=SYSTEM
     )  # fmt: skip
 
 

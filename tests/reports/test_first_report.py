@@ -11,6 +11,7 @@ from incidents.publication import sheets as yearly_table
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
 from organization import modules
 from organization.models import Role, Ward
+from public.models import PublicPolicy
 from reports.annual import annual_report
 from reports.facts import facts_of
 from reports.services.annual import awaits_table
@@ -85,9 +86,28 @@ def test_an_issued_report_says_what_keeps_it_from_the_public_and_then_where_it_i
     assert ("まだ掲載していません" in page.response.text, page.primary()) == (True, [])
     page = page_of(office, "annual_report", BEFORE)
     assert Visitor().open(public).status == 404
-    assert ("業務登録の公表の範囲も決まります" in page.response.text) is not has_policy
-    form = office.press(page, page.primary()[0])
-    page = office.fill_and_press(form, form.primary()[0])
+    policies = list(PublicPolicy.objects.values("pk", "basis", "activity_fields"))
+    page = office.press(page, page.primary()[0])
     assert public in page.root.xpath("//main//a/@href")
+    assert list(PublicPolicy.objects.values("pk", "basis", "activity_fields")) == policies
     text = words_of(Visitor().open(public).root)
-    assert ("請求者の数は不明である" in text, "第三者点検" in text) == (True, False)
+    assert ("請求者" in text, "第三者点検" in text) == (False, False)
+    first_policy = office.open(reverse("create_master", args=["public-policies"]))
+    assert bool(first_policy.root.xpath("//input[@name='publishes_reports'][@checked]")) is not has_policy
+
+
+def test_the_page_asks_for_the_figures_before_its_primary_button_issues():
+    office = Visitor(person(Role.OFFICE))
+    page = page_of(office, "annual_report", BEFORE)
+    (save,) = page.primary()
+    assert "reviews" not in page.fields(page.form_of(save))  # its module is off
+    refused_page = office.press(page, save, {"requests": "3", "requesters": "5"})
+    assert (refused_page.status, refused_page.root.xpath("//input[@name='requests']/@value")) == (422, ["3"])
+    following = office.press(page, save, {"requests": "３件", "requesters": "2", "incidents": "0"})
+    assert following.url == reverse("issue_annual_report", args=[BEFORE])
+    assert "請求件数は3件で、請求者は2人だった" in words_of(following.root)
+    page = page_of(office, "annual_report", BEFORE)
+    assert [words_of(one) for one in page.primary()] == ["内容を確認して発行"]
+    rest = office.open(reverse("enter_report_figures", args=[BEFORE]))
+    office.press(rest, rest.primary()[0], {"activities": "120"})
+    assert annual_report(BEFORE)["carried_over"] == {"requests": 3, "requesters": 2, "activities": 120, "incidents": 0}

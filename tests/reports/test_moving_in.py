@@ -89,11 +89,12 @@ def test_carried_over_figures_replace_the_counts_and_details_that_do_not_add_up_
     carried(**figures, source="見本の年報")
     text, data = paper(), annual_report(2024)
     for words in (
-        "335件（移行値）で、請求者は未確定（登録済み1人）", "審査請求が3件あった（移行値）。", "617件（移行値）",
-        "第三者点検は、2件（移行値）である。", "表1 個人情報に係る事務処理ミス",
-        "引き継いだものである（出典：見本の年報）。",
+        "335件で、請求者は未確定（登録済み1人）", "審査請求が3件あった。", "617件である",
+        "第三者点検は、2件である。", "表1 個人情報に係る事務処理ミス",
+        "数の出典：見本の年報",
     ):  # fmt: skip
         assert words in text
+    assert "移行値" not in text
     assert (data["carried_over"], data["outsourcings"], data["appeals"], len(data["incidents"])) == (figures, 617, 3, 1)
     assert (data["requests"]["requests"]["total"], data["requests"]["outcomes"]) == (335, None)
     office = signed_in(Role.OFFICE)
@@ -110,18 +111,27 @@ def test_carried_over_figures_replace_the_counts_and_details_that_do_not_add_up_
     assert "開示等請求の件数（移行値 335、台帳 1）" in office.get("/reports/?year=2024").content.decode()
 
 
-def test_a_year_from_before_the_move_is_issued_and_published_with_its_marks(client):
+def test_a_year_from_before_the_move_is_issued_and_published_without_marks(client):
     with pytest.raises(TableNotIssued):
         issued(2015)
     carried(2015, activities=480, incidents=28)
     issued(2015)
     PublicPolicy(publishes_reports=True).save_as(SYSTEM, action="edit_reference", reason="試験のため")
     page = client.get(reverse("public_report", args=[2015])).content.decode()
-    assert "事務処理ミスは、28件（移行値）である。" in page
+    assert ("事務処理ミスは、28件である。" in page, "移行値" in page, "請求者" in page) == (True, False, False)
     data = client.get(reverse("public_report_json", args=[2015])).json()
     assert data["carried_over"] == {"activities": 480, "incidents": 28}
     assert [one["label"] for one in data["pictures"] if one["code"] == "incidents"] == ["事務処理ミス"]  # as released
-    assert data["pictures"][0]["about"] == "平成28年3月末現在（移行値：業務の登録数）"
+    assert data["pictures"][0]["about"] == "平成28年3月末現在"
+    assert "移行値" not in client.get(reverse("public_report_pictures", args=[2015])).text
+
+
+def test_a_report_that_was_issued_with_its_marks_keeps_them_and_has_no_difference_for_that():
+    carried(2015, requests=3, activities=480, incidents=28)
+    report = issued(2015)
+    del report.printed["sheet"]["is_plain"]  # as an earlier release stored it
+    text = sheets.fragment(report, sheets.values(report))
+    assert ("3件（移行値）で、請求者の数は不明である" in text, corrections(report)) == (True, [])
 
 
 def test_an_issued_report_stays_whatever_is_declared_or_carried_over_later():
@@ -132,7 +142,7 @@ def test_an_issued_report_stays_whatever_is_declared_or_carried_over_later():
     assert (corrections(report), annual_report(2024)["checks"][-1]["holds"]) == ([], True)
     carried(activities=498)
     assert (paper(), annual_report(2024)["activities"]) == (before, 1)
-    assert [(one.before, one.after) for one in corrections(report)] == [("1件", "498件（移行値）")]
+    assert [(one.before, one.after) for one in corrections(report)] == [("1件", "498件")]
 
 
 def test_the_office_types_a_year_and_is_told_what_cannot_be():

@@ -94,7 +94,7 @@ def test_a_figure_that_nobody_knows_is_called_unknown_and_never_0(ward):
     assert {told["figures"][code] for code in ("requests", "activities", "linkages", "provision_persons")} == {None}
     text = fold(re.sub("<[^>]+>", "", sheets.fragment(report, told)))
     for words in (
-        "開示等請求件数は不明で、請求者の数は不明である", "登録数は不明である", "外部提供の延べ人数は不明である",
+        "開示等請求件数は不明である。", "登録数は不明である", "外部提供の延べ人数は不明である",
         "第三者点検の実施状況は不明である", "事務処理ミスの件数は不明である",
     ):  # fmt: skip
         assert fold(words) in text

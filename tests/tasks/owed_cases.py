@@ -105,7 +105,7 @@ CASES = [
     Case("disposal.ListToDrawUp", ran_out, "office"),
     Case("disposal.PartsToConfirm", listed, "clerk"),
     Case("disposal.ListsToDecide", listed, "office_head"),
-    Case("public.ReportsToPublish", issued_without_policy, "office", typed={"basis": "見本の要綱", "valid_from": DAY}),
+    Case("public.ReportsToPublish", issued_without_policy, "office"),
     Case("records.ActivitiesToNumber", unnumbered, "office"),
     Case("records.SheetsToLink", registered_later, "office"),
     Case("safeguards.Anomalies", safeguards.anomaly, "office", press=["報告不要とする"]),

@@ -7,6 +7,7 @@ from typing import Any
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from common.publication import PENDING, is_carried_out
 from councils.meetings import notifications
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
@@ -184,7 +185,8 @@ def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date
         else:
             correction.status = CorrectionStatus.ABANDONED
         correction.store_as(actor, action=action)
-    notifications.tell_departments(minutes.meeting, "の会議要録が公開されました。", actor, page="meeting_minutes")
+    words = "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
+    notifications.tell_departments(minutes.meeting, words, actor, page="meeting_minutes")
     return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED)
 
 

@@ -1,0 +1,160 @@
+"""What is public changes only on purpose: one test over every kind of public page.
+
+An edit of what a page was made from leaves all public pages as they are and gives the office a task. The step that is
+meant for it then changes that page, and the site's list of changes names it. Incidents have tests of their own.
+"""
+
+from collections.abc import Callable
+from datetime import date, timedelta
+from types import SimpleNamespace
+from typing import NamedTuple
+
+import pytest
+from django.test import Client
+from django.urls import resolve, reverse
+from django.utils import timezone
+
+from councils.meetings.services.meetings import EDITABLE, edit_meeting
+from councils.minutes.services import minutes as minutes_services
+from councils.minutes.services.minutes_corrections import correct_minutes, republish_minutes
+from councils.models import Meeting
+from file_register.services import correct_file_entry
+from history.writing import SYSTEM
+from incidents.cases.services.reporting import accept_incident
+from organization.models import Role
+from public import setting
+from public.models import PublicPolicy
+from public.site import catalog
+from registry.services import register_activity
+from reports.corrections import corrections
+from reports.services.errata import publish_errata
+from tests.councils.sittings import sitting
+from tests.ending import end_transaction
+from tests.file_register.factories import changed_file, published, registered_file
+from tests.home.dashboards import groups
+from tests.incidents.factories import reported
+from tests.organization.factories import DepartmentFactory, person
+from tests.public.factories import public_policy
+from tests.public.test_incidents import ward_with_criteria
+from tests.public.test_minutes import settled
+from tests.public.test_nothing_secret import ADDRESS
+from tests.registry.factories import registered_activity, submitted_change_of
+from tests.reports.factories import TODAY, carried, issued, table_issued
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+YEAR, LATER = 2024, date(2025, 4, 1)
+
+
+def everything_published():
+    ward_with_criteria()
+    public_policy(publishes_reports=True)
+    w = SimpleNamespace(department=DepartmentFactory(), office=person(Role.OFFICE))
+    w.activity = registered_activity(w.department)
+    w.entry = published(registered_file(w.department))
+    w.minutes = minutes_services.publish_minutes(settled(sitting(members=1)), actor=SYSTEM)
+    table_issued(YEAR)
+    w.report = issued(YEAR)
+    end_transaction()
+    return w
+
+
+_rows, w = shared(everything_published)
+
+
+def move_meeting(w):
+    meeting = Meeting.objects.get()
+    values = {name: getattr(meeting, name) for name in EDITABLE} | {"number": 9, "place": "別館"}
+    edit_meeting(meeting, values=values, lock=meeting.lock, actor=SYSTEM)
+
+
+def correct_the_minutes(w):
+    draft = correct_minutes(w.minutes, reason="場所の誤り", actor=SYSTEM)
+    minutes_services.refresh_minutes(draft, actor=SYSTEM)
+    done = minutes_services.settle_minutes(minutes_services.send_minutes(draft, actor=SYSTEM), actor=SYSTEM)
+    republish_minutes(done, note="場所を訂正しました。", actor=SYSTEM)
+
+
+def plan_a_policy(w):
+    tomorrow = timezone.localdate() + timedelta(days=1)
+    PublicPolicy.objects.get().store_as(SYSTEM, action="edit_reference", valid_to=tomorrow)
+    public_policy(valid_from=tomorrow, request_hours="午前のみ")
+
+
+class Kind(NamedTuple):
+    url: Callable
+    edit: Callable
+    on_purpose: Callable
+    has_task: bool = True
+
+
+KINDS = {
+    "activity": Kind(
+        lambda w: reverse("public_entry", args=["activities", w.activity.activity.token]),
+        lambda w: setattr(w, "change", submitted_change_of(w.activity, purpose="新しい目的")),
+        lambda w: register_activity(w.change, on=LATER, actor=SYSTEM),
+    ),
+    "file": Kind(
+        lambda w: reverse("public_entry", args=["files", w.entry.file.token]),
+        lambda w: changed_file(w.entry.version, LATER, scope="納税義務者"),
+        lambda w: correct_file_entry(w.entry.file, on=LATER, actor=SYSTEM),
+    ),
+    "minutes": Kind(
+        lambda w: reverse("public_minutes", args=[w.minutes.meeting.token]), move_meeting, correct_the_minutes
+    ),
+    "report": Kind(
+        lambda w: reverse("public_report", args=[YEAR]),
+        lambda w: carried(YEAR, activities=498),
+        lambda w: publish_errata(YEAR, chosen=corrections(w.report), on=TODAY, actor=SYSTEM),
+    ),
+    "incident table": Kind(
+        lambda w: reverse("public_incident_year", args=[YEAR]),
+        lambda w: accept_incident(reported(w.department, occurred_on="R6.5.1", cause="確認不足"), actor=SYSTEM),
+        lambda w: table_issued(YEAR, reason="1件を追加"),
+    ),
+    "guide": Kind(
+        lambda w: reverse("public_request_guide"),
+        plan_a_policy,
+        lambda w: PublicPolicy.objects.first().store_as(SYSTEM, action="edit_reference", request_hours="午後のみ"),
+        has_task=False,
+    ),
+}
+
+
+def pages():
+    """{URL: content} of all that the front page leads to, but for the files that are printed."""
+    end_transaction()
+    client, waiting, read = Client(), [reverse("public_front")], {}
+    while waiting:
+        url = waiting.pop().removeprefix("http://testserver").partition("?")[0]
+        if url not in read and url.startswith("/public/") and not url.endswith((".pdf", ".docx", ".css", ".svg")):
+            read[url] = client.get(url).text
+            waiting += [next(filter(None, found)) for found in ADDRESS.findall(read[url])]
+    return read
+
+
+def listing():
+    return catalog.listing(setting.read(timezone.localdate()))
+
+
+def open_tasks(user):
+    return {group.code for group in groups(user)}
+
+
+def test_every_kind_of_page_is_tried(w):
+    tried = {resolve(kind.url(w)).url_name for kind in KINDS.values()}
+    assert {resolve(url).url_name for url in listing() if "#" not in url} == tried
+
+
+@pytest.mark.parametrize("kind", KINDS.values(), ids=KINDS)
+def test_an_edit_changes_no_public_page_until_the_office_publishes_it(w, kind):
+    before, listed, tasks, url = pages(), listing(), open_tasks(w.office), kind.url(w)
+    kind.edit(w)
+    assert [one for one, text in pages().items() if text != before.get(one)] == []
+    assert listing() == listed
+    new_tasks = open_tasks(w.office) - tasks
+    assert bool(new_tasks) == kind.has_task
+    kind.on_purpose(w)
+    assert pages()[url] != before[url]
+    assert listing()[url] != listed[url]
+    assert not kind.has_task or new_tasks - open_tasks(w.office)

@@ -2,7 +2,6 @@
 
 import csv
 import io
-import tracemalloc
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -11,7 +10,7 @@ from datetime import date
 from django.db import connection, models, transaction
 
 from bench.rows import BenchWard
-from bench.timing import MEGABYTES, Line, in_turn, line, milliseconds
+from bench.timing import MEGABYTES, Line, in_turn, line, milliseconds, peak_megabytes
 from common.tables.writing import csv_bytes
 from exchange import importing, registers
 from history.signals import rows_written
@@ -49,9 +48,9 @@ def import_lines(ward: BenchWard, row_count: int) -> list[Line]:
     with _no_documents():
         alone = line(name, *in_turn(ours, floor, rounds), target=target)
     whole = line(f"{name}：検索文書もふくむ", *in_turn(ours, floor, rounds, LONG), target=WITH_DOCUMENTS)
-    peak = [_peak(ours)]
+    peak = [peak_megabytes(ours)]
     memory = [
-        line(f"{name}：メモリーの最大", peak, [_peak(floor)], target=TO_MEMORY, unit=MEGABYTES),
+        line(f"{name}：メモリーの最大", peak, [peak_megabytes(floor)], target=TO_MEMORY, unit=MEGABYTES),
         line(f"取込み：メモリーの最大／{MOST_MEGABYTES}MB", peak, [MOST_MEGABYTES], target=1.0, unit=MEGABYTES),
     ]
     small = _file(ward, max(count // 10, 1))
@@ -109,12 +108,3 @@ def _rolled_back(work: Callable[[], None]) -> Callable[[], None]:
             transaction.set_rollback(True)
 
     return call
-
-
-def _peak(call: Callable[[], None]) -> float:
-    tracemalloc.start()
-    try:
-        call()
-        return tracemalloc.get_traced_memory()[1] / 1_000_000
-    finally:
-        tracemalloc.stop()

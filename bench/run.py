@@ -23,6 +23,7 @@ from bench import (
     safeguards,
     saves,
     searches,
+    site,
     trail,
 )  # fmt: skip
 from bench.database import settle, words_indexed_afterwards
@@ -76,6 +77,14 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)
         yield from safeguards.board_lines(ward, row_count)
+        yield from site.site_lines(is_whole=most_rounds > 1)
+
+
+def site_lines(row_count: int, most_rounds: int) -> Iterator[Line]:
+    """Those of the public site alone."""
+    rows.load(most_rounds)
+    rows.add(row_count)
+    yield from site.site_lines()
 
 
 def _grow(ward: rows.BenchWard, row_count: int) -> Iterator[Line]:

@@ -1,0 +1,76 @@
+"""The demo's ZIP, unpacked into a subfolder of a plain file server, as a resident's browser finds it."""
+
+import threading
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from axe_playwright_python.base import AXE_SCRIPT
+from django.utils import timezone
+from playwright.sync_api import expect
+
+from home.demo import loading
+from public.site import services
+from tests.e2e.access import RULES
+from tests.public.test_site_export import broken_links, files_of
+
+pytestmark = pytest.mark.sweep
+FOLDER = "kusei/privacy"
+
+
+class QuietHandler(SimpleHTTPRequestHandler):
+    def log_message(self, *args):
+        pass
+
+
+@pytest.fixture
+def site(ward, settings, tmp_path):
+    """The URL of the folder, and the files in it."""
+    settings.VAR_DIR = tmp_path
+    loading.load_samples("nerima", today := timezone.localdate())
+    loading.finish.call("nerima", today.isoformat())
+    content = services.build().content
+    ZipFile(BytesIO(content)).extractall(tmp_path / "www" / FOLDER)
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=tmp_path / "www")) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/{FOLDER}/", files_of(content)
+        server.shutdown()
+
+
+def test_a_resident_reads_and_searches_the_exported_site(ward, site):
+    top, files = site
+    assert broken_links(files) == []
+    page, asked, failed = ward.window(own=True), [], []
+    page.on("request", lambda request: asked.append(request.url))
+    page.on("response", lambda response: response.ok or failed.append(response.url))
+    # One page of each kind: by its first folder and its depth.
+    kinds = {(name.split("/")[0], name.count("/")): name for name in files if name.endswith(".html")}
+    for name in kinds.values():
+        page.goto(top + name)
+        page.evaluate(AXE_SCRIPT)
+        found = page.evaluate("rules => axe.run(rules).then(all => all.violations.map(one => one.id))", RULES)
+        assert found == [], name
+
+    page.goto(top)
+    page.get_by_label("キーワードで検索").fill("税金")
+    page.get_by_role("button", name="検索").click()
+    hits = page.locator("section", has=page.get_by_role("heading", name="個人情報ファイル簿")).locator("li:visible")
+    expect(hits.filter(has_text="税").first).to_be_visible()
+    whole = files["files/index.html"].count(b"data-words")
+    assert 0 < hits.count() < whole
+    hits.first.get_by_role("link").click()
+    expect(page.get_by_role("article")).to_contain_text("税")
+    page.goto(f"{top}search/index.html?q=議事録")
+    expect(page.get_by_role("heading", level=2)).to_have_text(["審議会の会議要録"])
+
+    page.goto(f"{top}files/index.html")
+    section = page.locator("li[data-words]").first.get_attribute("data-department")
+    page.get_by_label("所管課").select_option(section)
+    expect(page.locator("li[data-words]:visible")).to_have_count(page.locator(f'[data-department="{section}"]').count())
+    assert ([url for url in asked if not url.startswith(top)], failed) == ([], [])
+
+    plain = ward.window(own=True, java_script_enabled=False)
+    plain.goto(f"{top}files/index.html")
+    assert plain.locator("li[data-words]:visible").count() == whole

@@ -11,6 +11,7 @@ from common.countdown import Countdown
 from common.wareki import format_date
 from councils.agenda.candidates import candidates
 from councils.meetings.discrepancies import discrepancies
+from councils.minutes.changes import outdated_headings
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.models import (
     Amendment,
@@ -21,6 +22,7 @@ from councils.models import (
     Meeting,
     MeetingPaper,
     MeetingStatus,
+    Minutes,
     MinutesStatus,
     Outcome,
     Term,
@@ -129,6 +131,27 @@ class MinutesToWrite(TaskSource):
         state = look, minutes.status_words if minutes else "未作成"
         verb, button, detail = _NEXT[minutes.status if minutes else ""]
         return self.line(row, verb=verb, button=button, detail=detail, state=state, countdown=None)
+
+
+@register
+class MinutesToCorrect(TaskSource):
+    """Published minutes whose meeting or attendance was edited afterwards, and now gives other headings."""
+
+    code, title, order = "minutes_to_correct", "会議の記録と異なる会議要録", 50
+    verb, button, assumed_days = "公開した会議要録を訂正する", "訂正", 7
+    actions, counted_in, form = ("correct_minutes",), "meeting_list", "correct_minutes"
+    is_computed, detail = True, "公開した後に、日時、場所または出席者が変わりました。"
+
+    def rows(self) -> QuerySet:
+        publications = Minutes.history.filter(id=OuterRef("pk"), action__in=["publish_minutes", "republish_minutes"])
+        last = Subquery(publications.order_by("-history_id").values("history_date")[:1])
+        since = {"history_date__gt": OuterRef("published_at")}
+        meeting = Exists(Meeting.history.filter(id=OuterRef("meeting"), **since))
+        attendance = Exists(Attendance.history.filter(meeting=OuterRef("meeting"), **since))
+        return Minutes.objects.annotate(published_at=last).filter(meeting | attendance, status=MinutesStatus.PUBLISHED)
+
+    def read(self, rows: QuerySet) -> list[Minutes]:
+        return [row for row in rows.filter(meeting__is_public=True) if outdated_headings(row)]
 
 
 @register

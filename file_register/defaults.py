@@ -28,8 +28,8 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
 
 def public_request_office(day: date) -> str:
     """Item 10 as a new file would have it, from nothing that is not published."""
-    published = _files_on(day).filter(pk__in=PublicEntry.objects.as_of(day).values("version"))
-    return _policy_office(day) or _request_office(published, day)
+    published = PersonalFileVersion.objects.filter(pk__in=PublicEntry.objects.as_of(day).values("version"))
+    return _policy_office(day) or _request_office(published.exclude(request_office=""), day)
 
 
 def typed_counter(day: date) -> tuple[str, str]:

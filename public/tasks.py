@@ -3,12 +3,10 @@
 from collections import Counter
 from typing import NamedTuple
 
-from django.db.models import Exists, OuterRef, QuerySet, Subquery
+from django.db.models import Exists, QuerySet
 from django.urls import reverse
 
 from common import municipality, publication
-from councils.minutes.changes import outdated_headings
-from councils.models import Attendance, Meeting, Minutes, MinutesStatus
 from organization import modules
 from organization.models import Role, Ward
 from public.models import PublicPolicy
@@ -59,27 +57,6 @@ class ReportsToCorrect(TaskSource):
 
     def task(self, row: AnnualReport) -> Task:
         return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))
-
-
-@register
-class MinutesToCorrect(TaskSource):
-    """Published minutes whose meeting or attendance was edited afterwards, and now gives other headings."""
-
-    code, title, order = "minutes_to_correct", "会議の記録と異なる会議要録", 50
-    verb, button, assumed_days = "公開した会議要録を訂正する", "訂正", 7
-    actions, counted_in, form = ("correct_minutes",), "meeting_list", "correct_minutes"
-    is_computed, detail = True, "公開した後に、日時、場所または出席者が変わりました。"
-
-    def rows(self) -> QuerySet:
-        publications = Minutes.history.filter(id=OuterRef("pk"), action__in=["publish_minutes", "republish_minutes"])
-        last = Subquery(publications.order_by("-history_id").values("history_date")[:1])
-        since = {"history_date__gt": OuterRef("published_at")}
-        meeting = Exists(Meeting.history.filter(id=OuterRef("meeting"), **since))
-        attendance = Exists(Attendance.history.filter(meeting=OuterRef("meeting"), **since))
-        return Minutes.objects.annotate(published_at=last).filter(meeting | attendance, status=MinutesStatus.PUBLISHED)
-
-    def read(self, rows: QuerySet) -> list[Minutes]:
-        return [row for row in rows.filter(meeting__is_public=True) if outdated_headings(row)]
 
 
 class _Update(NamedTuple):

@@ -66,7 +66,7 @@ NOT_DRIVEN = {
     "audits.TrailFaults": "a forged row is mended by a restore on the server",
     **owed_cases.NOT_DRIVEN,
     "file_register.FileDutiesOfTheOffice": _WATCHED,
-    "public.MinutesToCorrect": "tests/public/test_on_purpose.py follows it to the published correction",
+    "councils.MinutesToCorrect": "tests/public/test_on_purpose.py follows it to the published correction",
     "operations.Problems": "disk, backup and worker are mended on the server",
     "records.AcceptedProposals": _WATCHED,
     "records.ScheduledProposals": _WATCHED,

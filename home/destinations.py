@@ -24,7 +24,7 @@ from web.menu import MENU, PAGES, entries_of
 from web.routes import url_of
 
 # Routes that answer a button or a script, and show no page of their own.
-_NO_PAGES = {"answer_first_questions", "check_trail", "form_buffer", "search"}
+_NO_PAGES = {"answer_first_questions", "check_trail", "export_site", "form_buffer", "publish_reports", "search"}
 _REGISTERS = {"activity": "activity_list", "file-entry": "personal_file_list"}  # by the code of their sheet
 _MARKUP = re.compile(r"!\[.*|\]\([^)]*\)|^\s*(?:\d+\.|-|###) |[\[*`|]", re.M)
 

@@ -139,6 +139,7 @@ PAST = {
     "organization.User": "last_login",
     "organization.Ward": "started_on",
     "printing.SheetLayout": "adopted_on revised_at",
+    "public.SiteExport": "exported_at uploaded_at",
     "records.CheckAnswer": "answered_at",
     "records.EditBuffer": "saved_at",
     "records.InquiryEntry": "written_at",

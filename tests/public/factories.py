@@ -36,6 +36,8 @@ def public_policy(**values: Any) -> PublicPolicy:
 
 def publishing_by(method: str, **urls: str) -> Ward:
     """How the municipality publishes."""
+    if not Ward.objects.exists():
+        ward()
     empty = dict.fromkeys(("public_url", "accessibility_url", "contact_url"), "")
     return services.edit_site(publication_method=method, actor=SYSTEM, **empty | urls)
 

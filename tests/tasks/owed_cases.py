@@ -18,6 +18,7 @@ from tests.complaints.factories import complaint
 from tests.councils.factories import BodyRuleFactory, an_amendment
 from tests.disclosures.factories import received
 from tests.organization.factories import person
+from tests.public.factories import publishing_by
 from tests.records import factories as made
 from tests.registry.factories import registered_activity
 from tests.reverses.pairs import start
@@ -89,6 +90,7 @@ def listed(w):
 
 @start(reports.issued)
 def issued_without_policy(w):
+    publishing_by("server")
     PublicPolicy.objects.get().store_as(SYSTEM, action="load_demo", valid_to=DAY)
 
 

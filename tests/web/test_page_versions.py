@@ -55,6 +55,7 @@ EXCEPTIONS = {
     "its form carries the digest of the documents that were listed": "confirm_disposal",
     "its form carries the fact that was shown": "dismiss_misfit",
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
+    "it publishes issued reports, which never change": "publish_reports",
     "it installs the defaults": "starting_choices seed_sheet_layout",
     "it concerns a password, a second factor or the user's own notifications": """
         issue_first_passwords mfa_activate_totp mfa_generate_recovery_codes mfa_add_webauthn read_notice

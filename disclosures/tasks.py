@@ -14,7 +14,7 @@ from disclosures.appeals.rules import UPHOLDING, not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, WAITS, with_waits
-from disclosures.cases.services.closing import awaited_executions, owed_after_ruling
+from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.codes import StepCode
 from disclosures.deadlines.notices import deadline_runs, left_on
@@ -211,28 +211,7 @@ class AppealsUnderWay(TaskSource):
         return decided.filter(Q(pk__in=waiting) | Q(pk__in=owed))
 
     def task(self, row: DisclosureRequest) -> Task:
-        return self.line(row, state=("submitted", "対応中"))  # the request itself may be closed
-
-
-@register
-class DisclosuresWon(TaskSource):
-    """Of a request that was closed before the ruling; any other is among those to finish."""
-
-    code, title, order = "disclosures_won", "裁決に基づく開示の実施", 23
-    verb, button = "開示を実施する", "対応"
-    actions, counted_in, is_computed = ("reopen_request",), "request_list", True
-    detail, assumed_days, related = "終了を取り消して、裁決に基づく開示を実施します。", WEEK, ["key"]
-    queryset = DisclosureRequest.objects.filter(
-        Exists(_UPHELD.filter(ruled_on__gte=OuterRef("closed_on"))), status=RequestStatus.CLOSED, erased_on=None
-    )
-
-    def read(self, rows: QuerySet) -> list[DisclosureRequest]:
-        cases = list(super().read(rows))
-        related_rows.prefetch(cases)
-        return [case for case in cases if owed_after_ruling(case)]
-
-    def task(self, row: DisclosureRequest) -> Task:
-        return self.line(row, state=("submitted", "実施待ち"))
+        return self.line(row, state=("submitted", "対応中"))
 
 
 @register

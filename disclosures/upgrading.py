@@ -8,13 +8,16 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, transaction
+from django.db.models import F, Q
 
 from common import newer
 from common.municipality import current
 from disclosures.appeals.services.parties import list_parties
+from disclosures.cases.open_points import refusals
+from disclosures.cases.services.closing import owed_after_ruling, resume_for_appeal
 from disclosures.demo.demo import read
 from disclosures.kinds import ACT_BEGINS
-from disclosures.models import Appeal, Ground, Phrase, ProofKind, TermPolicy
+from disclosures.models import Appeal, DisclosureRequest, Ground, Phrase, ProofKind, TermPolicy
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 
@@ -84,7 +87,7 @@ def policy_warnings() -> Iterator[str]:
 
 @transaction.atomic
 def update_reference_data() -> None:
-    """Correct seeded texts, add the grounds and proofs that were missing, and list the parties of running appeals."""
+    """Correct seeded texts, add the grounds and proofs that were missing, and bring running appeals up to date."""
     if not (ProofKind.objects.exists() or Ground.objects.exists()):
         return  # an empty database stays empty, so that a backup can be restored into it
     localize = current().localize
@@ -105,3 +108,7 @@ def update_reference_data() -> None:
     running = Appeal.objects.standing().filter(ruled_on=None, parties=None, case__received_on__gte=ACT_BEGINS)
     for appeal in running.select_related("case__key"):
         list_parties(appeal, SYSTEM, "file_appeal")
+    later = Appeal.objects.standing().filter(Q(ruled_on=None) | Q(ruled_on__gte=F("case__closed_on")))
+    for case in DisclosureRequest.objects.filter(pk__in=later.values("case"), closed_on__isnull=False, erased_on=None):
+        if refusals(case) or owed_after_ruling(case):  # earlier releases left it closed during its appeal
+            resume_for_appeal(case, SYSTEM)

@@ -50,6 +50,7 @@ urlpatterns = [
         path("<int:pk>/corrections/<int:row>/days/", terms.RescheduleView.as_view(), name="reschedule_correction"),
         path("<int:pk>/fee/", fees.RecordRequestFeeView.as_view(), name="record_request_fee"),
         path("<int:pk>/extend/", terms.ExtendRequestView.as_view(), name="extend_request"),
+        path("<int:pk>/extend/again/", terms.ExtendAgainView.as_view(), name="extend_again"),
         path("<int:pk>/mass/", terms.NotifyMassView.as_view(), name="notify_mass"),
         path("<int:pk>/extension/take-back/", terms.TakeBackExtensionView.as_view(), name="take_back_extension"),
         path("<int:pk>/close/", closing.CloseRequestView.as_view(), name="close_request"),
@@ -147,6 +148,10 @@ urlpatterns += in_menu(
     path(
         "<int:pk>/appeal-events/<int:row>/remove/", appeals.RemoveAppealEventView.as_view(), name="remove_appeal_event"
     ),
+    path("<int:pk>/appeals/<int:row>/stay/", appeals.StayView.as_view(), name="stay_disclosure"),
+    path("<int:pk>/appeals/<int:row>/stay/lift/", appeals.LiftStayView.as_view(), name="lift_stay"),
+    path("<int:pk>/appeals/<int:row>/withdraw/", appeals.WithdrawAppealView.as_view(), name="withdraw_appeal"),
+    path("<int:pk>/appeals/<int:row>/board/", appeals.WithdrawConsultationView.as_view(), name="withdraw_consultation"),
     path("<int:pk>/appeals/<int:row>/decide/", appeals.RedecideView.as_view(), name="redecide_appeal"),
     path("<int:pk>/appeals/<int:row>/remove/", appeals.RemoveAppealView.as_view(), name="remove_appeal"),
     path("<int:pk>/remedy/", afterwards.RecordRequestRemedyView.as_view(), name="record_request_remedy"),

@@ -156,6 +156,10 @@ class PaperKind:
     def follow_sending(self, row: Any, dispatch: "Dispatch", before: date | None, on: date, actor: Actor) -> None:
         """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
 
+    def resends_as_new(self, row: Any) -> bool:
+        """`is_resent_as_new`, where it depends on the paper."""
+        return self.is_resent_as_new
+
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
         """A new draft with the words of `row`, beginning with `sentence`."""
         raise NotImplementedError

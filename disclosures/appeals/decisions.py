@@ -27,6 +27,8 @@ from disclosures.models import (
 )
 from dispatches.models import Status
 
+_BUT = ("（", "を除く。）")
+
 
 class Part(NamedTuple):
     """A withheld part, decrypted."""
@@ -202,6 +204,17 @@ def parts_before(appeal: Appeal) -> list[Part]:
     ]
 
 
+def kind_before(appeal: Appeal) -> str:
+    """The result that held then."""
+    earlier = _earlier(appeal)
+    return str(earlier.new_kind if earlier else cast(Outcome, appeal.outcome).kind)
+
+
+def narrowed(part: str, opened: str) -> str:
+    """The wording of a withheld part of which something is disclosed."""
+    return f"{part}{_BUT[0]}{opened}{_BUT[1]}"
+
+
 def parts_after(appeal: Appeal) -> list[Part]:
     """What the entered decision after its ruling withholds."""
     rows = appeal.case.new_withholdings.standing().filter(appeal=appeal).select_related("document", "ground")
@@ -229,8 +242,7 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     """What the entered decision newly discloses and what it newly withholds, a line each."""
     if appeal.outcome is None or not appeal.new_kind:
         return [], []
-    earlier = _earlier(appeal)
-    showed, shows = (earlier.new_kind if earlier else appeal.outcome.kind) in SHOWING, appeal.new_kind in SHOWING
+    showed, shows = kind_before(appeal) in SHOWING, appeal.new_kind in SHOWING
     documents = documents_of(appeal)
     titles = {one.pk: one.opened("title") for one in documents}
     if showed == shows:
@@ -255,14 +267,19 @@ def _by_words(parts: list[Part], titles: dict[int, str]) -> dict[str, Part]:
 def _differences(wide: dict[str, Part], narrow: dict[str, Part]) -> tuple[list[str], list[str]]:
     """What only each of the two withholds. A row that was reworded under its ground is the rest of the wider one."""
     added = {words: one for words, one in narrow.items() if words not in wide}
+    gone = [words for words in wide if words not in narrow]
+    cut = {old: new for old in gone for new in added if new.startswith(old + _BUT[0]) and new.endswith(_BUT[1])}
+    added = {words: one for words, one in added.items() if words not in cut.values()}
     dropped: list[str] = []
     rests: set[str] = set()
     for words, one in wide.items():
-        if words not in narrow:
+        if words in cut:
+            dropped.append(f"{words}のうち、{cut[words].removeprefix(words + _BUT[0]).removesuffix(_BUT[1])}")
+        elif words not in narrow:
             rest = {
                 key: new.part for key, new in added.items() if (new.document, new.ground) == (one.document, one.ground)
             }
-            dropped.append(f"{words}（{'、'.join(rest.values())}を除く。）" if rest else words)
+            dropped.append(narrowed(words, "、".join(rest.values())) if rest else words)
             rests |= rest.keys()
     return dropped, [words for words in added if words not in rests]
 

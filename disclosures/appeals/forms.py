@@ -6,11 +6,13 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
+from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
 from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import MAX_REPORT, check_report
 from disclosures.appeals.rules import NOTICES, results_allowed
 from disclosures.appeals.services.parties import Person
+from disclosures.appeals.stays import STAY_EVENTS
 from disclosures.cases.holders import Holders, Organ
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
@@ -31,6 +33,9 @@ from organization.municipality import organ_name
 from web.forms import CaseForm, day_box, text_box
 
 _OTHER = "other"
+_RULINGS = [one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN]
+_KEPT, _OPENED, _NARROWED = "kept", "opened", "narrowed"
+_VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NARROWED: "一部を開示する"}
 
 
 class PersonForm(CaseForm):
@@ -161,11 +166,52 @@ class ConsultAppealForm(CaseForm):
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 
 
-class RuleAppealForm(CaseForm):
-    """裁決."""
+class VerdictsForm(CaseForm):
+    """With a choice for each withheld part, after the field `parts_follow`. A released POST has none of them."""
 
-    ruled_on = day_box("裁決した日", initial=timezone.localdate)
-    ruling = forms.ChoiceField(label="裁決", choices=Ruling, widget=forms.RadioSelect)
+    parts_follow: str
+
+    def offer_parts(self, appeal: Appeal, opened: verdicts.Opened | None) -> None:
+        """`opened`: what is chosen at first."""
+        self.parts = {verdicts.key_of(one): one for one in verdicts.parts_at_issue(appeal)}
+        order, self.optional_notes = list(self.fields), dict(self.optional_notes)
+        for number, (key, part) in enumerate(self.parts.items()):
+            words = (opened or {}).get(key)
+            self.fields[f"part_{number}"] = forms.ChoiceField(
+                label=verdicts.name_of(part),
+                required=False,
+                choices=_VERDICTS,
+                initial=_KEPT if words is None else _NARROWED if words else _OPENED,
+                widget=forms.RadioSelect,
+                help_text=part.ground.article if part.ground else "",
+            )
+            self.fields[f"opens_{number}"] = forms.CharField(
+                label=f"「{part.part}」のうち開示する箇所", required=False, max_length=400, initial=words
+            )
+            self.needed |= {f"part_{number}"}
+            self.optional_notes[f"opens_{number}"] = "一部を開示するとき"
+        self.order_fields([*order[: order.index(self.parts_follow) + 1], *list(self.fields)[len(order) :]])
+
+    def clean(self) -> dict[str, Any]:
+        """`opened`, in place of the fields of the parts."""
+        given, opened = self.cleaned_data, {}
+        answers = [(given.pop(f"part_{at}", ""), given.pop(f"opens_{at}", "")) for at in range(len(self.parts))]
+        if not any(verdict or words for verdict, words in answers):
+            return given
+        for number, (key, (verdict, words)) in enumerate(zip(self.parts, answers, strict=True)):
+            if not verdict or (words and verdict != _NARROWED):
+                self.add_error(f"part_{number}", "判断を選択してください。箇所を入力したときは「一部を開示する」です。")
+            elif verdict == _NARROWED and not words:
+                self.add_error(f"opens_{number}", "この部分のうち、開示する箇所を入力してください。")
+            elif verdict != _KEPT:
+                opened[key] = words
+        return given | {"opened": opened}
+
+
+class RuleAppealForm(VerdictsForm):
+    """裁決, drafted from the 答申."""
+
+    ruling = forms.ChoiceField(label="裁決", choices=_RULINGS, widget=forms.RadioSelect)
     grants_all = forms.BooleanField(
         label="請求の全部に応じる（全部開示、訂正または利用停止）こととする", required=False
     )
@@ -174,14 +220,53 @@ class RuleAppealForm(CaseForm):
     )
     reason = text_box("理由", 5, required=False, help_text="裁決書に記載されます。")
     departure_reason = text_box("答申と異なる理由", required=False)
-    optional_notes = {"finding": "認容するときに選択", "departure_reason": "答申の結論と異なるときは必須"}
+    ruled_on = day_box("裁決した日", initial=timezone.localdate)
+    optional_notes = {
+        "finding": "認容するときに選択",
+        "departure_reason": "答申と異なるときは必須",
+        "ruled_on": "空欄のときは、裁決書の決裁の日",
+    }
+    parts_follow = "ruling"
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if self.data.get("ruling") == Ruling.WITHDRAWN:  # as it was released
+            cast(forms.ChoiceField, self.fields["ruling"]).choices = Ruling.choices
         if appeal.outcome_id is not None:
             del self.fields["grants_all"], self.fields["finding"]
+        if approval_mode() != Mode.NONE:
+            self.fields["ruled_on"].required, self.fields["ruled_on"].initial = False, None
+            self.SECTIONS = (("裁決書を別に作成し、決裁済みのとき", ("ruled_on",)),)
         if appeal.reported_on is None:
             del self.fields["departure_reason"]
+            self.parts = {}
+        else:
+            column = verdicts.RULED if appeal.draft_ruling else verdicts.REPORTED
+            self.offer_parts(appeal, verdicts.opened_in(appeal, column))
+
+    @staticmethod
+    def of(appeal: Appeal) -> dict[str, Any]:
+        """Its draft; at first, what the 答申 advises."""
+        summary = appeal.opened("report_summary")
+        advised = (
+            summary and f"審査会の判断の要旨は、つぎのとおりである。\n{summary}\n以上を踏まえ、主文のとおり裁決する。"
+        )
+        return {
+            "ruling": appeal.draft_ruling or appeal.report_conclusion,
+            "grants_all": appeal.draft_ruling == Ruling.UPHELD and not appeal.reported_on,
+            "finding": appeal.inaction_finding,
+            "reason": appeal.opened("ruling_reason") if appeal.draft_ruling else advised,
+            "departure_reason": appeal.opened("departure_reason") if appeal.draft_ruling else "",
+        }
+
+
+class StayForm(CaseForm):
+    """執行停止, and its lifting."""
+
+    happened_on = day_box("決定した日", initial=timezone.localdate)
+    note = text_box(
+        "理由", required=False, help_text="請求者への通知書に記載されます。第三者の氏名は入力しないでください。"
+    )
 
 
 class NotifyPartyForm(CaseForm):
@@ -200,30 +285,35 @@ class NotifyPartyForm(CaseForm):
 class AppealEventForm(CaseForm):
     """審理の経過の登録."""
 
-    kind = forms.ChoiceField(label="手続", choices=EventKind, widget=forms.RadioSelect)
+    kind = forms.ChoiceField(
+        label="手続", choices=[one for one in EventKind.choices if one[0] not in STAY_EVENTS], widget=forms.RadioSelect
+    )
     happened_on = day_box("手続の日", initial=timezone.localdate)
     due_on = day_box("期限", required=False)
     note = text_box("内容", required=False, help_text="補正を命ずる事項は、補正命令書に記載されます。")
     optional_notes = {"due_on": "補正命令と提出期限の設定では必須", "note": "補正命令では必須"}
 
 
-class ReportAppealForm(CaseForm):
+class ReportAppealForm(VerdictsForm):
     """審査会の答申."""
 
     reported_on = day_box("答申のあった日", initial=timezone.localdate)
     number = forms.CharField(label="答申番号", max_length=20, required=False)
-    conclusion = forms.ChoiceField(
-        label="答申の結論",
-        required=False,
-        choices=[("", "選択してください"), *(one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN)],
-    )
-    summary = text_box("答申の要旨", required=False)
+    conclusion = forms.ChoiceField(label="答申の結論", required=False, choices=[("", "選択してください"), *_RULINGS])
+    summary = text_box("答申の要旨", required=False, help_text="裁決書の理由の下書きになります。")
     pdf = forms.FileField(
         label="答申書（PDF）",
         required=False,
         widget=forms.FileInput(attrs={"data-limit": MAX_REPORT}),
         help_text="暗号化して保管します。",
     )
+    parts_follow = "number"
+
+    def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.offer_parts(appeal, verdicts.opened_in(appeal, verdicts.REPORTED))
+        if self.parts:
+            cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
 
     def clean_pdf(self) -> bytes:
         """Its content; without a file, the one that is kept stays."""
@@ -280,6 +370,8 @@ class RedecideForm(DocumentsForm):
         """The decision as it was entered; at first, what the overturned one withheld."""
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
         allowed, typed = results_allowed(appeal), None if drafted_on(appeal) else appeal.new_decided_on
+        opened = verdicts.opened_in(appeal, verdicts.RULED)
+        first = verdicts.parts_left(appeal, opened) if opened else parts_before(appeal)
         return {
             "kind": appeal.new_kind or (allowed[0] if len(allowed) == 1 else ""),
             "decided_on": typed or (timezone.localdate() if approval_mode() == Mode.NONE else None),
@@ -292,7 +384,7 @@ class RedecideForm(DocumentsForm):
                     "ground": str(one.ground.pk) if one.ground else "",
                     "reason": one.reason,
                 }
-                for one in (parts_after(appeal) if appeal.new_kind else parts_before(appeal))
+                for one in (parts_after(appeal) if appeal.new_kind else first)
             ],
         }
 

@@ -14,9 +14,12 @@ from disclosures.appeals.rules import (
     IN_THE_PROCEEDINGS,
     ORDER_TOLD,
     RULING_TOLD,
+    STAY_END_TOLD,
+    STAY_TOLD,
     discloses_more,
     overturns,
 )
+from disclosures.appeals.stays import last_stay
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
@@ -71,10 +74,14 @@ def _objects(party: AppealParty) -> bool:
 
 def owed(party: AppealParty) -> dict[str, date]:
     """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
-    appeal, found = party.appeal, _owed_in_the_hearing(party)
-    if appeal.consulted_on is not None and appeal.case.regime == Regime.ACT:
+    appeal, found = party.appeal, _owed_in_the_hearing(party) | _owed_of_a_stay(party)
+    if (
+        appeal.consulted_on
+        and appeal.case.regime == Regime.ACT
+        and (party.consultation_told_on or not appeal.is_withdrawn)
+    ):
         found[CONSULTATION_TOLD] = appeal.consulted_on
-    if appeal.ruled_on is not None and appeal.ruling != Ruling.WITHDRAWN:
+    if appeal.ruled_on is not None and not appeal.is_withdrawn:
         # 行政不服審査法第51条第1項, 第52条第4項
         if party.role in IN_THE_PROCEEDINGS or (party.role == PartyRole.REQUESTER and overturns(appeal)):
             found[RULING_TOLD] = appeal.ruled_on
@@ -89,6 +96,21 @@ def owed(party: AppealParty) -> dict[str, date]:
 def _was_told_of_the_decision(party: AppealParty) -> bool:
     outcome, heard = party.appeal.outcome, party.third_party
     return outcome is not None and outcome.kind in SHOWING and heard is not None and heard.told_on is not None
+
+
+def _owed_of_a_stay(party: AppealParty) -> dict[str, date]:
+    """The requester learns of it and of its end, unless the 裁決書 tells that; the appellant, of its lifting."""
+    if (stay := last_stay(party.appeal)) is None:
+        return {}
+    found = {}
+    if party.is_requester and (party.stay_told_on or stay.ended_on is None):
+        found[STAY_TOLD] = stay.order.happened_on
+    is_concerned = (
+        not overturns(party.appeal) if party.is_requester else party.role == PartyRole.APPELLANT and stay.is_lifted
+    )
+    if stay.ended_on and (is_concerned or party.stay_end_told_on):
+        found[STAY_END_TOLD] = stay.ended_on
+    return found
 
 
 def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:

@@ -2,26 +2,38 @@
 
 import json
 from collections.abc import Iterator, Mapping
+from datetime import date, timedelta
 from hashlib import sha256
 from typing import Any
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import changes, parts_after
+from disclosures.appeals import verdicts
+from disclosures.appeals.decisions import changes, kind_before, parts_after
 from disclosures.appeals.proceedings import last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
-from disclosures.models import Appeal, EventKind, Letter, LetterKind
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.kinds import RequestKind
+from disclosures.letters.days import days_in, section_of
+from disclosures.models import Appeal, EventKind, Letter, LetterKind, OutcomeKind, Ruling
 from printing.prose.filling import TO_FILL, letters
 
 _MAIN = "ruling"
 # What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
+REBUTTAL = "rebuttal"
+_TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
+_DISMISSALS: dict[str, str] = {
+    Ruling.REJECTED: "本件審査請求を棄却する。",
+    Ruling.INADMISSIBLE: "本件審査請求を却下する。",
+}
+_CHANGES: dict[str, str] = {Ruling.UPHELD: "裁決により、この決定は取り消されました。"}
 
 
 def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
     """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
     events = list(appeal.case.appeal_events.standing().filter(appeal=appeal))
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
-    facts = {
+    return {
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
         "order": order.opened("note") if order else "",
         "order_by": format_date(order.due_on) if order and order.due_on else "",
@@ -31,12 +43,60 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
         "departure_reason": appeal.opened("departure_reason"),
         # 行政不服審査法第29条第3項第2号
         "inaction_plan": "" if appeal.outcome_id else f"時期　{TO_FILL}\n内容　{TO_FILL}\n理由　{TO_FILL}",
+        "defence": _argued(letter) if letter.kind == LetterKind.CONSULTATION else "",
+        "appeal_end": why_ended(appeal) if appeal.ruled_on else "",
+        "change": _CHANGES.get(appeal.ruling, ""),
     }
-    if _upholds_inaction(appeal):
+
+
+def main_text(appeal: Appeal, appealed: str) -> str:
+    """主文 of its ruling or of the draft; `appealed` names the decision."""
+    ruling = appeal.ruling or appeal.draft_ruling
+    if ruling not in UPHOLDING:
+        return _DISMISSALS.get(ruling, "")
+    rest = "" if ruling == Ruling.UPHELD else "\nその余の審査請求を棄却する。"
+    if appeal.outcome_id is None:
         finding = appeal.get_inaction_finding_display() or "違法または不当"
-        rest = "" if appeal.ruling == UPHOLDING[0] else f"{TO_FILL}\nその余の審査請求を棄却する。"
-        facts[_MAIN] = f"本件審査請求に係る不作為は、{finding}である。{rest}"
-    return facts
+        return f"本件審査請求に係る不作為は、{finding}である。{rest and TO_FILL}{rest}"
+    opened = verdicts.opened_in(appeal, verdicts.RULED)
+    is_of_parts = opened and (kind_before(appeal) == OutcomeKind.PARTIAL or verdicts.parts_left(appeal, opened))
+    if not (rest or is_of_parts):
+        return f"{appealed}を取り消す。"
+    parts = "".join(f"\n・{line}" for line in verdicts.opened_names(appeal, verdicts.RULED) or [TO_FILL])
+    if appeal.case.kind != RequestKind.DISCLOSURE:
+        return f"{appealed}のうち、つぎの事項に係る部分を取り消す。{parts}{rest}"
+    decided = "開示する" if appeal.is_by_third_party else "開示しない"
+    return f"{appealed}のうち、つぎの情報を{decided}とした部分を取り消す。{parts}{rest}"
+
+
+def ruling_day(appeal: Appeal) -> str:
+    """A draft has none yet."""
+    return format_date(appeal.ruled_on) if appeal.ruled_on else "（決裁の日）" if appeal.draft_ruling else ""
+
+
+def why_ended(appeal: Appeal) -> str:
+    """Of an appeal that has ended."""
+    how = "が取り下げられた" if appeal.is_withdrawn else f"について裁決（{appeal.get_ruling_display()}）をした"
+    return f"{ruling_day(appeal)}に審査請求{how}ため。"
+
+
+def usual_reply_day(letter: Letter, day: date) -> str:
+    """What a 弁明書 of that day proposes for the 反論書, where no period was registered."""
+    return format_date(OfficeDays().open_day(day + _TIME_TO_REPLY)) if letter.kind == LetterKind.DEFENCE else ""
+
+
+def reply_day(letter: Letter) -> date | None:
+    """The day that a 弁明書 gives for the 反論書."""
+    return max(days_in(section_of(letter, REBUTTAL), letter.paper_day), default=None)
+
+
+def _argued(letter: Letter) -> str:
+    """The 諮問 asks about the decision as the last 弁明書 has defended it."""
+    defence = letter.case.letters.issued().filter(kind=LetterKind.DEFENCE, appeal=letter.appeal).last()
+    if defence is None:
+        return ""
+    cited = f"{format_date(defence.paper_day)}付け{defence.number}の弁明書"
+    return f"{cited}のとおり、実施機関はつぎのように考えるため。\n{section_of(defence, 'answer')}"
 
 
 def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
@@ -94,10 +154,18 @@ def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str,
         yield f"text_{_MAIN}", "主文", f"発出済みの謄本と同じ主文にしてください（{served}）"
     elif _upholds_inaction(letter.appeal) and "違法" not in main and "不当" not in main:
         yield f"text_{_MAIN}", "主文", "不作為が違法または不当である旨を記入してください（行政不服審査法第49条第3項）"
+    elif absent := [
+        one for one in verdicts.opened_names(letter.appeal, verdicts.RULED) if letters(one) not in letters(main)
+    ]:
+        yield (
+            f"text_{_MAIN}",
+            "主文",
+            f"裁決で開示する部分（{absent[0]}）を記載してください。変更は「案を修正」で行います",
+        )
 
 
 def _upholds_inaction(appeal: Appeal) -> bool:
-    return appeal.outcome_id is None and appeal.ruling in UPHOLDING
+    return appeal.outcome_id is None and (appeal.ruling or appeal.draft_ruling) in UPHOLDING
 
 
 def _texts(words: Mapping[str, Any]) -> dict[str, str]:

@@ -8,8 +8,9 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, parties_of
+from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.models import Appeal, AppealEvent, EventKind
+from disclosures.models import ENDINGS, Appeal, AppealEvent, EventKind, OutcomeKind, RequestStatus
 
 _DAY = timedelta(days=1)
 _ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}
@@ -56,6 +57,12 @@ def last_of(events: Sequence[AppealEvent], *kinds: EventKind) -> AppealEvent | N
     return next((one for one in reversed(events) if one.kind in kinds), None)
 
 
+def open_order(events: Sequence[AppealEvent]) -> AppealEvent | None:
+    """The 補正命令 that is yet to be answered."""
+    last = last_of(events, EventKind.ORDER, EventKind.CORRECTED)
+    return last if last and last.kind == EventKind.ORDER else None
+
+
 def last_day_of_hearing(appeal: Appeal) -> date:
     """Of its events and the papers that were sent in it; failing those, of the filing."""
     sent = appeal.parties.standing().values_list("order_told_on", DEFENCE_TOLD, CONCLUSION_TOLD)
@@ -72,15 +79,35 @@ def pending(appeal: Appeal, on: date) -> list[str]:
         return last if last and last.kind in asked else None
 
     papers = (EventKind.REBUTTAL, EventKind.OPINION)
-    if (order := is_last([EventKind.ORDER], EventKind.CORRECTED)) and order.due_on:
+    if (order := open_order(events)) and order.due_on:
         found.append(f"補正命令（期限は{format_date(order.due_on)}）に対する補正が未登録です。")
-    if (period := is_last([EventKind.PERIOD], EventKind.REBUTTAL)) and period.due_on and on <= period.due_on:
-        found.append(f"反論書の提出期限（{format_date(period.due_on)}）が経過していません。")
+    period = last_of(events, EventKind.PERIOD, EventKind.REBUTTAL)
+    days = [period.due_on] if period else [one.reply_by for one in parties_of(appeal) if one.defence_told_on]
+    if on <= (last := max(filter(None, days), default=date.min)):
+        found.append(f"反論書の提出期限（{format_date(last)}）が経過していません。")
     if is_last(papers, EventKind.FORWARDED) and appeal.parties.standing().exclude(joined_on=None).exists():
         found.append("反論書または意見書を、他の関係人に送付していません（行政不服審査法第30条第3項）。")
     if is_last([EventKind.ORAL_ASKED], EventKind.ORAL_HELD, EventKind.ORAL_DROPPED):
         found.append("申立てのあった口頭意見陳述を実施していません（行政不服審査法第31条第1項）。")
     return found
+
+
+def why_moot(appeal: Appeal) -> str:
+    """A sentence where the office has since done what the requester's appeal asks for; else empty."""
+    if appeal.ruled_on or appeal.is_by_third_party:
+        return ""
+    if appeal.outcome is None:
+        outcomes = related_rows.standing(appeal.case, "outcomes")
+        is_met = appeal.case.status != RequestStatus.OPEN and all(
+            one.notified_on or one.kind in ENDINGS for one in outcomes
+        )
+    else:
+        appeal.outcome.case = appeal.case
+        now = in_force(appeal.outcome).successor
+        is_met = bool(now and now.notified_on and now.kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED))
+    return (
+        "審査請求の対象は、既に解消しています。取下げの意向を確認し、取下げがないときは裁決します。" if is_met else ""
+    )
 
 
 def omissions(appeal: Appeal, on: date) -> list[str]:

@@ -27,7 +27,10 @@ from disclosures.models import (
 CONSULTATION_TOLD, RULING_TOLD, DISCLOSURE_TOLD = "consultation_told_on", "ruling_told_on", "disclosure_told_on"
 ORDER_TOLD, DEFENCE_TOLD = "order_told_on", "defence_told_on"
 CONCLUSION_TOLD, CHANGE_TOLD = "conclusion_told_on", "change_told_on"
+STAY_TOLD, STAY_END_TOLD = "stay_told_on", "stay_end_told_on"
 NOTICES = {
+    STAY_TOLD: "執行停止の通知",
+    STAY_END_TOLD: "執行停止の終了の通知",
     ORDER_TOLD: "補正命令書の送付",
     DEFENCE_TOLD: "弁明書の送付",
     CONCLUSION_TOLD: "審理手続の終結の通知",
@@ -43,6 +46,7 @@ _NO_RESULTS = (OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED)  # no decision of t
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 # A closing on the day of the filing came first, even where the ruling is of that day too.
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on")) | Q(case__closed_on=F("filed_on"))
+BOARD_UNTOLD = Q(ruled_on__isnull=False, consulted_on__isnull=False, reported_on=None, board_told_on=None)
 DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name="")
 
 
@@ -162,6 +166,13 @@ def parties_of(appeal: Appeal) -> list[AppealParty]:
         if row.third_party is not None:
             row.third_party.case = appeal.case
     return sorted(rows, key=lambda row: PartyRole.values.index(row.role))
+
+
+def first_served(appeal: Appeal) -> AppealParty | None:
+    """Whose 謄本 goes to 決裁 with a draft of the ruling; None where nobody is left to serve."""
+    is_alive = appeal.case.death_known_on is None
+    served = (one for one in parties_of(appeal) if one.role in IN_THE_PROCEEDINGS)
+    return next((one for one in served if is_alive or not one.is_requester), None)
 
 
 def rulings_on(outcome: Outcome) -> list[Appeal]:

@@ -3,16 +3,20 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from django.urls import reverse
+
 from disclosures.appeals.decisions import notice_of, result_words
 from disclosures.appeals.notices import owed
-from disclosures.appeals.proceedings import lateness, pending
+from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
+from disclosures.appeals.stays import last_stay
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
-from disclosures.letters.subjects import PARTY_LETTERS
-from disclosures.models import Appeal, LetterKind, LetterStatus, Ruling
-from web.steps import Step
+from disclosures.letters.subjects import PARTY_LETTERS, REPEATED
+from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
+from dispatches.models import UNDELIVERED
+from web.steps import Button, Step, awaited
 
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
@@ -31,30 +35,81 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         note=f"{day_text(appeal.filed_on)}　{lateness(appeal)}".strip(),
         links=[] if appeal.ruled_on else progress.links("参加人を追加", "join_appeal", appeal.pk),
     )
-    yield from _notices(progress, appeal, LetterKind.ORDER, LetterKind.DEFENCE)
-    waits = [] if appeal.ruled_on else pending(appeal, progress.today)
+    yield from _stay(progress, appeal)
+    moot, hearing = why_moot(appeal), list(_hearing(progress, appeal))
+    if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the 審査会 is next
+        hearing = [_aside(step) for step in hearing]
+    yield from hearing
+    if appeal.is_withdrawn:
+        yield Step("審査請求の取下げ", done=True, note=day_text(appeal.ruled_on))
+    elif appeal.ruled_on:
+        yield Step(f"裁決（{appeal.get_ruling_display()}）", done=True, note=day_text(appeal.ruled_on))
+    elif appeal.draft_ruling:
+        yield from _draft_ruling(progress, appeal, waits=awaited(hearing) is not None)
+    elif appeal.reported_on or moot:
+        links = progress.links("取下げを登録", "withdraw_appeal", appeal.pk) if moot else []
+        yield Step("裁決", note=moot, links=links, button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
+    else:
+        links = progress.links("答申を経ない場合（却下、全部認容）", "rule_appeal", appeal.pk)
+        yield Step("裁決", note="答申の後に行います。", links=links)
+    if appeal.ruled_on:
+        yield from _after_the_end(progress, appeal)
+
+
+def _aside(step: Step, is_aside: bool = True) -> Step:
+    """It can still be taken, but is not the next one."""
+    return replace(step, optional=True) if is_aside and not step.done else step
+
+
+def _stay(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+    if stay := last_stay(appeal):
+        until = f"{day_text(stay.ended_on)}に終了" if stay.ended_on else "停止中"
+        links = [] if stay.ended_on else progress.links("解除を登録", "lift_stay", appeal.pk)
+        yield Step("執行停止", done=True, note=f"{day_text(stay.order.happened_on)}から　{until}", links=links)
+        yield from _notices(progress, appeal, LetterKind.STAY, *[LetterKind.STAY_ENDED] * stay.is_lifted)
+    elif appeal.is_by_third_party and not appeal.ruled_on:
+        button = progress.button("執行停止を登録", "stay_disclosure", appeal.pk)
+        yield Step("執行停止", optional=True, note="裁決まで開示を止めるときに登録します。", button=button)
+
+
+def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+    """Each letter begins from the one before it, so it is not next while that one awaits its 決裁."""
+    orders = list(_notices(progress, appeal, LetterKind.ORDER))
+    is_mended = not (orders and open_order(list(appeal.events.standing())))
+    yield from (_aside(step, is_mended) for step in orders)
+    defences = [_aside(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)]
+    yield from defences
+    waits = "" if appeal.ruled_on else "".join(pending(appeal, progress.today))
     if not appeal.ruled_on:
-        note = "".join(waits) or "補正命令、反論書、意見書または口頭意見陳述があるときに登録します。"
+        note = waits or "補正命令、反論書、意見書または口頭意見陳述があるときに登録します。"
         button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
         yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:
-        yield from _consultation(progress, appeal)
+        yield from (_aside(step, awaited(defences) is not None) for step in _consultation(progress, appeal))
     # The Act fixes no order between the 終結 and the 諮問, so it leads only once the ruling is next.
     for step in _notices(progress, appeal, LetterKind.CONCLUSION):
-        yield step if step.done else replace(step, optional=not appeal.reported_on, note="".join(waits) or step.note)
-    if appeal.ruled_on:
-        yield Step(f"裁決（{appeal.get_ruling_display()}）", done=True, note=day_text(appeal.ruled_on))
-        yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
-        told = list(_notices(progress, appeal, LetterKind.RULING_TOLD))
-        decision = list(_new_decision(progress, appeal))
-        # A third party is told at once, so before the requester's letter is.
-        made = [step for step in decision if step.done]
-        yield from (*made, *told, *(step for step in decision if not step.done))
-    elif appeal.reported_on:
-        yield Step("裁決", button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
-    else:
-        links = progress.links("答申を経ない場合（却下、全部認容、取下げ）", "rule_appeal", appeal.pk)
-        yield Step("裁決", note="答申の後に行います。", links=links)
+        yield step if step.done else replace(step, optional=not appeal.reported_on, note=waits or step.note)
+
+
+def _draft_ruling(progress: Progress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
+    """`waits`: a notice of the hearing has yet to leave, which it cannot after the ruling."""
+    links = progress.links("案を修正", "rule_appeal", appeal.pk)
+    yield Step("裁決の案の作成", done=True, note="裁決書の決裁の日が、裁決した日になります。", links=links)
+    for subject in progress.subjects(LetterKind.RULING, appeal=appeal):
+        yield _aside(progress.letter_step("裁決書の作成", subject, paper="裁決書"), waits)
+
+
+def _after_the_end(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+    links = progress.links("通知日のみ登録", "withdraw_consultation", appeal.pk)
+    for subject in progress.subjects(LetterKind.CONSULTATION_DROPPED, appeal=appeal):
+        step = progress.letter_step("審査会への諮問の取下げ", subject, told_on=appeal.board_told_on, links=links)
+        yield _aside(step, progress.is_closed)
+    yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
+    told, decision = list(_notices(progress, appeal, LetterKind.RULING_TOLD)), list(_new_decision(progress, appeal))
+    # A third party is told at once, so before the requester's letter is.
+    yield from (*(step for step in decision if step.done), *told, *(step for step in decision if not step.done))
+    if (stay := last_stay(appeal)) and not stay.is_lifted:
+        yield from _notices(progress, appeal, LetterKind.STAY_ENDED)
 
 
 def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
@@ -81,17 +136,32 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
         for subject in progress.subjects(kind, appeal=appeal):
             if (party := subject.party) is None:
                 continue
-            is_unsent_order = kind == LetterKind.ORDER and party.order_told_on is None  # an earlier one may be out
+            is_owed_again = kind in REPEATED and getattr(party, field) is None  # an earlier one may be out
             step = progress.letter_step(
                 f"{NOTICES[field]}（{party.get_role_display()}）",
                 subject,
                 told_on=getattr(party, field),
-                paper_day=owed(party)[field] if is_unsent_order else None,
+                paper_day=owed(party)[field] if is_owed_again else None,
                 paper=str(kind.label) if kind in _NAMED else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
-            if step.done or not (appeal.ruling == Ruling.WITHDRAWN or why_barred(progress.case, kind)):
+            letter = progress.letter(subject, LetterStatus.ISSUED)
+            if letter and letter.is_resent_as_issued and letter.stage == UNDELIVERED and not step.done:
+                yield _resending(progress, step, letter, party)
+            elif step.done or not why_barred(progress.case, kind):
                 yield step
+
+
+def _resending(progress: Progress, step: Step, letter: Letter, party: AppealParty) -> Step:
+    address = ("look_at_requester",) if party.is_requester else ("edit_party_address", party.pk)
+    links = [
+        *progress.links("住所を編集", *address),
+        *progress.links("再送の送付書をPDF出力", "print_address", letter.pk),
+        *progress.links("裁決書を表示", "view_letter", letter.pk),
+    ]
+    button = Button("再送を登録", reverse("record_sending", args=[letter.dispatch_key]))
+    note = "返戻されました。住所を確認し、発出した裁決書に新しい送付書を添えて再送します。"
+    return replace(step, note=note, links=links, button=button if "issue_letter" in progress.may else None)
 
 
 def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:

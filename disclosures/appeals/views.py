@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.views import download
-from disclosures.appeals import forms
+from disclosures.appeals import forms, verdicts
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
 from disclosures.appeals.notices import owed, wait_of
 from disclosures.appeals.proceedings import lateness, omissions, pending
@@ -21,10 +21,10 @@ from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, reversals
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView, find_request
-from disclosures.cases.views.rows import RemovalView, RowFormView
+from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
-from disclosures.letters.services.decisions import redecide_with_notice
+from disclosures.letters.services.decisions import redecide_with_notice, rule_with_letter
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
 from disclosures.requesters.views.guarding import confidential
 from disclosures.requesters.views.reading import opened
@@ -63,6 +63,7 @@ class ShownAppeal:
     warnings: list[str]
     events: list[tuple[AppealEvent, str]]
     summary: str
+    advised: list[str]
     decision: ShownDecision | None
 
 
@@ -77,7 +78,8 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
         events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
-        found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, _decision(row, reads=reads)))
+        advised, decision = verdicts.opened_names(row, verdicts.REPORTED) if reads else [], _decision(row, reads=reads)
+        found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, advised, decision))
     return found
 
 
@@ -159,6 +161,35 @@ class RecordAppealEventView(RowFormView):
     rows = "appeals"
 
 
+class StayView(RowFormView):
+    form_class = forms.StayForm
+    service = hearing.stay_disclosure
+    heading = "執行停止"
+    explanation = "解除するか審査請求が終了するまで、開示は実施できません。この間、申出の期限は経過しません。"
+    rows = "appeals"
+
+
+class LiftStayView(StayView):
+    service = hearing.lift_stay
+    heading = "執行停止の解除"
+    explanation = "審理の途中で解除したときに登録します。裁決または取下げのときは、登録しなくても終了します。"
+
+
+class WithdrawAppealView(DayFormView):
+    service = course.withdraw_appeal
+    heading = "審査請求の取下げ"
+    explanation = "裁決はせず、元の決定のままとなります。答申の前のときは、続いて審査会に諮問の取下げを通知します。"
+    rows = "appeals"
+    day_field = ("ruled_on", "取り下げられた日")
+
+
+class WithdrawConsultationView(DayFormView):
+    service = course.withdraw_consultation
+    heading = "諮問の取下げの通知"
+    rows = "appeals"
+    day_field = ("told_on", "審査会に通知した日")
+
+
 class RemoveAppealEventView(RemovalView):
     heading = "審理の経過の取消し"
     rows = "appeal_events"
@@ -181,6 +212,7 @@ class RedecideView(RowFormView):
 
 class ReportAppealView(RowFormView):
     form_class = forms.ReportAppealForm
+    form_takes = {"appeal": "object"}
     service = course.report_appeal
     heading = "審査会の答申"
     rows = "appeals"
@@ -201,7 +233,7 @@ def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 class RuleAppealView(RowFormView):
     form_class = forms.RuleAppealForm
     form_takes = {"appeal": "object"}
-    service = course.rule_appeal
+    service = rule_with_letter
     heading = "裁決"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"
@@ -211,9 +243,9 @@ class RuleAppealView(RowFormView):
 
     def perform(self, form: Any) -> Any:
         """A warning only: the hearing may have been held on paper, and a 却下 needs none."""
-        omitted = omissions(self.object, form.cleaned_data["ruled_on"])
+        omitted = omissions(self.object, form.cleaned_data["ruled_on"] or self.today)
         appeal = super().perform(form)
-        if omitted and appeal.ruling not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
+        if omitted and form.cleaned_data["ruling"] not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
             messages.warning(self.request, f"審理手続の記録が不足したまま、裁決を登録しました。{''.join(omitted)}")
         return appeal
 
@@ -222,7 +254,7 @@ class UndoRulingView(RowFormView):
     form_class = RemovalForm
     service = reversals.undo_appeal_ruling
     heading = "裁決の登録の取消し"
-    explanation = "誤って登録した裁決を取り消します。裁決の後に登録した通知日と決定、およびその下書きも取り消されます。"
+    explanation = "誤って登録した裁決または取下げを取り消します。その後の通知日、決定および下書きも取り消されます。"
     submit_label = "取消しを確定"
     rows = "appeals"
 

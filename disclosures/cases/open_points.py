@@ -9,7 +9,15 @@ from typing import Any
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
 from common.repeated_reads import read_once
-from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
+from disclosures.appeals.rules import (
+    BOARD_UNTOLD,
+    DECEASED_PARTY,
+    NOT_CLOSED_SINCE,
+    UPHOLDING,
+    corrects,
+    not_carried_out,
+    unserved,
+)
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.execution.recipients import untold
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
@@ -84,6 +92,9 @@ POINTS: Sequence[OpenPoint] = (
         Q(received_on__lt=ACT_BEGINS),
     ),
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
+    OpenPoint(
+        "board", "諮問の取下げ", "諮問の取下げを審査会に通知していません", Appeal, BOARD_UNTOLD & NOT_CLOSED_SINCE
+    ),
     OpenPoint("ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty, unserved()),
     OpenPoint(
         "granted", "裁決に基づく決定",

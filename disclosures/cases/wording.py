@@ -1,4 +1,4 @@
-"""What a request asks for, once parts of it were withdrawn. The request itself keeps its first wording."""
+"""What a request asks for, once it was mended or parts were withdrawn. The request itself keeps its first wording."""
 
 from datetime import date
 
@@ -8,11 +8,15 @@ from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 
 
 def present_subject(case: DisclosureRequest, until: date = date.max) -> str:
-    """The narrowed wording, and a line for each withdrawal. No title: a letter may have to keep a document secret."""
-    subject, lines = case.opened("subject"), []
+    """The latest wording, and a line for each withdrawal. No title: a letter may have to keep a document secret."""
+    subject, lines, mended_on = case.opened("subject"), [], date.min
+    for mended in related_rows.standing(case, "corrections"):
+        if mended.wording and mended.corrected_on <= until:
+            subject, mended_on = mended.opened("wording"), mended.corrected_on
+            lines = [f"（{format_date(mended_on)}の補正後の内容）"]
     for row in related_rows.standing(case, "outcomes") if case.status != RequestStatus.WITHDRAWN else ():
         if row.kind == OutcomeKind.WITHDRAWN and row.decided_on <= until:
-            remaining, part = row.opened("remaining"), row.opened("part")
+            remaining, part = row.opened("remaining") if mended_on <= row.decided_on else "", row.opened("part")
             subject, day = remaining or subject, format_date(row.decided_on)
             what = f"「{part}」" if part else "一部"
             lines.append(

@@ -30,11 +30,19 @@ def day_once_left(name: str) -> Case:
 
 
 def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
-    """Whether it tells of an extension or a notice of 84条 that was revoked, or registered again since."""
+    """Whether it tells of an extension or a notice of 84条 that was revoked, registered again or extended since."""
     if letter.kind not in TERMS:
         return False
     day = getattr(case, TERMS[letter.kind])
-    return day is None or letter.paper_day < (case.term_entered_on or day)
+    is_other = letter.extension_round != len(case.earlier_extensions)
+    return day is None or is_other or letter.paper_day < (case.term_entered_on or day)
+
+
+def is_of_revoked_term(case: DisclosureRequest, letter: Letter) -> bool:
+    """The same, but an extension that another has followed stands."""
+    if letter.kind == LetterKind.EXTENSION and letter.extension_round < len(case.earlier_extensions):
+        return letter.paper_day < date.fromisoformat(case.earlier_extensions[letter.extension_round]["entered_on"])
+    return is_of_earlier_term(case, letter)
 
 
 def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:

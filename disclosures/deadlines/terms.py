@@ -101,6 +101,7 @@ class Facts:
     extended_on: date | None = None
     mass: MassNotice | None = None
     extension_days: int | None = None  # None: all that the policy allows
+    further: Sequence[tuple[date, int]] = ()  # 再延長: the day of each notice, and the days of all extensions so far
 
 
 def decision_deadline(policy: TermPolicy, facts: Facts) -> Deadline:
@@ -144,6 +145,12 @@ def _count(policy: TermPolicy, facts: Facts) -> Deadline:
         last += extension
         words = f"{extension.days}日の延長で{format_date(last, 'weekday')}"
         steps.append(Step(words, policy.extension_article, last))
+        for notified_on, days in facts.further:
+            if notified_on > (end := _moved(policy, last)):
+                raise NoticeTooLate(f"再延長は、延長後の期限（{format_date(end, 'weekday')}）までに通知します")
+            last, extension = last - extension + timedelta(days=days), timedelta(days=days)
+            words = f"{month_day(notified_on)}の再延長により、合計{days}日の延長で{format_date(last, 'weekday')}"
+            steps.append(Step(words, policy.extension_article, last))
     return _settled(policy, last, steps)
 
 
@@ -216,7 +223,8 @@ def _check_corrections(policy: TermPolicy, facts: Facts, last: date) -> None:
             raise CorrectionOutOfOrder("補正された日が、補正を求めた日より前です。")
         longest = last
         if facts.extended_on is not None and facts.extended_on <= correction.asked_on:
-            longest += timedelta(days=facts.extension_days or policy.extension_days or 0)
+            further = [days for notified_on, days in facts.further if notified_on <= correction.asked_on]
+            longest += timedelta(days=max(further, default=facts.extension_days or policy.extension_days or 0))
         longest = _moved(policy, longest)
         if facts.mass is not None and facts.mass.notified_on <= correction.asked_on:
             longest = facts.mass.rest_by
@@ -237,10 +245,9 @@ def _extension(policy: TermPolicy, facts: Facts, notified_on: date) -> timedelta
         raise NoExtension(f"「{policy}」には、延長の定めが登録されていません。")
     _require_in_time(f"延長（{policy.extension_article}）", policy, facts, notified_on)
     days = policy.extension_days if facts.extension_days is None else facts.extension_days
-    if not 1 <= days <= policy.extension_days:
-        raise WrongExtensionDays(
-            f"延長する日数は、1日から{policy.extension_days}日までです（{policy.extension_article}）。"
-        )
+    if not 1 <= days <= max([days, *(total for _, total in facts.further)]) <= policy.extension_days:
+        limit = f"{'合計で' if facts.further else '1日から'}{policy.extension_days}日まで"
+        raise WrongExtensionDays(f"延長する日数は、{limit}です（{policy.extension_article}）。")
     return timedelta(days=days)
 
 

@@ -16,6 +16,7 @@ from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import RowFormView
 from disclosures.deadlines.forms.terms import (
     AskCorrectionForm,
+    ExtendAgainForm,
     ExtendForm,
     MassForm,
     RescheduleForm,
@@ -27,6 +28,7 @@ from disclosures.deadlines.services import corrections, extending, notices
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import Deadline, WrongExtensionDays
 from disclosures.models import DisclosureRequest, OutcomeKind
+from disclosures.requesters.views.reading import opened
 from organization import rules
 
 
@@ -48,7 +50,8 @@ def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, A
 
 def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -> Iterator[str]:
     if case.is_notice_unsent:
-        yield f"{'延長' if case.extended_on else '期限の特例'}の通知が未送付のため、期限は延びていません。"
+        act = "再延長" if case.earlier_extensions else "延長" if case.extended_on else "期限の特例"
+        yield f"{act}の通知が未送付のため、期限は延びていません。"
     if any(row.is_notice_unsent for row in related_rows.standing(case, "corrections")):
         yield "通知が未送付の補正では、期間は止まりません。"
     outcomes = related_rows.standing(case, "outcomes")
@@ -65,7 +68,9 @@ def corrections_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str
     """補正, with its text for whoever works on the request."""
     rows = related_rows.standing(case, "corrections")
     reads = bool(rows) and rules.may_on(request.user, "read_request_subject", case)
-    return {"corrections": [(row, row.opened("text") if reads else "") for row in rows]}
+    return {
+        "corrections": [(row, *(row.opened(name) if reads else "" for name in ("text", "wording"))) for row in rows]
+    }
 
 
 class AskRequestCorrectionView(RequestFormView):
@@ -99,10 +104,12 @@ class SettleRequestCorrectionView(RowFormView):
     service = corrections.settle_request_correction
     heading = "補正の完了"
     rows = "corrections"
-    is_confidential = False
 
     def get_initial(self) -> dict[str, Any]:
-        return {"corrected_on": self.object.corrected_on or self.today}
+        return {
+            "corrected_on": self.object.corrected_on or self.today,
+            "wording": opened(self.object, "wording", reads=True),
+        }
 
 
 class TakeBackRequestCorrectionView(RowFormView):
@@ -125,6 +132,20 @@ class ExtendRequestView(RequestFormView):
     def get_initial(self) -> dict[str, Any]:
         days = self.object.extension_days or policy_of(self.object).extension_days
         return super().get_initial() | {"extended_on": self.object.extended_on or self.today, "extension_days": days}
+
+
+class ExtendAgainView(RequestFormView):
+    form_class = ExtendAgainForm
+    service = extending.extend_again
+    heading = "決定の期限の再延長"
+    explanation = "先の延長とその通知書は残ります。延長できるのは、合計で期限の方針の日数までです。"
+    submit_label = "再延長"
+    error_fields = {WrongExtensionDays: "days"}
+    is_confidential = False
+
+    def get_initial(self) -> dict[str, Any]:
+        days = extending.days_to_spare(self.object, self.today) or None
+        return {"lock": self.object.lock, "extended_on": self.today, "days": days}
 
 
 class NotifyMassView(RequestFormView):

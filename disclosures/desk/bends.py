@@ -1,18 +1,23 @@
 """「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
 
+from typing import cast
+
 from django.db.models import Model
 from django.urls import reverse
 
+from common.wareki import format_date
+from disclosures.appeals.stays import is_stayed
 from disclosures.cases.steps.progress import Progress
+from disclosures.deadlines.services.extending import days_to_spare
 from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
 from disclosures.kinds import RequestKind
-from disclosures.models import ENDINGS, Letter, LetterKind, Outcome, OutcomeKind, Referral
+from disclosures.models import ENDINGS, Appeal, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
 from dispatches.models import UNDELIVERED
 from web.desk import Bend
 
 # A further decision has no term to extend or to stop.
-OF_THE_TERM = {"extend_request", "notify_mass", "take_back_extension", "ask_request_correction"}
+OF_THE_TERM = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}
 
 
 def _is_extended(now: Progress) -> bool:
@@ -49,6 +54,10 @@ def _untold(now: Progress) -> list[Outcome]:
     return [one for one in now.outcomes if not one.notified_on and one.kind not in ENDINGS]
 
 
+def _pending(now: Progress) -> list[Appeal]:
+    return [one for one in now.appeals if one.ruled_on is None]
+
+
 def _revisable(now: Progress) -> list[Outcome]:
     told = [one for one in now.outcomes if one.notified_on and one.kind != OutcomeKind.REVOKED]
     return [] if now.case.lapsed_on else [one for one in told if not (one.is_replaced or one.awaits)]
@@ -57,6 +66,8 @@ def _revisable(now: Progress) -> list[Outcome]:
 BENDS = (
     Bend("extend_request", "期限までに決定できない", "期限の延長", _may_extend),
     Bend("notify_mass", "文書が著しく大量である", "期限の特例", _may_extend),
+    Bend("extend_again", "延長した期限までにも決定できない", "期限の再延長",
+         lambda now: bool(days_to_spare(now.case, now.today))),
     Bend("extend_request", "延長の内容を修正する", "延長の編集", lambda now: bool(now.case.extended_on)),
     Bend("notify_mass", "特例の内容を修正する", "期限の特例の編集", lambda now: bool(now.case.mass_notified_on)),
     Bend("take_back_extension", "延長や特例を誤って登録した", "延長・期限の特例の取消し", _is_extended),
@@ -90,6 +101,10 @@ BENDS = (
     Bend("file_appeal", "決定に審査請求があった", "審査請求の受付",
          lambda now: [one for one in now.outcomes if one.notified_on]),
     Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),
+    Bend("stay_disclosure", "第三者の審査請求により、開示を停止する", "執行停止",
+         lambda now: [one for one in _pending(now) if one.is_by_third_party and not is_stayed(one)]),
+    Bend("lift_stay", "審理の途中で、開示の停止をやめる", "執行停止の解除", lambda now: filter(is_stayed, now.appeals)),
+    Bend("withdraw_appeal", "審査請求人が審査請求を取り下げた", "審査請求の取下げ", _pending),
     Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
 )  # fmt: skip
 
@@ -100,5 +115,5 @@ def link_to(action: str, row: Model) -> tuple[str, str]:
         return row.department.name, reverse(action, args=[row.pk])
     if isinstance(row, Letter):  # whoever issues it records its return
         return f"{row.get_kind_display()}　{row.number}".strip(), reverse("record_return", args=[row.dispatch_key])
-    name = words_of(row) if isinstance(row, Outcome) else str(row)
+    name = f"{format_date(row.filed_on)}受付" if isinstance(row, Appeal) else words_of(cast(Outcome, row))
     return name, reverse(action, args=[row.case_id, row.pk])  # type: ignore[attr-defined]

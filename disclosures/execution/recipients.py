@@ -1,7 +1,7 @@
 """訂正した情報の提供先: who was being given the data of the departments concerned (旧条例第26条第3項, 法第97条)."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from django.db.models import Exists, OuterRef, Q
@@ -63,7 +63,7 @@ def untold() -> Q:
 def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
     """Whoever a 外部提供 or 電算結合 in force on `day` names, for the businesses of the departments that hold the data.
 
-    Those that stand on the request already are left out.
+    Each name comes once, and not if it stands on the request already.
     """
     referrals = related_rows.standing(case, "referrals")
     # Where nobody was asked, those who disclosed the data hold it.
@@ -72,12 +72,13 @@ def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
         return []
     concerned = of_departments(departments, day)
     wanted = Q(activity__in=concerned.activities) | ProvisionVersion.owned_by(concerned.departments)
-    found = []
+    found: dict[str, Recipient] = {}
     for model, name in ((ProvisionVersion, "provision"), (LinkageVersion, "linkage")):
         listed = case.recipient_notices.standing().exclude(**{name: None})
         rows = model.objects.as_of(day).filter(wanted).exclude(**{f"{name}__in": listed.values(name)})
-        found += [
-            Recipient(row.partner_name, business=row.activity_name, **{name: getattr(row, name)})
-            for row in rows.select_related(name).order_by("pk")
-        ]
-    return found
+        for row in rows.select_related(name).order_by("pk"):
+            first = found.setdefault(row.partner_name, Recipient(row.partner_name, **{name: getattr(row, name)}))
+            names = dict.fromkeys(filter(None, [*first.business.split("／"), row.activity_name]))
+            found[first.name] = replace(first, business="／".join(names))
+    known = set(case.recipient_notices.standing().values_list("name", flat=True))
+    return [one for one in found.values() if one.name not in known]

@@ -12,8 +12,8 @@ from disclosures.cases.holders import Holders
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.letters import waiting
 from disclosures.letters.blanks import Blank
+from disclosures.letters.days import section_of
 from disclosures.letters.offer import hours_in
-from disclosures.letters.services import words_of
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
 from file_register.defaults import typed_counter
 from file_register.models import PersonalFileVersion
@@ -137,7 +137,7 @@ def notified_postage(outcome: Outcome) -> int:
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
     told = [one for one in related_rows.issued(outcome.case, LetterKind.DECISION) if one.outcome_id == outcome.pk]
     last = max((one for one in told if writer in ({}, {"organ": one.organ})), key=lambda one: one.pk, default=None)
-    return "".join(one["text"] for one in words_of(last)["sections"] if one["key"] == key) if last else ""
+    return section_of(last, key)
 
 
 def likely_purpose(found: Mapping[str, str], about: str) -> str:

@@ -49,7 +49,11 @@ _PLACE = re.compile(r"\{(\w+)\}")
 _REPRESENTATIVE = re.compile(r"(?<=を代表する者は、)[^。]+(?=です。)")
 _ASSEMBLY_RULE = f"議会の条例{TO_FILL}"
 # These rest on no article of either regime, so they have today's layout for every request.
-_OF_ANY_REGIME = (LetterKind.RULING, LetterKind.CHANGE_TOLD, LetterKind.OWN)
+_OF_ANY_REGIME = (
+    LetterKind.RULING, LetterKind.CHANGE_TOLD, LetterKind.OWN, LetterKind.STAY, LetterKind.STAY_ENDED,
+    LetterKind.CONSULTATION_DROPPED,
+)  # fmt: skip
+_TO_BODIES = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_DROPPED, LetterKind.TRANSFER)
 SHARED_TEXTS = {
     "appeal": "共通の文（教示）",
     "execution": "共通の文（開示の実施）",
@@ -121,7 +125,8 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     shared = _layout_for(letter, SHARED).wording["texts"]
     facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
     if _is_partly_accepted(letter):
-        facts["act"] = f"一部{facts['act']}"
+        facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
+    facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)
     words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
     papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
@@ -146,7 +151,7 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
 
 def has_address(letter: Letter) -> bool:
     """A letter to another body goes by its name alone."""
-    return letter.kind not in (LetterKind.CONSULTATION, LetterKind.TRANSFER) and letter.layout_code != RECIPIENT
+    return letter.kind not in _TO_BODIES and letter.layout_code != RECIPIENT
 
 
 def places_of(letter: Letter) -> dict[str, set[str]]:

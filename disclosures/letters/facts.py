@@ -12,20 +12,25 @@ from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
+from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, Organ, is_outside_the_act
 from disclosures.cases.wording import present_subject
 from disclosures.deadlines.notices import TERMS
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.deadlines.terms import application_deadline
-from disclosures.decisions.services.documents import parts_of
-from disclosures.execution.recipients import untold
+from disclosures.decisions.outcomes import ACCEPTING, is_decided_in_full
+from disclosures.decisions.services.documents import parts_of, undecided_rows
+from disclosures.execution.recipients import corrected_on, untold
+from disclosures.execution.remedies import remedied_on
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
+from disclosures.letters.days import section_of
 from disclosures.letters.places import PLACES
 from disclosures.letters.revisions import citation
-from disclosures.letters.waiting import execution_day, waits_since
+from disclosures.letters.waiting import execution_day, first_day, waits_since
 from disclosures.models import (
+    ENDINGS,
     Appeal,
     AppealParty,
     DisclosureRequest,
@@ -35,10 +40,12 @@ from disclosures.models import (
     Letter,
     LetterKind,
     Method,
+    Outcome,
     OutcomeKind,
     PartyRole,
-    Ruling,
+    RequestStatus,
     SpecialBasis,
+    ThirdParty,
     Withholding,
 )
 from disclosures.redaction.letters import Paged, sheets_of, with_pages
@@ -51,13 +58,6 @@ Facts = dict[str, str]
 _ACT = "個人情報の保護に関する法律"
 _DATA = {Regime.ORDINANCE: "自己情報", Regime.ACT: "保有個人情報"}
 _HEARING_HEADS = {SpecialBasis.EXCEPTION: "同法第86条第2項第1号", SpecialBasis.DISCRETION: "同法第86条第2項第2号"}
-# What a ruling that upholds an appeal orders differs from case to case.
-_RULINGS = {
-    Ruling.REJECTED: "本件審査請求を棄却する。",
-    Ruling.INADMISSIBLE: "本件審査請求を却下する。",
-    Ruling.UPHELD: f"本件審査請求を認容する。{TO_FILL}",
-    Ruling.PARTLY_UPHELD: f"本件審査請求の一部を認容する。{TO_FILL}\nその余の審査請求を棄却する。",
-}
 # What the overturned decision said does not hold for the one that follows the ruling.
 _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", "decided_on"), "")
 
@@ -65,7 +65,7 @@ _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", 
 def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = True) -> Facts:
     """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
     case, holders = letter.case, Holders(letter.case)
-    for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party):
+    for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party, letter.recipient):
         if row is not None:
             row.case = case
     paged = with_pages(letter) if names_pages else _without_pages
@@ -75,7 +75,7 @@ def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = T
         **_times(letter),
         **_decision(letter, holders, paged),
         **_request_to_correct(letter),
-        **_recipient(letter),
+        **_recipient(letter, person),
         **_third_party(letter),
         **_appeal(letter, person, holders),
         **_after_ruling(letter, paged),
@@ -147,10 +147,12 @@ def _times(letter: Letter) -> Facts:
     """The deadline as it stands, as it was without an extension, and by when a disclosure is applied for."""
     case = letter.case
     policy, deadline = policy_of(case), deadline_of(case, as_planned=letter.kind in TERMS)
+    earlier_days = case.earlier_extensions[-1]["days"] if case.earlier_extensions else 0
     return {
         "due": _day(deadline.day),
         "first_due": _day(unextended_deadline_of(case).day),
-        "extension_days": str(case.extension_days or policy.extension_days or ""),
+        "extension_days": str((case.extension_days or policy.extension_days or 0) - earlier_days or ""),
+        "extension_total": str(case.extension_days) if earlier_days else "",
         "extension_article": _in_full(policy.extension_article),
         "extension_reason": case.extension_reason,
         "mass_article": _in_full(policy.mass_article),
@@ -194,6 +196,7 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
     return {
         "decided_on": format_date(outcome.decided_on),
         "part": outcome.opened("part"),
+        "rest": "" if letter.appeal else _rest(outcome),
         "reason": _reason(letter, outcome.kind, outcome.opened("reason"), rows),
         **cost_facts(letter, list(sheets.values())),
         "documents": _table(
@@ -205,6 +208,25 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         "transferred_to": outcome.transferred_to,
         "conferred_on": _day(outcome.conferred_on),
     }
+
+
+def _rest(outcome: Outcome) -> str:
+    """What became or becomes of the other parts of a request that is decided in parts."""
+    case = outcome.case
+    if outcome.earlier_id:
+        return ""
+    others = [
+        one for one in related_rows.standing(case, "outcomes") if one.pk != outcome.pk and one.kind not in ENDINGS
+    ]
+    days = dict.fromkeys(_day(one.decided_on) for one in others if not one.earlier_id)
+    lines = [f"請求のうち{'、'.join(days)}に決定した部分は、別の通知書のとおりです。"] if days else []
+    is_left = case.status == RequestStatus.OPEN and not is_decided_in_full(case)
+    if outcome.is_draft:
+        is_left = outcome.draft_scope["leaves_rest"] or not all(map(outcome.covers, undecided_rows(case)))
+    if is_left:
+        until = f"{_day(last)}までに" if (last := deadline_of(case).day) else ""
+        lines.append(f"この決定は、請求の一部についてのものです。残りの部分は、{until}決定し、別に通知します。")
+    return "\n".join(lines)
 
 
 def _reason(letter: Letter, kind: str, own: str, rows: Iterable[tuple[int, str, str, str]]) -> str:
@@ -251,12 +273,24 @@ def _request_to_correct(letter: Letter) -> Facts:
     return {"correction": row.opened("text"), "correct_by": _day(row.due_on)} if row else {}
 
 
-def _recipient(letter: Letter) -> Facts:
-    """Who is still to be told of a correction (法第97条); among several the office chooses."""
-    if letter.kind != LetterKind.OWN:
+def _recipient(letter: Letter, person: Mapping[str, str]) -> Facts:
+    """What is told of a correction (法第97条): neither what was refused, nor why."""
+    case = letter.case
+    if letter.kind != LetterKind.OWN or corrected_on(case) is None:
         return {}
-    names = set(letter.case.recipient_notices.standing().filter(untold()).values_list("name", flat=True))
-    return {"recipient": names.pop()} if len(names) == 1 else {}
+    owed = [letter.recipient] if letter.recipient else case.recipient_notices.standing().filter(untold())
+    names, notices = {one.name for one in owed}, case.letters.issued().filter(kind=LetterKind.DECISION)
+    granted = [one for one in related_rows.standing(case, "outcomes") if one.kind in ACCEPTING and not one.is_replaced]
+    titles = [row.opened("title") for one in granted for row in Holders(case).documents(one)]
+    whole = [one.opened("reason") for one in granted if one.kind == OutcomeKind.ACCEPTED]
+    whole += [one.opened("new_reason") for one in related_rows.standing(case, "appeals") if one.new_kind in ACCEPTING]
+    data = case.opened("information") or "、".join(titles)
+    return {
+        "recipient": names.pop() if len(names) == 1 else "",
+        "corrected_information": data and f"{person.get('principal_name') or person.get('name', '')}様に係る{data}",
+        "corrected": "\n".join(filter(None, [section_of(notices.last(), "granted"), *whole])),
+        "remedied_on": _day(remedied_on(case)),
+    }
 
 
 def _third_party(letter: Letter) -> Facts:
@@ -272,13 +306,19 @@ def _third_party(letter: Letter) -> Facts:
         "name": party.opened("name"),
         "postcode": "",
         "address": party.opened("address"),
-        "information": party.document.opened("title") if party.document else "",
+        "information": party.document.opened("title") if party.document else _asked_about(letter, party),
         "hearing_article": "第86条第2項" if party.basis else "第86条第1項",
         "hearing_head": _HEARING_HEADS.get(party.basis, ""),
         "hearing_reason": party.opened("basis_reason"),
         "answer_by": format_date(party.due_on),
         "execute_on": _day(execution_day(letter, decided_on)),
     }
+
+
+def _asked_about(letter: Letter, party: ThirdParty) -> str:
+    """As their 意見照会書 named it; the titles of all documents would tell them more."""
+    asked = letter.case.letters.issued().filter(kind=LetterKind.THIRD_PARTY, third_party=party)
+    return "" if letter.kind == LetterKind.THIRD_PARTY else section_of(asked.last(), "information")
 
 
 def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
@@ -288,7 +328,7 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
     parties = parties_of(appeal)
     named = {role: "\n".join(_named(one, person) for one in parties if one.role == role) for role in PartyRole}
     documents = holders.documents_held(letter.outcome, letter.organ) if letter.outcome else []
-    asked_for = case.opened("subject")
+    asked_for = present_subject(case)
     if letter.is_to_third_party:  # who learns only of the document that they were heard about
         heard = letter.party.third_party
         documents, asked_for = (
@@ -307,14 +347,26 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         "consulted_on": _day(appeal.consulted_on),
         "consultation_number": appeal.consultation_number,
         "reported_on": _day(appeal.reported_on),
-        "ruled_on": _day(appeal.ruled_on),
-        "ruling": _RULINGS.get(appeal.ruling, ""),
+        "ruled_on": papers.ruling_day(appeal),
         "ruling_reason": appeal.opened("ruling_reason"),
         "execute_on": _day(execution_day(letter, waits_since(letter))),
     }
-    facts |= papers.facts_of(letter, appeal, person)
+    facts |= papers.facts_of(letter, appeal, person) | {"ruling": papers.main_text(appeal, facts["appealed"])}
+    if stay := last_stay(appeal):
+        facts |= _stay(letter, appeal, stay)
     if letter.party is not None and letter.party.name:
         facts |= {"name": letter.party.opened("name"), "postcode": "", "address": letter.party.opened("address")}
+    return facts
+
+
+def _stay(letter: Letter, appeal: Appeal, stay: Stay) -> Facts:
+    facts = {"stayed_on": _day(stay.order.happened_on), "stay_reason": stay.order.opened("note")}
+    if stay.ended_on and appeal.outcome:
+        lifted = f"{_day(stay.ended_on)}に執行停止を解除したため。"
+        facts["stay_end"] = lifted if stay.is_lifted else papers.why_ended(appeal)
+        facts["resume_on"] = _day(max(stay.ended_on, first_day(letter) or date.min))
+        last = None if letter.is_to_third_party else last_day_to_apply(appeal.outcome, stay.ended_on)
+        facts["stay_apply_by"] = _day(last)
     return facts
 
 

@@ -25,6 +25,7 @@ from web.obstacles import Obstacle
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
 AFTER_LAPSE = {LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN}
 AFTER_LAPSE |= {LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD}
+AFTER_LAPSE |= {LetterKind.CONSULTATION_DROPPED}
 # The codes of a gap that is merely not filled in yet, and of one that is filled in the request, not in the letter.
 BLANK, IN_CASE = "blank", "in_case"
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")

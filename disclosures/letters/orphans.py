@@ -21,5 +21,7 @@ def orphans_among(letters: QuerySet[Letter]) -> Iterator[Letter]:
             has_ended = case.status in (RequestStatus.WITHDRAWN, RequestStatus.DECEASED)
             is_about_case = letter.kind == LetterKind.OWN and letter.layout_code != RECIPIENT
             has_subject = is_about_case or any(one.is_told_by(letter) for one in subjects)
+            if letter.kind == LetterKind.EXTENSION:
+                has_subject &= letter.extension_round == len(case.earlier_extensions)
             if has_ended or why_barred(case, letter.kind) or not has_subject:
                 yield letter

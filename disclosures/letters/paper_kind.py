@@ -5,10 +5,11 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
-from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from common.repeated_reads import read_once
+from disclosures.appeals.proceedings import last_day_of_hearing
+from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
 from disclosures.letters import cautions, services, sources
 from disclosures.letters.gaps import AFTER_LAPSE
@@ -23,6 +24,7 @@ from disclosures.models import (
     Letter,
     LetterKind,
     Outcome,
+    RecipientNotice,
     RequestCorrection,
     Revision,
     Ruling,
@@ -37,12 +39,6 @@ from history.writing import Actor
 from organization.municipality import organ_name
 
 
-def _taken_back(kind: LetterKind, day: str) -> Q:
-    """As `disclosures.deadlines.notices.is_of_earlier_term`."""
-    since = Coalesce("case__term_entered_on", f"case__{day}")
-    return Q(kind=kind) & (Q((f"case__{day}", None)) | Q(paper_day__lt=since))
-
-
 @read_once
 def stored_letter(key: int) -> Letter:
     """A page that has read the letter already says so with `repeated_reads.remember`."""
@@ -55,7 +51,9 @@ class Letters(PaperKind):
     ways = (Way.LETTER, Way.REGISTERED, Way.RESTRICTED, Way.VISIT, Way.MAIL, Way.OTHER)
     can_be_corrected = is_dated_at_issue = is_resent_as_new = True
     refresh_action = "redraft_letter"
-    subject_models = (DisclosureRequest, Outcome, RequestCorrection, ThirdParty, Appeal, AppealParty, AppealEvent)
+    subject_models = (
+        DisclosureRequest, Outcome, RequestCorrection, ThirdParty, Appeal, AppealParty, AppealEvent, RecipientNotice,
+    )  # fmt: skip
 
     def get(self, key: int) -> Any:
         return stored_letter(key)
@@ -106,6 +104,8 @@ class Letters(PaperKind):
         return cautions.warnings_of(row, services.words_of(row))
 
     def case_began_on(self, row: Letter) -> date:
+        if row.appeal and row.kind == LetterKind.RULING and (row.appeal.draft_ruling or row.appeal.follows_approval):
+            return max(row.appeal.reported_on or date.min, last_day_of_hearing(row.appeal))
         if row.appeal:
             return max(row.appeal.filed_on, (row.follows_ruling and row.appeal.ruled_on) or date.min)
         if row.kind == LetterKind.DECISION and row.outcome and row.outcome.follows_approval:
@@ -118,6 +118,9 @@ class Letters(PaperKind):
         else:
             services.follow_sending(row, before, dispatch.counts_from, on, actor)
 
+    def resends_as_new(self, row: Letter) -> bool:
+        return not row.is_resent_as_issued
+
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
         return services.draft_correction(row, sentence, on, actor)
 
@@ -129,19 +132,19 @@ class Letters(PaperKind):
         further = Outcome.objects.standing().filter(earlier=OuterRef("outcome")).exclude(revision=Revision.SUPPLEMENT)
         replaced = Q(Exists(further.exclude(notified_on=None)), kind=LetterKind.DECISION)
         barred = ~Q(pk__in=sent) & ~Q(kind__in=AFTER_LAPSE)
-        extensions = _taken_back(LetterKind.EXTENSION, "extended_on") | _taken_back(LetterKind.MASS, "mass_notified_on")
         mark = Case(
             When(Q(case__status=RequestStatus.WITHDRAWN) & ~Q(pk__in=sent), then=Value("請求取下済")),
             When(barred, case__death_known_on__isnull=False, then=Value("本人死亡")),
             When(barred, case__authority_lost_on__isnull=False, then=Value("請求取下済")),
             When(outcome__is_removed=True, then=Value("決定取消済")),
             *(When(Q((f"{name}__is_removed", True)), then=Value("手続取消済")) for name in ABOUT[1:]),
-            When(extensions, then=Value("延長取消済")),
             When(replaced, then=Value("後の決定で取消し・変更")),
             When(overturned, then=Value("裁決で取消し・変更")),
             default=Value(""),
         )
-        return {pk: words for pk, words in Letter.objects.filter(pk__in=keys).values_list("pk", mark) if words}
+        rows = Letter.objects.filter(pk__in=keys).select_related("case").defer("words").annotate(mark=mark)
+        marks = {row.pk: row.mark or "延長取消済" * is_of_revoked_term(row.case, row) for row in rows}
+        return {pk: words for pk, words in marks.items() if words}
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
         cases = {row.pk if isinstance(row, DisclosureRequest) else row.case_id for row in written or ()}

@@ -18,16 +18,16 @@ _REQUEST_MAYBE = (
     "ward_address ward_telephone due first_due extension_days extension_article extension_reason mass_article "
     "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online"
 )
-_DECISION = "decided_on part reason"
+_DECISION = "decided_on part rest reason"
 _SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed filed_on attachments"
 _APPEAL_MAYBE = (
     f"{_SHOWING} withheld participants appealed_information claim grounds consulted_on consultation_number "
     "reported_on ruled_on ruling ruling_reason execute_on report_number report_conclusion departure_reason "
-    "data_subject order order_by rebut_by inaction_plan"
+    "data_subject order order_by rebut_by inaction_plan defence appeal_end change"
 )
-_TRANSFER = ("decided_on", "part reason transferred_to conferred_on")
+_TRANSFER = ("decided_on", "part rest reason transferred_to conferred_on")
 # By layout, what it fills besides those of the request: always, and where the case has it.
 _SCOPES = {
     "decision-full": ("", _SHOWING),
@@ -36,16 +36,19 @@ _SCOPES = {
     "decision-absent": ("decided_on", _DECISION),
     "decision-existence_refused": ("decided_on", _DECISION),
     "decision-dismissed": ("decided_on", _DECISION),
-    "decision-accepted": ("", f"{_DECISION} documents"),
+    "decision-accepted": ("", f"{_DECISION} documents partly"),
     "decision-declined": ("", f"{_DECISION} documents"),
     "decision-transferred": _TRANSFER,
     "transfer": _TRANSFER,
-    "extension": ("due first_due extension_days extension_reason", ""),
+    "extension": ("due first_due extension_days extension_reason", "extension_total"),
     "mass": ("mass_reason rest_by", ""),
     "correction": ("correction", "correct_by"),
     "third-party": ("hearing_article answer_by", _HEARING),
     "third-party-told": ("decided_on", f"{_HEARING} {_SHOWING} withheld execute_on"),
     "consultation": (_APPEAL, _APPEAL_MAYBE),
+    "consultation-dropped": (f"{_APPEAL} consulted_on", _APPEAL_MAYBE),
+    "stay": (f"{_APPEAL} stayed_on", f"{_APPEAL_MAYBE} stay_reason"),
+    "stay-ended": (f"{_APPEAL} stayed_on", f"{_APPEAL_MAYBE} stay_end resume_on stay_apply_by"),
     "consultation-told": (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}"),
     "ruling": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     "ruling-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
@@ -53,7 +56,7 @@ _SCOPES = {
     "change-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     "texts": ("", _SHOWING),
 }
-_OWN = ("", "recipient")
+_OWN = ("", "recipient corrected_information corrected remedied_on")
 _TITLE, _TO, _LEAD = ("title",), ("wording", "to"), ("wording", "lead")
 
 

@@ -7,14 +7,16 @@ from datetime import date
 from django.db.models import Model
 
 from common.wareki import format_date
+from disclosures.appeals.papers import REBUTTAL
 from disclosures.cases.holders import Holders, Organ
 from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term, left_on
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.deadlines.terms import NoticeTooLate
+from disclosures.execution.recipients import untold
 from disclosures.execution.services.third_parties import is_told
 from disclosures.letters.days import EXECUTE_ON, days_in
 from disclosures.letters.drafting import COUNTED_FROM, Words
-from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, subjects_of
+from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subjects_of
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import Letter, LetterKind, LetterStatus
 from dispatches import kinds
@@ -23,7 +25,7 @@ from dispatches.services.rows import of_draft
 from history.errors import DomainError
 
 # The sections that name the end of a period: one set for a reply, which must begin before it ends, and the others.
-_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebuttal")
+_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", REBUTTAL)
 _PERIODS = (*_REPLY_PERIODS, "application", EXECUTION, EXECUTE_ON)
 
 
@@ -44,6 +46,8 @@ def shared_writers(letter: Letter) -> Sequence[Organ]:
 
 def registered_day(letter: Letter) -> date | None:
     """Since when the request counts what it tells as told."""
+    if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient_id).exists():
+        return None  # also where more was corrected since their notice
     is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
     return None if is_of_earlier_decision else left_on(*told_field(letter))
 
@@ -51,11 +55,17 @@ def registered_day(letter: Letter) -> date | None:
 def sets_day(letter: Letter) -> bool:
     """Whether the request learns from this letter's sending when something was told."""
     is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
-    return is_first_notice or letter.kind in (
-        LetterKind.THIRD_PARTY_TOLD,
-        LetterKind.CONSULTATION,
-        *PARTY_LETTERS,
-        *ACTS,
+    return (
+        is_first_notice
+        or letter.recipient_id is not None
+        or letter.kind
+        in (
+            LetterKind.THIRD_PARTY_TOLD,
+            LetterKind.CONSULTATION,
+            LetterKind.CONSULTATION_DROPPED,
+            *PARTY_LETTERS,
+            *ACTS,
+        )
     )
 
 
@@ -63,7 +73,9 @@ def told_days(letter: Letter, *own: date | None) -> list[date | None]:
     """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
     same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
     others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
-    if letter.kind == LetterKind.ORDER and replaced_by(letter) is None:  # an earlier letter told an earlier order
+    if (letter.kind in REPEATED or letter.recipient_id) and replaced_by(
+        letter
+    ) is None:  # an earlier letter told an earlier one
         others = others.filter(paper_day__gte=letter.paper_day)
     sent = [(one.organ, _counted_day(one, one.sent_on)) for one in others if not is_of_earlier_term(letter.case, one)]
     writers, found = [] if letter.follows_ruling else shared_writers(letter), []
@@ -87,6 +99,8 @@ def told_field(letter: Letter) -> tuple[Model | None, str]:
         LetterKind.THIRD_PARTY: (letter.third_party, "asked_on"),
         LetterKind.THIRD_PARTY_TOLD: (letter.third_party, "told_on"),
         LetterKind.CONSULTATION: (letter.appeal, "consulted_on"),
+        LetterKind.CONSULTATION_DROPPED: (letter.appeal, "board_told_on"),
+        LetterKind.OWN: (letter.recipient, "notified_on"),
         **{kind: (letter.party, name) for kind, name in PARTY_LETTERS.items()},
     }[LetterKind(letter.kind)]
 

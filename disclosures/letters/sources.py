@@ -23,7 +23,7 @@ from disclosures.models import Letter, LetterKind, LetterStatus
 from disclosures.redaction import letters as redaction
 from disclosures.redaction.marks import quoted
 from disclosures.requesters.services.people import person_of
-from dispatches.models import UNDELIVERED, Status
+from dispatches.models import UNDELIVERED, Dispatch, Status
 from history.facts import ChangedFact, Fact, changes, snapshot
 from organization.municipality import organ_name, signature
 from printing.errors import BrokenLayout, NoLayout
@@ -110,10 +110,26 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
 
 def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
     """Of an issued letter that has not left. It stays as it is, but must not be posted so."""
-    if carrying.FACTS not in words or letter.stage not in (Status.ISSUED, UNDELIVERED):
+    stages = [Status.ISSUED] if letter.is_resent_as_issued else [Status.ISSUED, UNDELIVERED]
+    if carrying.FACTS not in words or letter.stage not in stages:
         return []
     facts = present_facts(letter, words, person_of(letter.case))
     return changes(words[carrying.FACTS], [one for one in facts if one.name in ("name", "postcode", "address")])
+
+
+def new_cover(letter: Letter) -> Words:
+    """For the address page of a paper that came back and leaves again as it is: today's addressee, and why."""
+    dispatch = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).first() if letter.is_resent_as_issued else None
+    if dispatch is None or not dispatch.returns:
+        return {}
+    fresh = drafting.draft(letter, person_of(letter.case))
+    note = f"{dispatch.citation}の{letter.get_kind_display()}の謄本が返戻されましたので、同じものを改めて送付します。"
+    cover = [
+        note,
+        signature(letter.organ, timezone.localdate()),
+        *(one["text"] for one in fresh["sections"] if one["key"] == drafting.CONTACT),
+    ]
+    return {name: fresh[name] for name in ("to_postcode", "to_address", "to_name")} | {"cover": "\n".join(cover)}
 
 
 def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:

@@ -28,6 +28,7 @@ from disclosures.models import (
     LetterStatus,
     Outcome,
     OutcomeKind,
+    RecipientNotice,
     RequestCorrection,
     Revision,
     ThirdParty,
@@ -35,7 +36,7 @@ from disclosures.models import (
 from organization.municipality import organ_name
 from printing.models import SheetLayout
 
-ABOUT = ("outcome", "correction", "third_party", "appeal", "party")
+ABOUT = ("outcome", "correction", "third_party", "appeal", "party", "recipient")
 # The letters to the parties of an appeal, by the field that holds the day of each.
 PARTY_LETTERS = {
     LetterKind.CONSULTATION_TOLD: appeal_rules.CONSULTATION_TOLD,
@@ -45,7 +46,10 @@ PARTY_LETTERS = {
     LetterKind.DEFENCE: appeal_rules.DEFENCE_TOLD,
     LetterKind.CONCLUSION: appeal_rules.CONCLUSION_TOLD,
     LetterKind.CHANGE_TOLD: appeal_rules.CHANGE_TOLD,
+    LetterKind.STAY: appeal_rules.STAY_TOLD,
+    LetterKind.STAY_ENDED: appeal_rules.STAY_END_TOLD,
 }
+REPEATED = (LetterKind.ORDER, LetterKind.STAY, LetterKind.STAY_ENDED)  # a party may be owed these more than once
 
 
 @dataclass(frozen=True)
@@ -59,6 +63,7 @@ class Subject:
     third_party: ThirdParty | None = None
     appeal: Appeal | None = None
     party: AppealParty | None = None
+    recipient: RecipientNotice | None = None
     organ: Organ = None
     is_one_of_several: bool = False  # other 実施機関 write about the same
     layout_code: str = ""  # of a letter that the office added, and of a decision after a ruling
@@ -82,7 +87,9 @@ class Subject:
 
     def letter(self, case: DisclosureRequest) -> Letter:
         """A new letter about it."""
-        return Letter(case=case, kind=self.kind, organ=self.organ, layout_code=self.layout_code, **self.rows)
+        letter = Letter(case=case, kind=self.kind, organ=self.organ, layout_code=self.layout_code, **self.rows)
+        letter.extension_round = len(case.earlier_extensions) if self.kind == LetterKind.EXTENSION else 0
+        return letter
 
     def is_told_by(self, letter: Letter) -> bool:
         """Whether `letter` is about the same, whoever writes it."""
@@ -92,13 +99,13 @@ class Subject:
 
 def subjects_of(case: DisclosureRequest) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
-    found = _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case), *_own()])
+    found = [*course_subjects(case), *_by_writer(case, _own())]
     return [one for one in found if not _is_superseded(case, one)]
 
 
 def course_subjects(case: DisclosureRequest) -> list[Subject]:
     """Those that are steps of the request, also where they were superseded since."""
-    return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case)])
+    return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case)])
 
 
 def _is_superseded(case: DisclosureRequest, subject: Subject) -> bool:
@@ -174,6 +181,10 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
     for number, appeal in enumerate(related_rows.standing(case, "appeals"), 1):
         words = f"{number}件目、{format_date(appeal.filed_on)}の審査請求"
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
+        if appeal.has_needless_consultation:
+            yield Subject(LetterKind.CONSULTATION_DROPPED, words, outcome=appeal.outcome, appeal=appeal)
+        if appeal.draft_ruling and (first := appeal_rules.first_served(appeal)):
+            yield Subject(LetterKind.RULING, f"{words}の裁決の案", outcome=appeal.outcome, appeal=appeal, party=first)
         for place, party in enumerate(appeal_rules.parties_of(appeal), 1):
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
             owed = notices.owed(party)
@@ -196,6 +207,8 @@ def _layout_for(kind: LetterKind, party: AppealParty) -> str:
 def _corrected(case: DisclosureRequest) -> Iterator[Subject]:
     if case.regime == Regime.ACT and corrected_on(case) and remedied_on(case):
         yield Subject(LetterKind.OWN, "提供先への訂正の通知", layout_code=RECIPIENT)
+        for row in case.recipient_notices.standing().filter(needless_reason=""):
+            yield Subject(LetterKind.OWN, f"{row.name}への訂正の通知", recipient=row, layout_code=RECIPIENT)
 
 
 @read_once

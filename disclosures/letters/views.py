@@ -301,6 +301,7 @@ def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
     letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
+    letter.opened_words |= sources.new_cover(letter) if code == ADDRESS else {}
     return sheet_pdf(request, code, letter, _file_name(letter))
 
 

@@ -118,8 +118,16 @@ class Appeal(AboutRequest, TrackedModel):
     report_file = models.ForeignKey(
         "files.StoredFile", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="答申書"
     )
+    # Both are JSON: which withheld parts are to be disclosed (disclosures.appeals.verdicts).
+    report_parts = SealedField("答申が開示すべきとした部分", blank=True, default="", longest=60_000)
+    ruling_parts = SealedField("裁決により開示する部分", blank=True, default="", longest=60_000)
+    board_told_on = models.DateField("諮問の取下げを通知した日", null=True, blank=True)
+    # A 取下げ is no 裁決, but ends the appeal as one does, and is stored in these two.
     ruled_on = models.DateField("裁決した日", null=True, blank=True)
     ruling = models.CharField("裁決", max_length=16, choices=Ruling, blank=True)
+    # Until the 決裁 of its 裁決書, which gives it its day.
+    draft_ruling = models.CharField("裁決の案", max_length=16, choices=Ruling, blank=True, default="")
+    follows_approval = models.BooleanField("決裁日を裁決した日とする", default=False)
     ruling_reason = SealedField("裁決の理由", blank=True, longest=MAX_REASON)
     departure_reason = SealedField("答申と異なる理由", blank=True, default="", longest=MAX_REASON)
     inaction_finding = models.CharField("不作為についての宣言", max_length=8, choices=Finding, blank=True, default="")
@@ -159,6 +167,16 @@ class Appeal(AboutRequest, TrackedModel):
         """Whether the decision after its ruling is entered and awaits its 決裁, which gives it its day."""
         return bool(self.new_kind) and self.new_decided_on is None
 
+    @property
+    def is_withdrawn(self) -> bool:
+        """Whether it ended without a 裁決."""
+        return bool(self.ruling == Ruling.WITHDRAWN)
+
+    @property
+    def has_needless_consultation(self) -> bool:
+        """Whether it ended while the 審査会 was still to answer."""
+        return bool(self.ruled_on and self.consulted_on and not self.reported_on)
+
 
 class AppealParty(AboutRequest, TrackedModel):
     """審査請求の関係人: someone who is owed notices about an appeal, and the days on which they were sent.
@@ -180,6 +198,9 @@ class AppealParty(AboutRequest, TrackedModel):
     opposes = models.BooleanField("開示に反対", default=False)
     order_told_on = models.DateField("補正命令書を送付した日", null=True, blank=True)
     defence_told_on = models.DateField("弁明書を送付した日", null=True, blank=True)
+    reply_by = models.DateField("弁明書に記載した反論書等の提出期限", null=True, blank=True)
+    stay_told_on = models.DateField("執行停止を通知した日", null=True, blank=True)
+    stay_end_told_on = models.DateField("執行停止の終了を通知した日", null=True, blank=True)
     conclusion_told_on = models.DateField("審理手続の終結を通知した日", null=True, blank=True)
     change_told_on = models.DateField("決定の取消しまたは変更を通知した日", null=True, blank=True)
     consultation_told_on = models.DateField("諮問をした旨を通知した日", null=True, blank=True)

@@ -15,7 +15,7 @@ from history.sealed import SealedField
 
 
 class EventKind(models.TextChoices):
-    """行政不服審査法第23条, 第30条, 第31条."""
+    """行政不服審査法第23条, 第25条, 第30条, 第31条."""
 
     ORDER = "order", "補正命令"
     CORRECTED = "corrected", "補正書の受領"
@@ -26,6 +26,8 @@ class EventKind(models.TextChoices):
     ORAL_ASKED = "oral_asked", "口頭意見陳述の申立て"
     ORAL_HELD = "oral_held", "口頭意見陳述の実施"
     ORAL_DROPPED = "oral_dropped", "口頭意見陳述の取下げまたは不実施"
+    STAY = "stay", "執行停止"
+    STAY_LIFTED = "stay_lifted", "執行停止の解除"
 
 
 class AppealEvent(AboutRequest, TrackedModel):

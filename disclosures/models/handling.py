@@ -7,7 +7,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from common.pages import HasPage
-from common.validators import MAX_REASON
+from common.validators import MAX_REASON, MAX_TEXT
 from disclosures.models.choices import ENDINGS, OutcomeKind, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
@@ -27,6 +27,7 @@ class RequestCorrection(AboutRequest, TrackedModel):
     is_notice_unsent = models.BooleanField("通知が未送付", null=True, blank=True)  # disclosures.deadlines.notices
     due_on = models.DateField("補正の期限", null=True, blank=True)
     corrected_on = models.DateField("補正された日", null=True, blank=True)
+    wording = SealedField("補正後の請求の内容", blank=True, default="", longest=MAX_TEXT)  # disclosures.cases.wording
     is_removed = models.BooleanField("取消し", default=False)
 
     objects = StandingQuerySet.as_manager()

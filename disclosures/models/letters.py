@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
-from disclosures.models.afterwards import Appeal, AppealParty, ThirdParty
+from disclosures.models.afterwards import Appeal, AppealParty, RecipientNotice, ThirdParty
 from disclosures.models.handling import Outcome, RequestCorrection
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
@@ -32,6 +32,9 @@ class LetterKind(models.TextChoices):
     DEFENCE = "defence", "弁明書"
     CONCLUSION = "conclusion", "審理手続の終結の通知書"
     CHANGE_TOLD = "change-told", "決定の取消し等の通知書"
+    STAY = "stay", "執行停止の通知書"
+    STAY_ENDED = "stay-ended", "執行停止の終了の通知書"
+    CONSULTATION_DROPPED = "consultation-dropped", "諮問の取下書"
     OWN = "own", "その他の通知書"
 
 
@@ -61,10 +64,15 @@ class Letter(Dispatched, CountedSaves, AboutRequest, FrozenOnceIssued):
     party = models.ForeignKey(
         AppealParty, models.PROTECT, null=True, blank=True, related_name="letters", verbose_name="審査請求の関係人"
     )
+    recipient = models.ForeignKey(
+        RecipientNotice, models.PROTECT, null=True, blank=True, related_name="letters", verbose_name="提供先"
+    )
     # Null: the municipality's head, where no department was asked.
     organ = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発信する実施機関"
     )
+    # Of the notice of an extension: how many had been notified before it.
+    extension_round = models.PositiveSmallIntegerField("先に通知した延長の回数", default=0)
     # Of a letter that the office added itself.
     layout_code = models.SlugField("様式", max_length=60, blank=True)
     status = models.CharField("状態", max_length=8, choices=LetterStatus, default=LetterStatus.DRAFT)
@@ -101,6 +109,16 @@ class Letter(Dispatched, CountedSaves, AboutRequest, FrozenOnceIssued):
     def follows_ruling(self) -> bool:
         """Whether it tells the decision that takes the place of one that a 裁決 overturned."""
         return self.kind == LetterKind.DECISION and self.appeal_id is not None
+
+    @property
+    def tells_draft_ruling(self) -> bool:
+        """Whether it is the 裁決書 whose 決裁 makes the 裁決."""
+        return self.kind == LetterKind.RULING and self.appeal is not None and bool(self.appeal.draft_ruling)
+
+    @property
+    def is_resent_as_issued(self) -> bool:
+        """A 謄本 must equal its original, so after a return the same paper leaves again, under a new cover."""
+        return bool(self.kind == LetterKind.RULING)
 
     def get_absolute_url(self) -> str:
         """The letter's own page."""

@@ -145,6 +145,9 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     # Null: all the days that the policy allows.
     extension_days = models.PositiveSmallIntegerField("延長する日数", null=True, blank=True)
     extension_reason = KeyedTextField("延長の理由", blank=True, validators=[reason_text])
+    # The three above are of the latest extension, with the days of all. These came before it, the first one first:
+    # each has `on`, the `days` in all, and `entered_on`.
+    earlier_extensions = models.JSONField("先に通知した延長", default=list, blank=True, editable=False)
     mass_notified_on = models.DateField("期限の特例を通知した日", null=True, blank=True)
     rest_by = models.DateField("残りの期限", null=True, blank=True)
     mass_reason = KeyedTextField("期限の特例の理由", blank=True, validators=[reason_text])

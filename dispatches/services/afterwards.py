@@ -44,7 +44,7 @@ def record_sending(
     dispatch, row = locked(dispatch, actor, "record_sending")
     if dispatch.counts_from is None:
         _require_in_force(dispatch)
-    if dispatch.is_returned and dispatch.paper_kind.is_resent_as_new:
+    if dispatch.is_returned and dispatch.paper_kind.resends_as_new(row):
         raise OtherStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
     before = dispatch.sent_on
     if tracking_number is not None:

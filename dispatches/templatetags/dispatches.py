@@ -64,6 +64,8 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
     for one in shown:
         one.may = rules.allowed(user, _ACTIONS, one)
         one.is_void = one is draft and standing is not None and standing.is_void
+        one.is_resent_as_new = kind.resends_as_new(row)
+        one.is_kept_as_issued = one.is_returned and kind.is_resent_as_new and not one.is_resent_as_new
         one.correction = one.corrections.exclude(status__in=(Status.DROPPED, Status.CANCELLED)).first()
     shown = [one for one in shown if "view_dispatch" in one.may]
     if standing is None and getattr(row, "status", "") == Status.DRAFT:

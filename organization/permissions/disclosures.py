@@ -130,6 +130,10 @@ DISCLOSURES |= {
     "undo_appeal_ruling": Rule("裁決の登録の取消し", _AFTERWARDS, needs_reason=True, reverse="rule_appeal"),
     "record_appeal_event": Rule("審理の経過の登録", _AFTERWARDS, reverse="remove_appeal_event"),
     "remove_appeal_event": Rule("審理の経過の取消し", _AFTERWARDS, needs_reason=True, reverse="record_appeal_event"),
+    "stay_disclosure": Rule("執行停止", _AFTERWARDS, reverse="remove_appeal_event"),
+    "lift_stay": Rule("執行停止の解除", _AFTERWARDS, reverse="remove_appeal_event"),
+    "withdraw_appeal": Rule("審査請求の取下げ", _AFTERWARDS, reverse="undo_appeal_ruling"),
+    "withdraw_consultation": Rule("諮問の取下げの通知", _AFTERWARDS, only=EDITS),
     "redecide_appeal": Rule("裁決に基づく決定", _AFTERWARDS, only=EDITS),
     "remove_appeal": Rule(
         "審査請求の取消し", _AFTERWARDS, needs_reason=True, reverse="file_appeal", caution=finals.REMOVED
@@ -162,6 +166,7 @@ DISCLOSURES |= {
         "補正の取消し", _office(OPEN), needs_reason=True, reverse="ask_request_correction"
     ),
     "extend_request": Rule("決定の期限の延長", _office(OPEN), reverse="take_back_extension"),
+    "extend_again": Rule("決定の期限の再延長", _office(OPEN), reverse="take_back_extension"),
     "notify_mass": Rule("期限の特例の通知", _office(OPEN), reverse="take_back_extension"),
     "take_back_extension": Rule("延長・期限の特例の取消し", _office(OPEN), needs_reason=True, reverse="extend_request"),
     "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}, final=finals.SENT),

@@ -10,6 +10,7 @@ from disclosures.appeals.rules import results_allowed
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services import hearing, parties, reversals
 from disclosures.appeals.services.parties import Person
+from disclosures.appeals.stays import is_stayed
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.services.entries import remove_row
@@ -20,6 +21,7 @@ from disclosures.decisions.services.documents import Found, undecided
 from disclosures.execution.recipients import Recipient, corrected_on
 from disclosures.execution.services import executing, fees, recipients, third_parties
 from disclosures.letters import services as letters
+from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.letters.subjects import course_subjects
 from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
@@ -84,7 +86,8 @@ def undated(letter):
     """What is approved: the date is set at the issue, and the days counted from it follow."""
     words = letters.words_of(letter)
     texts = {one["key"]: one["text"] for one in words["sections"]}
-    texts |= {key: re.sub(r"令和\d+年\d+月\d+日", "", texts[key]) for key in {"application", "execute_on"} & set(texts)}
+    counted = {"application", "execute_on", "rebuttal"} & set(texts)
+    texts |= {key: re.sub(r"令和\d+年\d+月\d+日", "", texts[key]) for key in counted}
     return letter.number, [words[name] for name in letters.HEAD], texts
 
 
@@ -126,6 +129,16 @@ class RequestSteps(Sending, Course):
     @step(weight=0.3)
     def extend_request(self, case):
         extending.extend_request(case, extended_on=self.day, extension_reason="確認のため", lock=case.lock, **self.by)
+
+    @step(when=lambda case: case.status == "open", weight=0.3)
+    @transaction.atomic
+    def extend_again(self, case):
+        """After a first extension of fewer days than are allowed."""
+        if case.extended_on is None:
+            first = {"extended_on": case.received_on, "extension_reason": "確認のため", "extension_days": 14}
+            case = extending.extend_request(case, lock=case.lock, **first, **self.by)
+        given = {"days": 8, "reason": "追加の文書のため", "sends_later": True, "lock": case.lock}
+        extending.extend_again(case, extended_on=self.day, **given, **self.by)
 
     @step(weight=0.3)
     def notify_mass(self, case):
@@ -267,7 +280,7 @@ class RequestSteps(Sending, Course):
 
     @step(standing("appeal_events"))
     def remove_appeal_event(self, event):
-        remove_row(event, action="remove_appeal_event", **self.why)
+        hearing.remove_appeal_event(event, **self.why)
 
     @step(standing("appeals"), lambda row: is_running(row) and not row.consulted_on, weight=4)
     def consult_appeal(self, appeal):
@@ -280,6 +293,26 @@ class RequestSteps(Sending, Course):
     @step(standing("appeals"), is_running, weight=3, ruling=list(Ruling))
     def rule_appeal(self, appeal, ruling):
         appeals.rule_appeal(appeal, ruled_on=self.day, ruling=ruling, **self.by)
+
+    @step(standing("appeals"), lambda row: is_running(row) and row.reported_on, ruling=["rejected", "upheld"])
+    def draft_ruling(self, appeal, ruling):
+        rule_with_letter(appeal, ruled_on=None, ruling=Ruling(ruling), reason="理由", **self.by)
+
+    @step(standing("appeals"), is_running, weight=0.3)
+    def withdraw_appeal(self, appeal):
+        appeals.withdraw_appeal(appeal, ruled_on=self.day, **self.by)
+
+    @step(standing("appeals"), lambda row: row.has_needless_consultation)
+    def withdraw_consultation(self, appeal):
+        appeals.withdraw_consultation(appeal, told_on=self.day, **self.by)
+
+    @step(standing("appeals"), lambda row: is_running(row) and row.is_by_third_party, weight=4)
+    def stay_disclosure(self, appeal):
+        hearing.stay_disclosure(appeal, happened_on=self.day, **self.by)
+
+    @step(standing("appeals"), is_stayed)
+    def lift_stay(self, appeal):
+        hearing.lift_stay(appeal, happened_on=self.day, **self.by)
 
     @step(standing("appeals"), lambda row: row.ruled_on)
     def undo_appeal_ruling(self, appeal):

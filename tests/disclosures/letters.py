@@ -15,6 +15,7 @@ from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
     Appeal,
     AppealEvent,
+    AppealParty,
     Document,
     LetterKind,
     Outcome,
@@ -52,6 +53,7 @@ DECISIONS = {
     },
 }
 OF_THE_HEARING = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD)
+OF_A_STAY = (LetterKind.STAY, LetterKind.STAY_ENDED, LetterKind.CONSULTATION_DROPPED)
 
 
 def row(model, case, sealed=None, **values):
@@ -96,6 +98,11 @@ def decided(
         sealed = {"part": f"相談員以外の者の氏名（見本{place + 1}）", "reason": HELD}
         row(Withholding, case, sealed, document=documents[place % len(documents)], ground=ground(), position=place)
     return outcome
+
+
+def settled(case):
+    """Nothing of it is left to decide."""
+    return case.store_as(SYSTEM, action="load_demo", status="decided")
 
 
 def on_the_way(kind, day=RECEIVED_ON, case=None):
@@ -200,15 +207,15 @@ def text(letter, key):
 def album():
     """A letter of every kind, in the order of the docs."""
     decisions = [
-        drafted(decided(outcome, asked(kind, day)).case)
+        drafted(settled(decided(outcome, asked(kind, day)).case))
         for day, kinds in DECISIONS.items()
         for kind, outcomes in kinds.items()
         for outcome in outcomes
     ]
-    kinds = [kind for kind in LetterKind if kind not in (LetterKind.DECISION, *OF_THE_HEARING)]
+    kinds = [kind for kind in LetterKind if kind not in (LetterKind.DECISION, *OF_THE_HEARING, *OF_A_STAY)]
     others = [drafted(on_the_way(kind), kind) for kind in kinds]
     old = drafted(on_the_way(LetterKind.CONSULTATION, ORDINANCE), LetterKind.CONSULTATION)
-    return [*decisions, *others, old, drafted(corrected("見本市長"), LetterKind.OWN), *_of_the_hearing()]
+    return [*decisions, *others, old, drafted(corrected("見本市長"), LetterKind.OWN), *_of_the_hearing(), *_of_a_stay()]
 
 
 def _of_the_hearing():
@@ -226,3 +233,15 @@ def _of_the_hearing():
     add_party(ruled, PartyRole.APPELLANT, Person(), SYSTEM, "load_demo")
     add_party(ruled, PartyRole.OBJECTOR, Person(third), SYSTEM, "load_demo")
     return [*letters, drafted(case, LetterKind.CHANGE_TOLD)]
+
+
+def _of_a_stay():
+    """A third party's appeal is stayed, and withdrawn after the 諮問."""
+    case = (outcome := decided()).case
+    day = outcome.decided_on
+    days = dict.fromkeys(("filed_on", "consulted_on", "ruled_on"), day)
+    appeal = row(Appeal, case, outcome=outcome, is_by_third_party=True, ruling="withdrawn", **days)
+    add_party(appeal, PartyRole.APPELLANT, Person(name="見本法人　みほん"), SYSTEM, "load_demo")
+    row(AppealParty, case, appeal=appeal, role=PartyRole.REQUESTER, stay_told_on=day)
+    row(AppealEvent, case, {"note": "見本の理由です。"}, appeal=appeal, kind="stay", happened_on=day)
+    return [drafted(case, kind) for kind in OF_A_STAY]

@@ -58,7 +58,8 @@ class NoticeSteps:
         """Counted here, and not by the services."""
         asked = [row for row in case.corrections.standing() if not row.is_notice_unsent]
         if not asked and (case.is_notice_unsent or not (case.extended_on or case.mass_notified_on)):
-            assert case.outcomes.standing() or case.due_on == case.received_on + timedelta(days=30)
+            days = 30 + max((one["days"] for one in case.earlier_extensions), default=0)
+            assert case.outcomes.standing() or case.due_on == case.received_on + timedelta(days=days)
         if case.is_notice_unsent is False:  # no step here records that a longer term was notified elsewhere
             letters = case.letters.filter(kind__in=(LetterKind.EXTENSION, LetterKind.MASS))
             came_back = any(dispatch_of(one).returns for one in letters.exclude(issued_on=None))

@@ -129,7 +129,7 @@ def test_an_extension_counts_once_its_letter_has_left_and_cannot_leave_after_the
     dispatch = dispatch_of(issue(letter, FIRST_END))
     assert (again(case).extended_on, again(case).due_on, is_extended(case)) == (FIRST_END, EXTENDED_END, True)
     edit = post(clerk_on(FIRST_END), "extend_request", case.pk, extension_days="20")
-    assert "発出済みの通知書があります" in edit.text
+    assert "「期限の再延長」をします" in edit.text
     for undo in (revoke_sending, cancel_dispatch):
         with rolled_back():
             undo(dispatch, reason="誤り", **by(FIRST_END))

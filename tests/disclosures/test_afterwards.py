@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.rows import RowTakenBack, WrongDay
+from disclosures.execution.forms.afterwards import ListRecipientsForm
 from disclosures.execution.recipients import Recipient, recipients_of
 from disclosures.execution.services.executing import LateApplication, NotExecutable, pay_fee
 from disclosures.execution.services.recipients import NothingCorrected, list_recipients, tell_recipient
@@ -178,6 +179,9 @@ def test_who_is_given_the_data_of_a_department_that_holds_it_is_proposed_once(to
     assert [one.words for one in found] == [
         "見守り協議会（外部提供、見守りに関する業務）", "株式会社NTTデータ（電算結合、特別区民税・都民税に関する業務）"
     ]  # fmt: skip
+    the_record(linkage(department=linked.proposal.department, activity_name="収納に関する業務"))  # the same partner
+    form = ListRecipientsForm(case=case, day=linked.valid_from)
+    assert (len(form.fields["chosen"].choices), form["chosen"].value()) == (2, None)
     assert recipients_of(case, provided.valid_from - DAY) == []
     list_recipients(case, recipients=found[:1], actor=SYSTEM)
     assert [one.linkage for one in recipients_of(case, linked.valid_from)] == [linked.linkage]

@@ -1,6 +1,6 @@
 """請求の歩み as a machine: whatever anybody tries in whatever order, state, results and documents stay in step."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -45,6 +45,7 @@ OPPOSED = "disclosure edit_documents ask_third_party answer_third_party decide_r
 HALF = "disclosure edit_documents decide_request:kind=full notify_outcome execute_disclosure:documents=first pay_fee"
 DRAFTED = "disclosure decide_request:kind=existence_refused draft_letter"
 APPROVED = "submit_dispatch approve_dispatch"
+STAYED = f"{SHOWN} file_appeal:third_party=True stay_disclosure"
 ISSUED = f"{DRAFTED} {APPROVED} issue_letter:later=True"
 
 
@@ -80,6 +81,11 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
         *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
+        f"{STAYED} lift_stay execute_disclosure",
+        f"{STAYED} revise_outcome decide_request:kind=partial notify_outcome",
+        f"{STAYED} consult_appeal withdraw_appeal withdraw_consultation execute_disclosure",
+        f"{HEARD} draft_ruling",
+        "disclosure extend_again take_back_extension",
         f"{SHOWN} revise_outcome abandon_revision",
         f"{SHOWN} revise_outcome:revision=revocation notify_outcome decide_request:kind=refused remove_outcome",
         f"{SHOWN} execute_disclosure revise_outcome:revision=supplement refer_request:row=1",
@@ -144,7 +150,9 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
         self.what_is_withheld_fits_the_result(case)
         self.a_decision_is_a_draft_until_its_approval(case)
         self.nothing_refused_or_revoked_is_shown(case)
+        self.nothing_is_disclosed_under_a_stay(case)
         self.each_document_is_charged_once_and_none_is_forgotten(case)
+        assert case.status != RequestStatus.CLOSED or not case.appeals.standing().filter(ruled_on=None)
         if not case.erased_on:
             self.decided_documents_stay(case)
             self.the_desk_offers_what_was_issued_last(case)
@@ -162,7 +170,7 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
             assert not case.lapsed_on or letter.kind in AFTER_LAPSE
             assert not any(row.is_removed for name in ABOUT if (row := getattr(letter, name)))
             assert letter.kind not in TERMS or getattr(case, TERMS[letter.kind])
-            assert letter.kind != LetterKind.RULING or letter.appeal.ruled_on
+            assert letter.kind != LetterKind.RULING or letter.appeal.ruled_on or letter.appeal.draft_ruling
             if letter.kind == LetterKind.DECISION:
                 assert not letter.outcome.further.standing().exclude(revision="supplement").exclude(notified_on=None)
                 won = letter.outcome.appeals.standing().filter(ruling__in=UPHOLDING, is_by_third_party=True)
@@ -226,7 +234,7 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
     def each_document_is_charged_once_and_none_is_forgotten(self, case):
         """Of the decisions that no ruling has changed."""
         handovers = case.handovers.filter(is_removed=False).exclude(execution__is_removed=True)
-        assert case.status == RequestStatus.CLOSED or not handovers.filter(execution=None)
+        assert case.status == RequestStatus.CLOSED or case.appeals.exists() or not handovers.filter(execution=None)
         outcomes = case.outcomes.standing().filter(kind__in=(OutcomeKind.FULL, OutcomeKind.PARTIAL))
         for outcome in outcomes.exclude(appeals__ruling__in=UPHOLDING).exclude(notified_on=None):
             for document in outcome.documents.standing():
@@ -251,6 +259,19 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
             if document.outcome.kind == OutcomeKind.EXISTENCE_REFUSED:
                 holders = Holders(case)
                 assert not any(holders.documents_held(document.outcome, one) for one in holders.of_case())
+
+    def nothing_is_disclosed_under_a_stay(self, case):
+        """Read from the events. A disclosure on the day of a stay came before it."""
+        for stay in case.appeal_events.standing().filter(kind="stay", appeal__is_removed=False):
+            lifting = stay.appeal.events.standing().filter(kind="stay_lifted", pk__gt=stay.pk).first()
+            ended_on = lifting.happened_on if lifting else stay.appeal.ruled_on
+            changed = stay.appeal.outcome.further.standing().exclude(revision="supplement")
+            outcomes = [stay.appeal.outcome, *changed]
+            later = case.executions.standing().filter(outcome__in=outcomes, executed_on__gt=stay.happened_on)
+            assert not later.filter(executed_on__lt=ended_on or date.max)
+            for outcome in () if ended_on else outcomes:
+                with refused(DomainError):
+                    executed(outcome, on=self.memory.today + timedelta(days=60))
 
     def nothing_refused_or_revoked_is_shown(self, case):
         for outcome in case.outcomes.standing():

@@ -135,7 +135,7 @@ def test_each_column_and_each_reason_is_encrypted_or_refuses_the_name(case):
     assert unchecked == {
         "Erasure.digest", "Erasure.items", "Erasure.remains", "Execution.copy_digest", "Letter.layout_code",
         "DisposalItem.kind", "DisposalItem.number", "DisposalItem.title", "DisposalItem.remains",
-        "DisposalItem.destroyed_files", "Copy.digest", "Outcome.draft_scope",
+        "DisposalItem.destroyed_files", "Copy.digest", "Outcome.draft_scope", "DisclosureRequest.earlier_extensions",
     }, "only what no form has a field for"  # fmt: skip
 
 

@@ -20,7 +20,7 @@ from organization.models import Role
 from printing import output, pdf, sheets
 from printing.models import SheetLayout
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, proof_kind, requester_kind
-from tests.disclosures.letters import album, asked, decided, drafted, edited, on_the_way
+from tests.disclosures.letters import album, asked, decided, drafted, edited, on_the_way, settled
 from tests.disclosures.steps import ON, answered
 from tests.incidents.pages import signed_in
 from tests.printing.papers import fold, fonts_of, pages_of, poppler, text_of
@@ -147,7 +147,7 @@ def test_a_third_party_learns_nothing_of_who_asks(papers):
 
 
 def test_no_last_line_of_the_application_or_of_the_contact_goes_to_the_next_page_alone(letters):
-    objected = edited(drafted(on_the_way(LetterKind.THIRD_PARTY_TOLD)))
+    objected = edited(drafted(settled(on_the_way(LetterKind.THIRD_PARTY_TOLD))))
     old = edited(letters[11], contact="練馬区　情報公開課\n見本町1-1\n電話　000-000-0000")
     for letter, heading in ((objected, "6開示の実施の申出"), (old, "問合せ")):
         assert heading in fold(pages_of(printed(letter))[-1])

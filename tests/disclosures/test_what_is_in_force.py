@@ -8,7 +8,7 @@ from django.urls import reverse
 from disclosures.appeals.decisions import Part
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
-from disclosures.cases.services.closing import NotFinished, close_request, reopen_request
+from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.deciding import Particulars, withdraw_request
 from disclosures.decisions.services.documents import Found
@@ -124,16 +124,13 @@ def test_a_disclosure_won_on_a_closed_request_is_a_task_until_it_is_carried_out(
     issued(drafted(case, LetterKind.RULING, day))
     issued(drafted(case, LetterKind.CONSULTATION_TOLD, day))
     redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=day, notified_on=day, **BY)
-    assert [one.url for one in groups(people[0])["disclosures_won"].rows] == [case.get_absolute_url()]
-    assert lead(case, LATER).button.label == "終了の取消し"
-    reopen_request(case, reason="裁決のため", actor=SYSTEM)
     assert groups(people[0])["requests_to_finish"].rows[0].verb == "開示を実施する"
     steps = {one.title: one for one in steps_of(again(case), RULES, LATER)}
     assert (lead(case, LATER).title, steps["終了"].button) == ("裁決に基づく開示の実施", None)
     executed(outcome, on=LATER, paid_on=LATER)
     assert groups(people[0])["requests_to_finish"].rows[0].verb == "請求を終了する"
     close_request(case, retention_years=1, **BY)
-    assert "disclosures_won" not in groups(people[0])
+    assert "requests_to_finish" not in groups(people[0])
 
 
 def test_an_appeal_won_on_the_day_of_the_closing_still_asks_for_the_new_decision(people):

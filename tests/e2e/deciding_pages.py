@@ -82,6 +82,10 @@ def _carried_out():
             "remove_appeal",
             "join_appeal",
             "record_appeal_event",
+            "stay_disclosure",
+            "lift_stay",
+            "withdraw_appeal",
+            "withdraw_consultation",
         ),
     }
     return [

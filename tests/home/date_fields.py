@@ -48,6 +48,7 @@ NO_TASK = {
     "councils.Convocation.told_day": _COPY,
     "councils.Convocation.told_replies_due_on": _COPY,
     "disclosures.AppealEvent.due_on": "a party's day; the appeal is the office's task until its ruling is served",
+    "disclosures.AppealParty.reply_by": "the same day, as a 弁明書 gave it",
     "disclosures.DisclosureRequest.wished_on": "a wish, which binds nobody; the disclosure is a task until it is done",
     "disclosures.EndReminder.ends_on": "records which deadline a reminder was sent for",
     "disclosures.ThirdParty.due_on": "the third party's day; after it the request's task moves on to the decision",
@@ -90,12 +91,12 @@ PAST = {
     "councils.Minutes": "published_on settled_on",
     "councils.MinutesCorrection": "corrected_on",
     "councils.Outcome": "decided_on",
-    "disclosures.Appeal": "consulted_on filed_on new_decided_on new_notified_on reported_on ruled_on",
+    "disclosures.Appeal": "board_told_on consulted_on filed_on new_decided_on new_notified_on reported_on ruled_on",
     "disclosures.AppealEvent": "happened_on",
     "disclosures.CaseNote": "happened_on",
     "disclosures.AppealParty": (
         "change_told_on conclusion_told_on consultation_told_on defence_told_on disclosure_told_on joined_on "
-        "order_told_on ruling_told_on"
+        "order_told_on ruling_told_on stay_end_told_on stay_told_on"
     ),
     "disclosures.Copy": "checked_at",
     "disclosures.DisclosureRequest": (

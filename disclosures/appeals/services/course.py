@@ -7,15 +7,19 @@ from django.db import transaction
 from django.db.models import Q
 
 from common.wareki import format_date
+from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.appeals.reports import keep_report
-from disclosures.appeals.rules import UPHOLDING, parties_of, why_consultation_is_needed
+from disclosures.appeals.rules import UPHOLDING, first_served, parties_of, why_consultation_is_needed
 from disclosures.appeals.services.parties import Person, add_party, list_parties
+from disclosures.appeals.services.redecisions import draft_from_ruling
+from disclosures.appeals.verdicts import Opened
 from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.services.closing import resume_for_appeal
 from disclosures.cases.services.entries import write
-from disclosures.cases.services.rows import locked, locked_row, require_day
+from disclosures.cases.services.rows import WrongDay, locked, locked_row, require_day
 from disclosures.models import (
     ENDINGS,
     Appeal,
@@ -105,6 +109,7 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
     write(appeal, actor, action, {}, texts)
     add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
     list_parties(appeal, actor, action)
+    resume_for_appeal(case, actor)
     notify_departments(appeal, "について、審査請求がありました。", actor)
     return appeal
 
@@ -135,25 +140,31 @@ def report_appeal(
     conclusion: str = "",
     summary: str = "",
     pdf: bytes = b"",
+    opened: Opened | None = None,
 ) -> Appeal:
     """審査会の答申; `conclusion`: the Ruling that it advises; `pdf`: the 答申書, checked before.
 
+    `opened`: the withheld parts that it would disclose. A draft of the ruling does not outlast another advice.
     Raises OutOfTurn, WrongDay, ValidationError.
     """
-    row = running(appeal, actor, "report_appeal")
+    row, action = running(appeal, actor, "report_appeal"), "report_appeal"
     if row.consulted_on is None:
         raise OutOfTurn("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
-    values = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
-    write(row, actor, "report_appeal", values, {"report_summary": summary})
-    return write(row, actor, "report_appeal", {"report_file": keep_report(row, pdf, actor)}, {}) if pdf else row
+    conclusion = verdicts.conclusion_of(row, opened, conclusion, "conclusion")
+    values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
+    texts = {"report_summary": summary, verdicts.REPORTED: verdicts.as_text(opened)}
+    if (conclusion, opened) != (row.report_conclusion, verdicts.opened_in(row, verdicts.REPORTED)):
+        values |= without_draft(row)
+    write(row, actor, action, values, texts)
+    return write(row, actor, action, {"report_file": keep_report(row, pdf, actor)}, {}) if pdf else row
 
 
 @transaction.atomic
 def rule_appeal(
     appeal: Appeal,
     *,
-    ruled_on: date,
+    ruled_on: date | None,
     ruling: Ruling,
     on: date,
     actor: Actor,
@@ -161,39 +172,97 @@ def rule_appeal(
     grants_all: bool = False,
     finding: str = "",
     departure_reason: str = "",
+    opened: Opened | None = None,
 ) -> Appeal:
-    """裁決, after the 答申 where one is needed; `grants_all`: a ruling on 不作為 grants the whole request.
+    """裁決, after the 答申 where one is needed. Without `ruled_on` it is a draft until the 決裁 of its 裁決書.
 
+    `grants_all`: a ruling on 不作為 grants the whole request. `opened`: the withheld parts that it discloses.
     Raises OutOfTurn, WrongDay, ValidationError.
     """
+    if ruling == Ruling.WITHDRAWN:
+        return withdraw_appeal(appeal, ruled_on=ruled_on or on, on=on, actor=actor, reason=reason)
     row = running(appeal, actor, "rule_appeal")
     if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
         raise OutOfTurn(f"審査会の答申が未登録です。{why}")
-    require_day(row.case, "裁決した日", ruled_on, on)
-    if row.reported_on is not None and ruled_on < row.reported_on:
-        raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
-    if ruled_on < (heard_until := last_day_of_hearing(row)):
-        raise ValidationError(
-            {"ruled_on": f"裁決した日が、審理手続の最後の日（{format_date(heard_until)}）より前です。"}
-        )
+    if ruled_on is None and first_served(row) is None:
+        raise ValidationError({"ruled_on": "裁決書を送付する相手がいないため、裁決した日を入力してください。"})
     if finding and (row.outcome_id is not None or ruling not in UPHOLDING):
         raise ValidationError(
             {"finding": "違法または不当の別は、不作為についての審査請求を認容するときのみ選択します。"}
         )
-    if row.report_conclusion not in ("", ruling) and ruling != Ruling.WITHDRAWN and not departure_reason.strip():
-        advised = row.get_report_conclusion_display()
-        message = f"答申の結論（{advised}）と異なる理由を入力してください（行政不服審査法第50条第1項）。"
+    verdicts.conclusion_of(row, opened, ruling, "ruling")
+    if not departure_reason.strip() and (advised := _departure(row, ruling, opened)):
+        message = f"答申の{advised}と異なる理由を入力してください（行政不服審査法第50条第1項）。"
         raise ValidationError({"departure_reason": message})
-    values = {"ruled_on": ruled_on, "ruling": ruling, "inaction_finding": finding}
-    if ruling in UPHOLDING and row.outcome is not None and row.outcome.is_replaced:
-        row.filed_against, row.outcome = row.outcome, _replacement(row.outcome, ruled_on)
-    ended = (
-        "審査請求が取り下げられました。"
-        if ruling == Ruling.WITHDRAWN
-        else f"裁決（{Ruling(ruling).label}）がありました。"
-    )
-    notify_departments(row, f"について、{ended}", actor)
-    return write(row, actor, "rule_appeal", values, {"ruling_reason": reason, "departure_reason": departure_reason})
+    values = without_draft(row) | {"draft_ruling": ruling, "inaction_finding": finding}
+    if ruling in UPHOLDING and (first := row.filed_against or row.outcome) and first.is_replaced:
+        values |= {"filed_against": first, "outcome": _replacement(first, ruled_on or on)}
+    texts = {"ruling_reason": reason, "departure_reason": departure_reason, verdicts.RULED: verdicts.as_text(opened)}
+    if ruled_on is None:
+        return write(row, actor, "rule_appeal", values, texts)
+    row.seal(**texts)
+    for name, value in values.items():
+        setattr(row, name, value)
+    require_day(row.case, "裁決した日", ruled_on, on)
+    return make_ruling(row, ruled_on, actor, follows_approval=False)
+
+
+def _departure(appeal: Appeal, ruling: Ruling, opened: Opened | None) -> str:
+    """What of the 答申 the ruling does not follow, in words; else empty."""
+    if appeal.report_conclusion not in ("", ruling):
+        return f"結論（{appeal.get_report_conclusion_display()}）"
+    advised = verdicts.opened_in(appeal, verdicts.REPORTED)
+    return "部分ごとの判断" if None not in (advised, opened) and advised != opened else ""
+
+
+def without_draft(appeal: Appeal) -> dict[str, object]:
+    """The values by which a running appeal has no draft of its ruling. What was typed for it stays."""
+    return {"draft_ruling": "", "outcome": appeal.filed_against or appeal.outcome, "filed_against": None}
+
+
+def make_ruling(appeal: Appeal, day: date, actor: Actor, *, follows_approval: bool) -> Appeal:
+    """The draft of a locked appeal becomes its ruling of `day`, and drafts the decision. Raises ValidationError."""
+    if appeal.reported_on is not None and day < appeal.reported_on:
+        raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
+    if day < (heard_until := last_day_of_hearing(appeal)):
+        raise ValidationError(
+            {"ruled_on": f"裁決した日が、審理手続の最後の日（{format_date(heard_until)}）より前です。"}
+        )
+    values = {"ruled_on": day, "ruling": appeal.draft_ruling, "draft_ruling": "", "follows_approval": follows_approval}
+    write(appeal, actor, "rule_appeal", values, {})
+    notify_departments(appeal, f"について、裁決（{appeal.get_ruling_display()}）がありました。", actor)
+    draft_from_ruling(appeal, actor)
+    return appeal
+
+
+@transaction.atomic
+def withdraw_appeal(appeal: Appeal, *, ruled_on: date, on: date, actor: Actor, reason: str = "") -> Appeal:
+    """審査請求の取下げ on `ruled_on` (行政不服審査法第27条): the decision stands. Raises OutOfTurn, WrongDay."""
+    row = running(appeal, actor, "withdraw_appeal")
+    require_day(row.case, "取り下げられた日", ruled_on, on)
+    if ruled_on < row.filed_on:
+        raise WrongDay("取り下げられた日が、審査請求のあった日より前です。")
+    values = without_draft(row) | {"ruled_on": ruled_on, "ruling": Ruling.WITHDRAWN, "inaction_finding": ""}
+    notify_departments(row, "について、審査請求が取り下げられました。", actor)
+    texts = {"ruling_reason": reason, "departure_reason": "", verdicts.RULED: ""}
+    return write(row, actor, "withdraw_appeal", values, texts)
+
+
+@transaction.atomic
+def withdraw_consultation(appeal: Appeal, *, told_on: date, on: date, actor: Actor) -> Appeal:
+    """諮問の取下げ: the 審査会 was told that no 答申 is needed. Raises OutOfTurn, WrongDay."""
+    row = locked_row(appeal, actor, "withdraw_consultation")
+    require_needless(row, told_on, on)
+    return write(row, actor, "withdraw_consultation", {"board_told_on": told_on}, {})
+
+
+def require_needless(appeal: Appeal, told_on: date, on: date) -> None:
+    """Raise as `withdraw_consultation` does."""
+    if not appeal.has_needless_consultation:
+        raise OutOfTurn("諮問を取り下げるのは、答申の前に審査請求が終了したときです。")
+    require_day(appeal.case, "通知した日", told_on, on)
+    if told_on < appeal.ruled_on:
+        raise WrongDay(f"通知した日が、審査請求の終了した日（{format_date(appeal.ruled_on)}）より前です。")
 
 
 def _replacement(outcome: Outcome, ruled_on: date) -> Outcome:
@@ -210,6 +279,6 @@ def running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
     """The complaint under lock, while nothing is ruled. Raises OutOfTurn."""
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:
-        raise OutOfTurn("裁決済みの審査請求です。")
+        raise OutOfTurn("取り下げられた審査請求です。" if row.is_withdrawn else "裁決済みの審査請求です。")
     list_parties(row, actor, action)
     return row

@@ -7,16 +7,16 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import Part, documents_of, notice_of, parts_after, parts_before
+from disclosures.appeals.decisions import Part, notice_of
 from disclosures.appeals.proceedings import last_of
-from disclosures.appeals.rules import FULL_GRANT_ONLY, results_allowed
+from disclosures.appeals.rules import FULL_GRANT_ONLY, ORDER_TOLD, STAY_END_TOLD, STAY_TOLD, parties_of, results_allowed
 from disclosures.appeals.services.course import OutOfTurn, running
-from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.appeals.services.redecisions import store_parts
+from disclosures.appeals.stays import STAY_EVENTS, is_stayed, last_stay, require_no_execution
 from disclosures.cases.services.entries import enter, remove_row, write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.decisions.outcomes import REASONED
-from disclosures.decisions.services.documents import NoSuchGround, grounds_of
-from disclosures.models import Appeal, AppealEvent, EventKind, NewWithholding, OutcomeKind, Ruling
+from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
 from history.writing import Actor
 
 _WITH_DUE = (EventKind.ORDER, EventKind.PERIOD)
@@ -24,6 +24,12 @@ _FOLLOWS = {
     EventKind.CORRECTED: (EventKind.ORDER,),
     EventKind.FORWARDED: (EventKind.REBUTTAL, EventKind.OPINION),
     EventKind.ORAL_DROPPED: (EventKind.ORAL_ASKED,),
+}
+# The notices that are owed once more after such an event.
+_RENEWS = {
+    EventKind.ORDER: (ORDER_TOLD,),
+    EventKind.STAY: (STAY_TOLD, STAY_END_TOLD),
+    EventKind.STAY_LIFTED: (STAY_END_TOLD,),
 }
 
 
@@ -39,10 +45,9 @@ def record_appeal_event(
     note: str = "",
 ) -> AppealEvent:
     """審理の経過の登録. Raises OutOfTurn, WrongDay, ValidationError."""
-    appeal = running(appeal, actor, "record_appeal_event")
-    require_day(appeal.case, "手続の日", happened_on, on)
-    if happened_on < appeal.filed_on:
-        raise ValidationError({"happened_on": "手続の日が、審査請求のあった日より前です。"})
+    appeal = _running_on(appeal, happened_on, on, actor, "record_appeal_event")
+    if kind in STAY_EVENTS:
+        raise ValidationError({"kind": "執行停止とその解除は、それぞれの画面から登録してください。"})
     if kind in _WITH_DUE and (due_on is None or due_on <= happened_on):
         raise ValidationError({"due_on": "手続の日より後の日を、期限として入力してください。"})
     if kind not in _WITH_DUE and due_on is not None:
@@ -53,11 +58,51 @@ def record_appeal_event(
     if kind in _FOLLOWS and last_of(earlier, *_FOLLOWS[kind]) is None:
         first = "」または「".join(str(one.label) for one in _FOLLOWS[kind])
         raise ValidationError({"kind": f"この日以前の「{first}」がありません。先に登録してください。"})
-    values = {"appeal": appeal, "kind": kind, "happened_on": happened_on, "due_on": due_on}
-    event: AppealEvent = enter(AppealEvent(case=appeal.case), actor, "record_appeal_event", values, {"note": note})[0]
-    if kind == EventKind.ORDER:  # a second order is sent too
-        for party in appeal.case.appeal_parties.standing().filter(appeal=appeal, order_told_on__lt=happened_on):
-            write(party, actor, "record_appeal_event", {"order_told_on": None}, {})
+    return _enter(appeal, kind, happened_on, due_on, note, actor, "record_appeal_event")
+
+
+@transaction.atomic
+def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note: str = "") -> AppealEvent:
+    """執行停止: nothing is disclosed until it is lifted or the appeal ends. Raises as `record_appeal_event`."""
+    appeal = _running_on(appeal, happened_on, on, actor, "stay_disclosure")
+    if not appeal.is_by_third_party:
+        raise OutOfTurn("執行停止は、開示する決定に対する第三者の審査請求について登録します。")
+    if is_stayed(appeal):
+        raise OutOfTurn("執行停止を登録済みです。")
+    if (before := last_stay(appeal)) and happened_on < (before.ended_on or happened_on):
+        raise ValidationError({"happened_on": "先の執行停止を解除した日より前です。"})
+    event = _enter(appeal, EventKind.STAY, happened_on, None, note, actor, "stay_disclosure")
+    require_no_execution(appeal)
+    return event
+
+
+@transaction.atomic
+def lift_stay(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note: str = "") -> AppealEvent:
+    """執行停止の解除 while the appeal goes on. Raises as `record_appeal_event`."""
+    appeal = _running_on(appeal, happened_on, on, actor, "lift_stay")
+    if (stay := last_stay(appeal)) is None or stay.ended_on:
+        raise OutOfTurn("解除する執行停止がありません。")
+    if happened_on < stay.order.happened_on:
+        raise ValidationError({"happened_on": "解除した日が、執行停止をした日より前です。"})
+    return _enter(appeal, EventKind.STAY_LIFTED, happened_on, None, note, actor, "lift_stay")
+
+
+def _running_on(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
+    appeal = running(appeal, actor, action)
+    require_day(appeal.case, "手続の日", day, on)
+    if day < appeal.filed_on:
+        raise ValidationError({"happened_on": "手続の日が、審査請求のあった日より前です。"})
+    return appeal
+
+
+def _enter(
+    appeal: Appeal, kind: EventKind, day: date, due_on: date | None, note: str, actor: Actor, action: str
+) -> AppealEvent:
+    values = {"appeal": appeal, "kind": kind, "happened_on": day, "due_on": due_on}
+    event: AppealEvent = enter(AppealEvent(case=appeal.case), actor, action, values, {"note": note})[0]
+    for party in parties_of(appeal) if kind in _RENEWS else ():
+        told = [name for name in _RENEWS[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
+        write(party, actor, action, dict.fromkeys(told), {})
     return event
 
 
@@ -65,10 +110,15 @@ def record_appeal_event(
 def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> AppealEvent:
     """審理の経過の取消し. A later order had cleared the day on which the one before it was sent, which comes back.
 
-    Raises RowTakenBack, ReasonRequired.
+    Raises OutOfTurn, RowTakenBack, ReasonRequired.
     """
     action = "remove_appeal_event"
     event = remove_row(event, action=action, reason=reason, actor=actor)
+    if event.kind in STAY_EVENTS:
+        if event.appeal.events.standing().filter(kind__in=STAY_EVENTS, pk__gt=event.pk).exists():
+            raise OutOfTurn("この後の執行停止またはその解除が登録されています。後の登録から順に取り消してください。")
+        if event.kind == EventKind.STAY_LIFTED:
+            require_no_execution(event.appeal)
     order = last_of(list(event.appeal.events.standing()), EventKind.ORDER)
     if event.kind != EventKind.ORDER or order is None:
         return event
@@ -114,14 +164,7 @@ def redecide_appeal(
         _check_days(appeal, decided_on, notified_on, on)
     elif notified_on:
         raise ValidationError({"decided_on": "通知書を別に作成したときは、決定した日も入力してください。"})
-    parts = [one._replace(part=one.part.strip(), reason=one.reason.strip()) for one in withheld]
-    _check_parts(appeal, kind, parts)
-    if parts != parts_after(appeal):
-        for old in appeal.case.new_withholdings.standing().filter(appeal=appeal):
-            write(old, actor, action, {"is_removed": True}, {})
-        for one in parts:
-            row = NewWithholding(case=appeal.case, appeal=appeal, document=one.document, ground=one.ground)
-            write(row, actor, action, {}, {"part": one.part, "reason": one.reason})
+    store_parts(appeal, kind, withheld, actor, action)
     values = {"new_kind": kind, "new_decided_on": decided_on, "new_notified_on": notified_on}
     write(appeal, actor, action, values, {"new_reason": reason})
     return appeal
@@ -137,7 +180,7 @@ def why_not_redecidable(appeal: Appeal) -> str:
         return "裁決に基づく決定の通知書を発出済みのため、決定は修正できません。"
     executions = appeal.case.executions.standing().filter(outcome=appeal.outcome_id)
     if appeal.new_decided_on and executions.filter(executed_on__gte=appeal.new_decided_on).exists():
-        return "裁決に基づく開示を実施済みです。修正するときは、先に実施の登録を取り消してください。"
+        return "裁決に基づく開示を実施済みです。改めるときは、「決定の見直し」をしてください。"
     return ""
 
 
@@ -149,22 +192,3 @@ def _check_days(appeal: Appeal, decided_on: date, notified_on: date | None, on: 
         require_day(appeal.case, "通知した日", notified_on, on)
         if notified_on < decided_on:
             raise ValidationError({"notified_on": "通知した日が、決定した日より前です。"})
-
-
-def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
-    if kind == OutcomeKind.PARTIAL and not parts:
-        raise ValidationError({"kind": "部分開示には、開示しない部分とその理由の入力が必要です。"})
-    if parts and kind not in (OutcomeKind.PARTIAL, OutcomeKind.REFUSED):
-        raise ValidationError({"kind": "この決定には、開示しない部分はありません。その行を空欄にしてください。"})
-    is_same_kind = appeal.outcome is not None and appeal.outcome.kind == kind
-    if appeal.ruling == Ruling.PARTLY_UPHELD and is_same_kind and parts == parts_before(appeal):
-        raise ValidationError("開示しない部分が、元の決定と同じです。裁決に従って、行を修正してください。")
-    documents, known = documents_of(appeal), set(grounds_of(appeal.case))
-    is_outside = is_outside_the_act(appeal.case, Holders(appeal.case).of_appeal(appeal)[0])
-    for one in parts:
-        if one.document not in documents and (documents or one.document is not None):
-            raise ValidationError(f"「{one.part}」の文書は、この審査請求の対象ではありません。")
-        if one.ground is not None and one.ground not in known:
-            raise NoSuchGround(one.ground)
-        if one.ground is None and known and not is_outside:
-            raise ValidationError(f"「{one.part}」を開示しない条文を選択してください。")

@@ -6,38 +6,65 @@ from django.db import transaction
 from django.db.models import Q
 
 from disclosures.appeals.notifications import notify_departments
-from disclosures.appeals.rules import overturns, parties_of
+from disclosures.appeals.rules import CHANGE_TOLD, DISCLOSURE_TOLD, RULING_TOLD, STAY_END_TOLD, overturns, parties_of
 from disclosures.appeals.services.course import OutOfTurn
+from disclosures.appeals.stays import is_stayed
+from disclosures.cases.services.closing import close_as_before, resume_for_appeal
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
 from disclosures.models import Appeal, LetterKind, RequestStatus
 from history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
-_LETTERS = (LetterKind.RULING, LetterKind.RULING_TOLD, LetterKind.CHANGE_TOLD, LetterKind.DECISION)
+FOLLOWING = (
+    LetterKind.RULING, LetterKind.RULING_TOLD, LetterKind.CHANGE_TOLD, LetterKind.DECISION,
+    LetterKind.CONSULTATION_DROPPED,
+)  # fmt: skip
 
 
 @transaction.atomic
 def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
-    """裁決の登録の取消し, with the days, the decision and the drafts after it. Raises OutOfTurn, ReasonRequired."""
+    """裁決の登録の取消し, with the days, the decision and the drafts after it; also of a draft, or of a 取下げ.
+
+    Raises OutOfTurn, DomainError, ReasonRequired.
+    """
     appeal = locked_row(appeal, actor, _ACTION)
-    if appeal.ruled_on is None:
+    if not (appeal.ruled_on or appeal.draft_ruling):
         raise OutOfTurn("この審査請求には、登録された裁決がありません。")
-    if what := _resting_on(appeal, appeal.ruled_on):
-        raise OutOfTurn(f"この裁決に基づく{what}があるため、取り消せません。")
-    appeal.outcome, appeal.filed_against = appeal.filed_against or appeal.outcome, None
-    appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = None
-    appeal.ruling = appeal.inaction_finding = appeal.new_kind = ""
-    appeal.seal(ruling_reason="", departure_reason="", new_reason="")
+    appeal.outcome, appeal.filed_against = _unless_relied_on(appeal).filed_against or appeal.outcome, None
+    appeal.inaction_finding = ""
+    appeal.seal(ruling_reason="", departure_reason="", ruling_parts="")
+    _unmake(appeal, "", actor, reason)
+    resume_for_appeal(appeal.case, actor)
+    return appeal
+
+
+def return_ruling_to_draft(appeal: Appeal, actor: Actor) -> None:
+    """Of a locked request, after the 差戻し of an approved 裁決書. Raises as `undo_appeal_ruling`."""
+    _unmake(_unless_relied_on(appeal), appeal.ruling, actor, "決裁後の差戻し")
+
+
+def _unless_relied_on(appeal: Appeal) -> Appeal:
+    if appeal.ruled_on and (what := _resting_on(appeal, appeal.ruled_on)):
+        raise OutOfTurn(f"この{'取下げ' if appeal.is_withdrawn else '裁決'}に基づく{what}があるため、取り消せません。")
+    return appeal
+
+
+def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
+    if appeal.ruled_on:
+        notify_departments(
+            appeal, f"の{'審査請求の取下げ' if appeal.is_withdrawn else '裁決'}の登録は、取り消されました。", actor
+        )
+    appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = appeal.board_told_on = None
+    appeal.ruling, appeal.new_kind, appeal.draft_ruling, appeal.follows_approval = "", "", draft, False
+    appeal.seal(new_reason="")
     appeal.store_as(actor, action=_ACTION, reason=reason)
     for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
         take_back(row, actor, _ACTION, reason)
+    told = [RULING_TOLD, CHANGE_TOLD, DISCLOSURE_TOLD, *[STAY_END_TOLD] * is_stayed(appeal)]
     for party in parties_of(appeal):
-        if party.ruling_told_on or party.change_told_on or party.disclosure_told_on:
-            party.ruling_told_on = party.change_told_on = party.disclosure_told_on = None
-            party.save_as(actor, action=_ACTION, reason=reason)
-    notify_departments(appeal, "の裁決の登録は、取り消されました。", actor)
-    return appeal
+        if any(getattr(party, name) for name in told):
+            party.store_as(actor, action=_ACTION, reason=reason, **dict.fromkeys(told))
 
 
 @transaction.atomic
@@ -47,9 +74,12 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     case = appeal.case
     executions = case.executions.standing().filter(outcome=appeal.outcome_id)
     if appeal.ruled_on and overturns(appeal) and executions.filter(executed_on__gte=appeal.ruled_on).exists():
-        raise OutOfTurn("この審査請求の裁決に基づく開示の実施があります。先に実施の登録を取り消してください。")
+        raise OutOfTurn(
+            "この審査請求の裁決に基づく開示の実施があります。それも誤りのときは、先に実施の登録を取り消してください。"
+        )
     take_back(appeal, actor, "remove_appeal", reason)
     notify_departments(appeal, "の審査請求の登録は、取り消されました。", actor)
+    close_as_before(case, actor, "remove_appeal", reason)
     if case.status == RequestStatus.DECIDED and (status := settled_status(case)) != case.status:
         case.store_as(actor, action="remove_appeal", reason=reason, status=status)
     return appeal
@@ -58,7 +88,7 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
 def _resting_on(appeal: Appeal, ruled_on: date) -> str:
     """What others have got or done because of the ruling, in words; else empty."""
     case, is_changed = appeal.case, overturns(appeal)
-    if case.letters.issued().filter(appeal=appeal, kind__in=_LETTERS).exists():
+    if case.letters.issued().filter(appeal=appeal, kind__in=FOLLOWING).exists():
         return "発出済みの書類"
     if is_changed and appeal.outcome is not None and appeal.outcome.is_replaced:
         return "決定の見直し"

@@ -9,12 +9,11 @@ from django.db import transaction
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.stays import last_day_to_apply
 from disclosures.cases import related_rows
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked, settled_status
-from disclosures.deadlines.services.deadlines import policy_of
-from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.execution.handovers import disclosed_by, documents_left, parts_key, told_disclosures
 from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
@@ -23,6 +22,7 @@ from history.errors import DomainError
 from history.writing import Actor
 
 MOST_YEARS = 100
+_RESUMING = "file_appeal"
 
 
 class AwaitedExecution(NamedTuple):
@@ -123,11 +123,8 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
             is_begun = any(on >= day or not is_anew for on in days)
             if any(one.is_left for one in documents) if documents else not is_begun:
                 told.append((outcome, day, is_anew))
-    if not told:
-        return []
     told.sort(key=lambda one: one[2])
-    policy = policy_of(case)
-    return [AwaitedExecution(outcome, application_deadline(policy, day), is_anew) for outcome, day, is_anew in told]
+    return [AwaitedExecution(outcome, last_day_to_apply(outcome, day), is_anew) for outcome, day, is_anew in told]
 
 
 def owed_after_ruling(case: DisclosureRequest) -> list[AwaitedExecution]:
@@ -143,13 +140,40 @@ def owed_after_ruling(case: DisclosureRequest) -> list[AwaitedExecution]:
 @transaction.atomic
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
     """終了の取消し: back to what it was, and what was given up is owed again. Raises ReasonRequired, AlreadyErased."""
-    case = locked(case, actor, "reopen_request")
+    # A program may still reopen a request that its appeal has reopened.
+    case = locked(case, actor, _RESUMING if _closed_before_appeal(case) else "reopen_request")
     if case.erased_on is not None:
         raise AlreadyErased
     for row in case.handovers.standing().filter(execution=None):
         take_back(row, actor, "reopen_request", reason)
+    return _reopen(case, actor, "reopen_request", reason)
+
+
+def resume_for_appeal(case: DisclosureRequest, actor: Actor) -> None:
+    """A locked request is not closed while its appeal runs. What was given up at the closing stays so."""
+    if case.status == RequestStatus.CLOSED and case.erased_on is None:
+        _reopen(case, actor, _RESUMING, "審査請求の手続のため")
+
+
+def close_as_before(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:
+    """Undo `resume_for_appeal` where the appeal was a false entry, and nothing else has happened since."""
+    if (day := _closed_before_appeal(case)) and not (
+        case.appeals.standing().filter(ruled_on__gt=day).exists() or refusals(case) or unfinished(case, day)
+    ):
+        case.store_as(actor, action=action, reason=reason, status=RequestStatus.CLOSED, closed_on=day)
+
+
+def _closed_before_appeal(case: DisclosureRequest) -> date | None:
+    """The day of its closing, where an appeal has reopened it and nothing has changed it since."""
+    versions = case.history.order_by("history_id")
+    closed = versions.filter(status=RequestStatus.CLOSED).last()
+    since = list(versions.filter(history_id__gt=closed.history_id).values_list("action", flat=True)) if closed else []
+    return closed.closed_on if since and set(since) == {_RESUMING} else None
+
+
+def _reopen(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> DisclosureRequest:
     before = case.history.exclude(status=RequestStatus.CLOSED).order_by("history_id").last()
     case.status = RequestStatus.OPEN if before and before.status == RequestStatus.OPEN else settled_status(case)
     case.closed_on = None
     case.lock += 1
-    return case.store_as(actor, action="reopen_request", reason=reason)
+    return case.store_as(actor, action=action, reason=reason)

@@ -4,8 +4,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from disclosures.appeals.decisions import first_told_on, in_force, is_revoked
+from disclosures.appeals.stays import is_contested
 from disclosures.cases.open_points import refusals
-from disclosures.cases.services.closing import AwaitedExecution, owed_after_ruling, unfinished
+from disclosures.cases.services.closing import AwaitedExecution, unfinished
 from disclosures.cases.services.erasing import erasable_from
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
@@ -13,7 +14,7 @@ from disclosures.decisions.outcomes import SHOWING, words_of
 from disclosures.execution.handovers import disclosed_by
 from disclosures.execution.recipients import corrected_on, untold
 from disclosures.execution.remedies import Remedy, remedies_of
-from disclosures.execution.services.executing import why_not_executable
+from disclosures.execution.services.executing import CONTESTED, why_not_executable
 from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
@@ -84,13 +85,8 @@ def execution(progress: Progress) -> Iterator[Step]:
 def execution_after_ruling(progress: Progress) -> Iterator[Step]:
     """The same of what a 裁決 has granted."""
     awaited = [one for one in progress.awaited if one.follows_ruling]
-    title = "裁決に基づく開示の実施"
     if awaited and not progress.is_closed:
-        yield _execute(progress, title, awaited)
-    elif awaited and (owed_after_ruling(progress.case) or any(one.is_due(progress.today) for one in awaited)):
-        yield Step(
-            title, note="終了を取り消してから登録します。", button=progress.button("終了の取消し", "reopen_request")
-        )
+        yield _execute(progress, "裁決に基づく開示の実施", awaited)
 
 
 def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]) -> Step:
@@ -102,15 +98,19 @@ def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]
         for one in others
         for link in progress.links(f"{words_of(one.outcome)}の実施", "execute_disclosure", one.outcome.pk)
     ]
-    if (documents := disclosed_by(first.outcome)) or first.follows_ruling:
-        links += progress.links("交付せずに終了", "close_request")
     button = progress.button("実施を登録", "execute_disclosure", first.outcome.pk)
+    if is_contested(first.outcome):
+        return Step(title, optional=True, note=CONTESTED, links=links, button=button)
+    is_appealed = any(one.ruled_on is None for one in progress.appeals)  # which leads, and bars the closing
+    if ((documents := disclosed_by(first.outcome)) or first.follows_ruling) and not is_appealed:
+        links += progress.links("交付せずに終了", "close_request")
     if first.apply_by is None or first.needs_no_application or not all(one.is_left for one in documents):
-        return Step(title, links=links, button=button)
+        return Step(title, optional=is_appealed, links=links, button=button)
     if first.is_due(progress.today):
-        return Step(title, note=f"申出の期限は{day_text(first.apply_by)}です。", links=links, button=button)
+        note = f"申出の期限は{day_text(first.apply_by)}です。"
+        return Step(title, optional=is_appealed, note=note, links=links, button=button)
     note = f"申出の期限（{day_text(first.apply_by)}）を経過しました。"
-    return Step(title, optional=not first.follows_ruling, note=note, links=links, button=button)
+    return Step(title, optional=is_appealed or not first.follows_ruling, note=note, links=links, button=button)
 
 
 def fees(progress: Progress) -> Iterator[Step]:
@@ -143,7 +143,11 @@ def recipients(progress: Progress) -> Iterator[Step]:
             if row.notified_on
             else "通知日または通知しない理由を登録します。"
         )
-        yield Step(f"{title}（{row.name}）", note=note, button=progress.button("通知を登録", "tell_recipient", row.pk))
+        step = Step(f"{title}（{row.name}）", note=note, button=progress.button("通知を登録", "tell_recipient", row.pk))
+        links = progress.links("通知日のみ、または通知しない理由を登録", "tell_recipient", row.pk)
+        for subject in progress.subjects(LetterKind.OWN, recipient=row)[:1]:
+            step = progress.letter_step(step.title, subject, paper_day=row.notified_on and progress.today, links=links)
+        yield step
     if not owed:
         is_done = listed.exists()
         yield Step(

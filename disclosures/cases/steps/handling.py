@@ -158,7 +158,11 @@ def longer_term(progress: Progress) -> Iterator[Step]:
     is_late = progress.today > (case.due_on or date.max) and not is_returned  # its first posting was in time
     is_overtaken = any(row.notified_on for row in progress.outcomes)
     for title, kind, day in (
-        ("期限の延長の通知", LetterKind.EXTENSION, case.extended_on),
+        (
+            "期限の再延長の通知" if case.earlier_extensions else "期限の延長の通知",
+            LetterKind.EXTENSION,
+            case.extended_on,
+        ),
         ("期限の特例の通知", LetterKind.MASS, case.mass_notified_on),
     ):
         for step in _letters(progress, title, kind, day, is_owed) if day else ():

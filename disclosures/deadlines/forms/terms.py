@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from common.validators import long_text
 from disclosures.models import DisclosureRequest
 from web.forms import CaseForm, LockedForm, day_box, text_box
 
@@ -43,9 +44,21 @@ class AskCorrectionForm(CaseForm):
 
 
 class SettleCorrectionForm(CaseForm):
-    """補正された日."""
+    """補正の完了."""
 
     corrected_on = day_box("補正された日")
+    wording = text_box(
+        "補正後の請求の内容",
+        4,
+        required=False,
+        validators=[long_text],
+        help_text="全文を入力します。所管課への照会と通知書には、この内容が入ります。当初の内容は、受付票に残ります。",
+    )
+    optional_notes = {"wording": "請求の内容が補正されたとき"}
+
+    def clean_wording(self) -> str | None:
+        """A released POST lacks the field, and leaves the wording as it is."""
+        return self.cleaned_data["wording"] if "wording" in self.data else None
 
 
 class _TermForm(LockedForm):
@@ -80,6 +93,19 @@ class ExtendForm(_TermForm):
         if days is None and "extension_days" in self.data:
             raise forms.ValidationError("延長する日数を入力してください。")
         return days
+
+
+class ExtendAgainForm(LockedForm):
+    """決定の期限の再延長."""
+
+    sends_later = sending_field(required=True)
+    extended_on = day_box("再延長を通知した日", help_text="延長後の期限までに通知します。")
+    days = forms.IntegerField(
+        label="さらに延長する日数",
+        min_value=1,
+        widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
+    )
+    reason = text_box("再延長の理由", help_text="氏名は入力しないでください。")
 
 
 class MassForm(_TermForm):

@@ -43,11 +43,16 @@ def ask_request_correction(
 
 @transaction.atomic
 def settle_request_correction(
-    row: RequestCorrection, *, corrected_on: date, on: date, actor: Actor
+    row: RequestCorrection, *, corrected_on: date, on: date, actor: Actor, wording: str | None = None
 ) -> RequestCorrection:
-    """補正の完了: the clock runs again; a second time mends the day. Raises ValidationError, WrongDay, WrongTerm."""
+    """補正の完了: the clock runs again; a second time mends it. `wording`: what is asked for now, where that changed.
+
+    Raises ValidationError, WrongDay, WrongTerm.
+    """
     row = locked_row(row, actor, "settle_request_correction")
     require_day(row.case, "補正された日", corrected_on, on)
+    if wording is not None:
+        row.seal(wording=wording)
     row.store_as(actor, action="settle_request_correction", corrected_on=corrected_on)
     save_recounted(row.case, actor, "settle_request_correction")
     return row

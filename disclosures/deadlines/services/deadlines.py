@@ -1,6 +1,7 @@
 """決定の期限: counted anew with every fact that moves it."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 from typing import Any
 
 from disclosures.cases import related_rows
@@ -26,16 +27,30 @@ def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as
     day_of = getattr if as_planned else left_on
     mass_on = day_of(case, "mass_notified_on")
     mass = MassNotice(mass_on, case.rest_by) if mass_on and case.rest_by else None
-    facts = Facts(case.received_on, _corrections(case), day_of(case, "extended_on"), mass, case.extension_days)
-    return decision_deadline(policy or policy_of(case), facts)
+    extensions = _earlier(case) + ([(day, case.extension_days)] if (day := day_of(case, "extended_on")) else [])
+    return decision_deadline(policy or policy_of(case), _facts(case, _corrections(case), extensions, mass))
 
 
 def unextended_deadline_of(case: DisclosureRequest) -> Deadline:
-    """The deadline as it stood before the extension, without a 補正 that was asked for after it."""
+    """The deadline as it stood before the latest extension, without a 補正 that was asked for after it."""
     if (extended_on := left_on(case, "extended_on")) is None:
         return deadline_of(case)
     corrections = [one for one in _corrections(case) if one.asked_on < extended_on]
-    return decision_deadline(policy_of(case), Facts(case.received_on, corrections))
+    return decision_deadline(policy_of(case), _facts(case, corrections, _earlier(case)))
+
+
+def _earlier(case: DisclosureRequest) -> list[tuple[date, int]]:
+    return [(date.fromisoformat(one["on"]), one["days"]) for one in case.earlier_extensions]
+
+
+def _facts(
+    case: DisclosureRequest,
+    corrections: Sequence[Correction],
+    extensions: Sequence[tuple[date, int]],
+    mass: MassNotice | None = None,
+) -> Facts:
+    first_on, days = extensions[0] if extensions else (None, None)
+    return Facts(case.received_on, corrections, first_on, mass, days, extensions[1:])
 
 
 def _corrections(case: DisclosureRequest) -> list[Correction]:

@@ -8,14 +8,21 @@ from django.db.models import QuerySet
 
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.deadlines.notices import TERMS
+from disclosures.deadlines.notices import TERMS, left_on
 from disclosures.deadlines.services.deadlines import recount, save_recounted
-from disclosures.models import DisclosureRequest, Letter, RequestCorrection, ThirdParty
+from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestCorrection, ThirdParty
 from dispatches.models import IN_FORCE
 from history.errors import DomainError
 from history.writing import Actor
 
 Question = RequestCorrection | ThirdParty
+# Cancelling such a letter is final, and takes the longer term with it.
+_ALREADY_TOLD: dict[str, str] = {
+    LetterKind.EXTENSION: "延長は通知済みのため、日数は変更できません。さらに日数が必要なときは、請求のページの"
+    "「事情が変わったとき」から「期限の再延長」をします。通知書の誤記は、その書類の訂正で改めます。",
+    LetterKind.MASS: "期限の特例は通知済みのため、期限は変更できません。通知した期限までに決定してください。"
+    "通知書の誤記は、その書類の訂正で改めます。書類を取り消すと、特例の効力もなくなります。",
+}
 
 
 def set_left_on(letter: Letter, day: date | None, actor: Actor) -> None:
@@ -43,7 +50,9 @@ def reschedule_notice(
     """
     row = locked_row(row, actor, action)
     if not row.is_notice_unsent:
-        raise DomainError("送付済みのため、変更できません。誤りのときは、登録を取り消して入力し直してください。")
+        raise DomainError(
+            "送付済みのため、変更できません。期限の後に届いた回答も登録できます。登録の取消しは、手続そのものが誤りのときに限ります。"
+        )
     require_day(row.case, "通知の日", asked_on, on)
     if due_on is not None and due_on <= asked_on:
         raise ValidationError({"due_on": "期限は、相当の期間を定め、通知の日より後の日にしてください。"})
@@ -56,16 +65,20 @@ def reschedule_notice(
 
 def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool | None, *, is_new_end: bool) -> None:
     """Put the day of an extension or a notice of 84条 into the locked request, unsaved. Raises DomainError."""
+    has_left, since = left_on(case, TERMS[kind]) is not None, case.term_entered_on or day
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
-    if sends_later:
-        require_unissued(case.letters.filter(kind=kind, paper_day__gte=day))
-    elif sends_later is False and is_new_end and case.term_entered_on:
-        require_unissued(case.letters.filter(kind=kind, paper_day__gte=case.term_entered_on))
+    if sends_later or (sends_later is False and is_new_end and case.term_entered_on):
+        since = min(since, day) if sends_later else since
+        if has_left and case.letters.sent().filter(kind=kind, paper_day__gte=since).exists():
+            raise DomainError(_ALREADY_TOLD[kind])
+        require_unissued(case.letters.filter(kind=kind, paper_day__gte=day if sends_later else since))
     case.term_entered_on = day if sends_later else case.term_entered_on and min(case.term_entered_on, day)
 
 
 def require_unissued(letters: QuerySet[Letter]) -> None:
     """Raise DomainError where one of them would pass for the notice of what it does not say."""
     if any(letter.stage in IN_FORCE for letter in letters):
-        raise DomainError("発出済みの通知書があります。通知し直すときは、先にその書類の取消しをしてください。")
+        raise DomainError(
+            "発出済みの通知書があります。その内容で送付できないときに限り、先に書類の取消しをしてください。"
+        )

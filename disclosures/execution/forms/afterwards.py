@@ -9,12 +9,13 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common.validators import long_text
+from disclosures.appeals.stays import is_contested
 from disclosures.cases.forms.parts import suggest_due
 from disclosures.deadlines.forms.terms import sending_field
 from disclosures.decisions.services.documents import undecided
 from disclosures.execution.forms.documents import DocumentsMixin
 from disclosures.execution.recipients import Recipient, recipients_of
-from disclosures.execution.services.executing import EXECUTION_FIELDS
+from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS
 from disclosures.models import DisclosureRequest, Method, Outcome, SpecialBasis
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
@@ -111,6 +112,10 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     way = forms.ChoiceField(label="送付の方法", required=False, choices={"": "選択しない", **POSTAL_WAYS})
     tracking_number = forms.CharField(label="追跡番号", required=False, max_length=40)
     examined = forms.CharField(required=False, widget=forms.HiddenInput)
+    despite_appeal = forms.BooleanField(
+        label="執行停止はないことを確認し、審理中に実施する", required=False, help_text=CONTESTED
+    )
+    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)  # a released POST lacks it
     SECTIONS = (
         POSTING,
         ("申出が期限後のとき", ("is_late_excused",)),
@@ -120,6 +125,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     optional_notes = {
         "file": "電子データの提供のときは必須。紙で交付するときも検査できます",
         "fee": "ないときは空欄",
+        "despite_appeal": "実施するときは必須",
         "paid_on": "後で登録できます",
     }
 
@@ -132,6 +138,10 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
         self.fields["file"].required = False
         self.fields["executed_on"].initial = on
         self.fields["method"].initial = outcome.case.wished_method
+        if is_contested(outcome):
+            self.order_fields(["despite_appeal"])
+        else:
+            del self.fields["despite_appeal"]
 
     def clean_file(self) -> FitCopy | None:
         """The copy once it has been found fit; what was found stands in `findings`."""
@@ -166,6 +176,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
         given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0} | self.prepared_values()
         values = {name: given[name] for name in EXECUTION_FIELDS}
         arguments = {"values": values, "copy": given["file"], "is_late_excused": given["is_late_excused"]}
+        arguments["despite_appeal"] = given.get("despite_appeal", False) if given["is_asked"] else None
         return arguments | {name: given[name] for name in POSTING[1]} | self.chosen_documents()
 
 
@@ -192,7 +203,9 @@ class ListRecipientsForm(CaseForm):
         self.known = {one.key: one for one in recipients_of(case, day)}
         if self.known:
             self.fields["chosen"].choices = [(key, one.words) for key, one in self.known.items()]
-            self.fields["chosen"].initial = list(self.known)
+            self.fields[
+                "chosen"
+            ].help_text = "保有する課の記録にある相手方です。訂正した情報を実際に提供した先のみ選択します。"
         else:
             del self.fields["chosen"]
             self.fields["names"].label = "提供先"

@@ -11,10 +11,11 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
 from disclosures.appeals.notices import Wait, awaits_decision, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
+from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
-from disclosures.deadlines.terms import application_deadline, execution_earliest
+from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.handovers import disclosed_by, parts_key
 from disclosures.execution.services.third_parties import is_told, opponents
@@ -28,6 +29,7 @@ from history.writing import Actor
 EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived", "paid_on")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
 EXAMINED = frozenset({Method.ONLINE})
+CONTESTED = "第三者の審査請求が審理中です。開示は取り消せないため、執行停止の要否を確認してから実施します。"
 
 
 class NotExecutable(DomainError):
@@ -57,15 +59,18 @@ def execute_disclosure(
     is_repeated: bool = False,
     way: str = "",
     tracking_number: str = "",
+    despite_appeal: bool | None = None,
 ) -> Execution:
     """開示の実施: `values` of EXECUTION_FIELDS; `copy`: what was sent or given as a file, examined before.
 
     Without `documents`, it is of those whose approved copies `copy` stands for, or else of all. Named documents whose
-    copies the requester has already need `is_repeated`.
+    copies the requester has already need `is_repeated`. `despite_appeal`: the answer to whether it is to be disclosed
+    while a third party's appeal is pending; None where nobody was asked.
     Raises NotExecutable, LateApplication, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "execute_disclosure")
     _check_decision(outcome, values["executed_on"], on)
+    _check_contest(outcome, despite_appeal)
     _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
     copies, digest = leaving(outcome, copy, documents)
     of_document, disclosed = {one.document: one for one in copies}, disclosed_by(outcome)
@@ -139,8 +144,16 @@ def _check_requester(outcome: Outcome, executed_on: date) -> None:
         raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
 
 
+def _check_contest(outcome: Outcome, despite_appeal: bool | None) -> None:
+    if despite_appeal is False and is_contested(outcome):
+        raise ValidationError({"despite_appeal": f"{CONTESTED}実施するときは、チェックを入れてください。"})
+
+
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     _check_requester(outcome, executed_on)
+    if stay := next((one for one in stays_of(outcome) if one.holds_on(executed_on)), None):
+        since = format_date(stay.order.happened_on)
+        raise NotExecutable(f"{since}から執行停止中のため、実施できません（行政不服審査法第25条）。")
     decision = in_force(outcome, executed_on)
     if decision.successor or (outcome.is_replaced and outcome.awaits):
         raise NotExecutable(
@@ -205,7 +218,7 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
         raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
     decision = in_force(outcome, executed_on)
     told_on = decision.told_on or (decision.appeal.ruled_on if decision.appeal else outcome.notified_on)
-    last = application_deadline(policy_of(outcome.case), told_on)
+    last = last_day_to_apply(outcome, told_on)
     if last is not None and applied_on > last and not is_late_excused:
         raise LateApplication(last)
 

@@ -72,10 +72,15 @@ def tell_recipient(
     if notified_on is None and not needless_reason.strip():
         raise ValidationError("通知した日か、通知しない理由を入力してください。")
     if notified_on is not None:
-        require_day(row.case, "通知した日", notified_on, on)
-        if notified_on < (corrected_on(row.case) or date.min):
-            raise ValidationError({"notified_on": "通知した日が、訂正を決定した日より前です。"})
-        if notified_on < (remedied_on(row.case) or date.max):
-            message = "提供先には、訂正を実施した日以後に通知します。決定の通知と、訂正の実施の登録を確認してください。"
-            raise ValidationError({"notified_on": message})
+        require_remedied(row, notified_on, on)
     return write(row, actor, "tell_recipient", {"notified_on": notified_on, "needless_reason": needless_reason}, {})
+
+
+def require_remedied(row: RecipientNotice, notified_on: date, on: date) -> None:
+    """Raise as `tell_recipient` does for this day."""
+    require_day(row.case, "通知した日", notified_on, on)
+    if notified_on < (corrected_on(row.case) or date.min):
+        raise ValidationError({"notified_on": "通知した日が、訂正を決定した日より前です。"})
+    if notified_on < (remedied_on(row.case) or date.max):
+        message = "提供先には、訂正を実施した日以後に通知します。決定の通知と、訂正の実施の登録を確認してください。"
+        raise ValidationError({"notified_on": message})

@@ -4,6 +4,7 @@ from typing import Any
 
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
+from disclosures.appeals.stays import stays_of
 from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
@@ -72,7 +73,9 @@ class ExecuteDisclosureView(RowFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         letters = self.subject.letters.issued().filter(outcome=self.object, appeal=in_force(self.object).appeal)
         figures = [one for letter in letters for one in new_figures(letter, words_of(letter))] if form.drafts else []
-        return {"earliest": executing.earliest(self.object), "new_figures": figures}
+        stayed = any(one.holds_on(self.today) for one in stays_of(self.object))
+        why = executing.why_not_executable(self.object, self.today) if stayed else ""
+        return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
 
 
 class PayFeeView(DayFormView):

@@ -9,7 +9,10 @@ from django.db import transaction
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import drafted_on
+from disclosures.appeals.papers import ruling_day
+from disclosures.appeals.services.course import make_ruling, rule_appeal
 from disclosures.appeals.services.hearing import redecide_appeal, why_not_redecidable
+from disclosures.appeals.services.reversals import FOLLOWING, return_ruling_to_draft
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.cases.services.entries import write
@@ -60,9 +63,19 @@ def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: 
     for letter in drafts.all():  # first, or one of another result would end with its subject
         write(letter, actor, "edit_letter", {"layout_code": drafting.decision_code(kind)}, {})
     appeal = redecide_appeal(appeal, kind=kind, on=on, actor=actor, **values)
-    for letter in drafts.with_dispatch():
+    return _redrafted(appeal, LetterKind.DECISION, actor)
+
+
+@transaction.atomic
+def rule_with_letter(appeal: Appeal, *, on: date, actor: Actor, **values: Any) -> Appeal:
+    """`rule_appeal`; the draft of its 裁決書 follows in the same way."""
+    return _redrafted(rule_appeal(appeal, on=on, actor=actor, **values), LetterKind.RULING, actor)
+
+
+def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
+    for letter in appeal.case.letters.filter(appeal=appeal, kind=kind, status=LetterStatus.DRAFT).with_dispatch():
         letter.case, letter.appeal = appeal.case, appeal
-        words = compose(letter, look_at_requester(case, purpose=f"{LetterKind.DECISION.label}の作成", actor=actor))
+        words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
         carrying.carry_over(words_of(letter), words)
         seal_words(letter, words)
         if letter.stage in SUBMITTED:  # a return stays, with its comment
@@ -74,6 +87,8 @@ def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: 
 def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) -> bool:
     """The approval of a locked letter was given, returned or corrected. Whether the letter has changed by that."""
     outcome, day = letter.outcome, dispatch.approved_on
+    if letter.kind == LetterKind.RULING and letter.appeal:
+        return _follow_ruling(letter, letter.appeal, day, actor)
     if letter.kind != LetterKind.DECISION or outcome is None:
         return False
     outcome.case = letter.case
@@ -93,6 +108,41 @@ def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) 
     return False
 
 
+def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Actor) -> bool:
+    appeal.case = letter.case
+    if not (appeal.draft_ruling or (appeal.follows_approval and _is_first_approved(letter))):
+        return False
+    if letter.status == LetterStatus.ISSUED:
+        write(appeal, actor, "record_approval", {"ruled_on": day or appeal.ruled_on}, {})
+        return False
+    is_followed = (
+        letter.case.letters.standing().filter(appeal=appeal, kind__in=FOLLOWING).exclude(pk=letter.pk).exists()
+    )
+    if (day is None and appeal.draft_ruling) or (appeal.ruled_on and (is_followed or appeal.new_decided_on)):
+        return False  # the ruling stays where other papers name its day
+    _rule_with(letter, appeal, day, actor, follows_approval=True)
+    return True
+
+
+def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *, follows_approval: bool) -> None:
+    """The ruling of a locked draft is made on `day`, or is a draft again; the letter follows."""
+    appeal.case, words, person = letter.case, words_of(letter), person_of(letter.case)
+    before = drafting.draft(letter, person)
+    if day is None:
+        with suppress(DomainError), transaction.atomic():  # it stays where something rests on it
+            return_ruling_to_draft(appeal, actor)
+    elif appeal.draft_ruling:
+        make_ruling(appeal, day, actor, follows_approval=follows_approval)
+    else:
+        write(appeal, actor, "record_approval", {"ruled_on": day}, {})
+    carrying.replace_lines(words, before, drafting.draft(letter, person))
+    if fact := words[carrying.FACTS].get("ruled_on"):
+        fact[1] = ruling_day(appeal)
+    move_day(letter, words, max(day or date.min, letter.paper_day))
+    seal_words(letter, words)
+    letter.store_as(actor, action=DATING, lock=letter.lock + 1)
+
+
 def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: date, actor: Actor) -> bool:
     appeal.case = letter.case
     if not (appeal.has_draft or (drafted_on(appeal) and _is_first_approved(letter))):
@@ -110,6 +160,9 @@ def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: d
 
 def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_approval: bool) -> None:
     """What a locked draft tells is decided on `day`. Its date and the days that count from the decision follow."""
+    if letter.kind == LetterKind.RULING:
+        _rule_with(letter, cast(Appeal, letter.appeal), day, actor, follows_approval=follows_approval)
+        return
     outcome, words, person = cast(Outcome, letter.outcome), words_of(letter), person_of(letter.case)
     outcome.case, dated_on = letter.case, letter.paper_day
     before = drafting.draft(letter, person)
@@ -132,7 +185,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
 
 def _is_first_approved(letter: Letter) -> bool:
     """Neither a correction nor another 実施機関's letter moves a decision that has its 決裁."""
-    notices = Letter.objects.with_dispatch().filter(kind=LetterKind.DECISION)
+    notices = Letter.objects.with_dispatch().filter(kind=letter.kind)
     others = notices.filter(outcome=letter.outcome, appeal=letter.appeal).exclude(pk=letter.pk)
     if letter.status == LetterStatus.ISSUED:
         return not others.issued().filter(pk__lt=letter.pk).exists()

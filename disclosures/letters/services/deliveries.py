@@ -8,7 +8,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.services.course import consult_appeal, require_consultable
+from disclosures.appeals.papers import reply_day
+from disclosures.appeals.services.course import (
+    consult_appeal,
+    require_consultable,
+    require_needless,
+    withdraw_consultation,
+)
 from disclosures.appeals.services.parties import notify_party, require_party_days
 from disclosures.cases import related_rows
 from disclosures.cases.services.closing import reopen_request
@@ -18,16 +24,27 @@ from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term
 from disclosures.deadlines.services.notices import set_left_on
 from disclosures.deadlines.terms import WrongTerm
 from disclosures.decisions.services.deciding import follow_notice, notify_outcome, require_notifiable
+from disclosures.execution.services.recipients import require_remedied, tell_recipient
 from disclosures.execution.services.third_parties import require_shown, tell_third_party
 from disclosures.letters import sendings
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
-from disclosures.models import Appeal, AppealParty, Letter, LetterKind, Outcome, RequestStatus, ThirdParty
+from disclosures.models import (
+    Appeal,
+    AppealParty,
+    Letter,
+    LetterKind,
+    Outcome,
+    RecipientNotice,
+    RequestStatus,
+    ThirdParty,
+)
 from history.writing import Actor
 
 _STEPS = {
     ThirdParty: "tell_third_party", Outcome: "notify_outcome", Appeal: "consult_appeal", AppealParty: "notify_party",
+    RecipientNotice: "tell_recipient",
 }  # fmt: skip
 
 
@@ -76,14 +93,16 @@ def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None
 def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     """Raise what its sending on `day` would; nothing is written."""
     told, name = sendings.told_field(letter)
-    row = related_rows.copied(cast(Outcome | ThirdParty | Appeal | AppealParty, told), letter.case)
+    row = related_rows.copied(cast(Outcome | ThirdParty | Appeal | AppealParty | RecipientNotice, told), letter.case)
     require(actor, _STEPS[type(row)], letter.case, letter.case)
     if isinstance(row, ThirdParty):
         require_shown(row, letter.outcome, day, on)
     elif isinstance(row, Outcome):
         require_notifiable(row, day, on)
     elif isinstance(row, Appeal):
-        require_consultable(row, day, on)
+        (require_consultable if letter.kind == LetterKind.CONSULTATION else require_needless)(row, day, on)
+    elif isinstance(row, RecipientNotice):
+        require_remedied(row, day, on)
     else:
         require_party_days(row, {name: day}, on)
     setattr(row, name, day)
@@ -97,10 +116,16 @@ def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
         tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
     elif isinstance(row, Outcome):
         notify_outcome(row, notified_on=day, on=on, actor=actor)
+    elif isinstance(row, RecipientNotice):
+        tell_recipient(row, notified_on=day, needless_reason="", on=on, actor=actor)
+    elif letter.kind == LetterKind.CONSULTATION_DROPPED:
+        withdraw_consultation(cast(Appeal, row), told_on=day, on=on, actor=actor)
     elif isinstance(row, Appeal):
         consult_appeal(row, consulted_on=day, number=row.consultation_number, on=on, actor=actor)
     elif isinstance(row, AppealParty):
-        notify_party(row, days={name: day}, on=on, actor=actor)
+        row = notify_party(row, days={name: day}, on=on, actor=actor)
+        if letter.kind == LetterKind.DEFENCE:
+            write(row, actor, "notify_party", {"reply_by": reply_day(letter)}, {})
 
 
 def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
@@ -126,7 +151,7 @@ def _require_unused(letter: Letter, was: date, day: date | None) -> None:
         if when and was <= when < (day or date.max):
             raise ValidationError(
                 f"この通知の後の{label}（{format_date(when)}）が登録されています。"
-                f"送付日をその日までの日にするか、先に{label}の登録を取り消してください。"
+                f"送付日をその日までの日にしてください。{label}の登録が誤りのときは、先にそれを取り消します。"
             )
     if day is None and letter.case.status == RequestStatus.CLOSED:
         raise ValidationError("終了した請求の通知です。先に請求の終了を取り消してください。")

@@ -6,6 +6,7 @@ from datetime import date
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.notices import is_of_earlier_term
@@ -121,6 +122,10 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
 
 def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: Mapping[str, str]) -> Letter:
     typed, is_resent = words_of(old), old.stage == UNDELIVERED
+    if is_resent and old.is_resent_as_issued:
+        raise DomainError(
+            "返戻された裁決書は、作り直しません。発出した裁決書に送付書を添えて再送し、送付を登録します。"
+        )
     new, words = _new_letter(old.case, subject, on if is_resent else counted_from(old, typed), person)
     if earlier := sendings.replaced_by(old):
         typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
@@ -206,7 +211,8 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
     if (stored := words.get(carrying.FACTS)) and stored["signature"][1] == signed:
         stored["signature"][1] = signs
     for section in words["sections"]:
-        if old := before.get(section["key"]):
+        is_set = section["key"] == papers.REBUTTAL and words.get(carrying.FACTS, {}).get("rebut_by", ["", ""])[1]
+        if (old := before.get(section["key"])) and not is_set:
             section["text"] = section["text"].replace(old, after[section["key"]])
 
 
@@ -253,7 +259,8 @@ def _counted_days(letter: Letter, words: Words) -> dict[str, str]:
     """By the key of the section that prints each."""
     first = waiting.execution_day(letter, waiting.waits_since(letter)) if letter.is_to_third_party else None
     application = apply_by(letter.case, counted_from(letter, words))
-    return {"application": application, EXECUTE_ON: format_date(first) if first else ""}
+    reply = papers.usual_reply_day(letter, counted_from(letter, words))
+    return {"application": application, EXECUTE_ON: format_date(first) if first else "", papers.REBUTTAL: reply}
 
 
 def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:

@@ -110,15 +110,16 @@ def why_wrong_day(letter: Letter, on: date) -> str:
 
 
 def _decide_first(row: Letter, given: Particulars, on: date, actor: Actor) -> None:
-    """A decision that is still a draft is of the day of its 決裁 on paper; without 決裁, of the day that was typed.
+    """A decision or ruling that is a draft is of the day of its 決裁 on paper; without 決裁, of the day that was typed.
 
     A 決裁 that is missing, or whose day cannot be, is refused by the issue itself.
     """
     follows_ruling = row.follows_ruling and row.appeal and row.appeal.has_draft
-    if row.outcome is None or not (row.outcome.is_draft or follows_ruling):
+    is_first = bool(row.outcome and row.outcome.is_draft)
+    if not (is_first or follows_ruling or row.tells_draft_ruling):
         return
     needs_approval = approval_mode() != Mode.NONE
-    day = given.approved_on if needs_approval else row.paper_day if follows_ruling else row.outcome.decided_on
+    day = given.approved_on if needs_approval else row.outcome.decided_on if is_first else row.paper_day
     _require_fit(row, on)
     if day and row.case.received_on <= day <= on:
         decide_with(row, day, on, actor, follows_approval=needs_approval)
@@ -179,7 +180,7 @@ def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bo
     _check_day(letter)
     if is_of_earlier_term(letter.case, letter):
         raise NothingToTell
-    if letter.outcome and letter.outcome.is_draft:  # which can be told only after its 決裁
+    if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # told only after its 決裁
         return
     if checks_step and letter.kind not in ACTS and sendings.sets_day(letter) and not sendings.registered_day(letter):
         require_step(letter, letter.paper_day, on, actor)

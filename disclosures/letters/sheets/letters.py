@@ -103,6 +103,7 @@ def address_context(values: Mapping[str, Any], layout: Mapping[str, Any], baseli
         "to_postcode": values.get("to_postcode", ""),
         "to_lines": [line for line in values.get("to_address", "").splitlines() if line],
         "to_name": values.get("to_name", ""),
+        "cover": values.get("cover", "").splitlines(),
     }
 
 

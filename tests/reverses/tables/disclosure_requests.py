@@ -125,6 +125,37 @@ def order_told(w):
     parties.notify_party(w.case.appeal_parties.get(), days={"order_told_on": YESTERDAY}, on=DAY, actor=w.office)
 
 
+@start(notified)
+def contested(w):
+    given = {"filed_on": YESTERDAY, "claim": "", "appellant": Person(name="架空法人")}
+    w.appeal = course.file_appeal(w.outcome, on=DAY, actor=w.office, **given)
+
+
+def stay(w):
+    return hearing.stay_disclosure(w.appeal, happened_on=DAY, on=DAY, actor=w.office)
+
+
+@start(contested)
+def stayed(w):
+    stay(w)
+
+
+def remove_event(w):
+    hearing.remove_appeal_event(w.result, reason=REASON, actor=w.office)
+
+
+@start(opened)
+def extended(w):
+    given = {"extended_on": YESTERDAY, "extension_days": 14, "extension_reason": "確認のため", "sends_later": False}
+    w.case = extending.extend_request(w.case, lock=w.case.lock, on=DAY, actor=w.office, **given)
+
+
+def extend_again(w):
+    w.case.refresh_from_db()
+    given = {"extended_on": DAY, "days": 16, "reason": "追加の文書のため", "sends_later": False}
+    extending.extend_again(w.case, lock=w.case.lock, on=DAY, actor=w.office, **given)
+
+
 @start(appealed)
 def advised(w):
     course.consult_appeal(w.appeal, consulted_on=DAY, number="1", on=DAY, actor=w.office)
@@ -329,6 +360,20 @@ PAIRS = [
         order,
         lambda w: hearing.remove_appeal_event(w.result, reason=REASON, actor=w.office),
         stays_again={"AppealEvent * kind=order happened_on=2026-03-02 due_on=2026-03-16 note=*": ENCRYPTED_ANEW},
+    ),
+    Pair("stay_disclosure", contested, stay, remove_event),
+    Pair(
+        "lift_stay",
+        stayed,
+        lambda w: hearing.lift_stay(w.appeal, happened_on=DAY, on=DAY, actor=w.office),
+        remove_event,
+    ),
+    Pair("extend_again", extended, extend_again, take_back_extension),
+    Pair(
+        "withdraw_appeal",
+        appealed,
+        lambda w: course.withdraw_appeal(w.appeal, ruled_on=DAY, on=DAY, actor=w.office),
+        lambda w: reversals.undo_appeal_ruling(w.appeal, reason=REASON, actor=w.office),
     ),
     Pair(
         "rule_appeal",

@@ -1,0 +1,86 @@
+"""執行停止 (行政不服審査法第25条): while a third party's appeal is heard, the 審査庁 may forbid the disclosure."""
+
+from datetime import date
+from typing import NamedTuple
+
+from common.wareki import format_date
+from disclosures.cases import related_rows
+from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.terms import application_deadline
+from disclosures.models import Appeal, AppealEvent, EventKind, Outcome, Revision
+from history.errors import DomainError
+
+STAY_EVENTS = (EventKind.STAY, EventKind.STAY_LIFTED)
+
+
+class Stay(NamedTuple):
+    """It holds from the day of its `order` until the day before `ended_on`: of its lifting, or the appeal's end."""
+
+    order: AppealEvent
+    ended_on: date | None
+    is_lifted: bool = False
+
+    def holds_on(self, day: date) -> bool:
+        """Whether nothing may be disclosed on that day."""
+        return bool(self.order.happened_on <= day < (self.ended_on or date.max))
+
+
+def stays_in(appeal: Appeal) -> list[Stay]:
+    """In their order."""
+    if not appeal.is_by_third_party:
+        return []
+    rows = appeal.case.appeal_events.standing().filter(kind__in=STAY_EVENTS)
+    found: list[Stay] = []
+    for event in related_rows.once(appeal.case, "stays", lambda: list(rows)):
+        if event.appeal_id == appeal.pk and event.kind == EventKind.STAY:
+            found.append(Stay(event, appeal.ruled_on))
+        elif event.appeal_id == appeal.pk and found:
+            found[-1] = Stay(found[-1].order, event.happened_on, is_lifted=True)
+    return found
+
+
+def last_stay(appeal: Appeal) -> Stay | None:
+    """The one that its notices tell of."""
+    return next(reversed(stays_in(appeal)), None)
+
+
+def is_stayed(appeal: Appeal) -> bool:
+    """Whether a stay in this appeal holds now."""
+    return any(stay.ended_on is None for stay in stays_in(appeal))
+
+
+def third_party_appeals(outcome: Outcome) -> list[Appeal]:
+    """Those against a decision, or against one that it has replaced: an appeal goes on against the changed decision."""
+    appeals = [one for one in related_rows.standing(outcome.case, "appeals") if one.is_by_third_party]
+    keys, earlier = {outcome.pk}, outcome
+    while appeals and earlier.earlier and earlier.revision != Revision.SUPPLEMENT:
+        earlier = earlier.earlier
+        keys.add(earlier.pk)
+    return [one for one in appeals if one.outcome_id in keys]
+
+
+def is_contested(outcome: Outcome) -> bool:
+    """Whether a third party's appeal against it is pending."""
+    return any(one.ruled_on is None for one in third_party_appeals(outcome))
+
+
+def stays_of(outcome: Outcome) -> list[Stay]:
+    """Of all those appeals."""
+    return [stay for appeal in third_party_appeals(outcome) for stay in stays_in(appeal)]
+
+
+def require_no_execution(appeal: Appeal) -> None:
+    """Raise DomainError where a disclosure would lie within one of its stays; one on the first day came before it."""
+    for stay in stays_in(appeal):
+        for row in appeal.case.executions.standing().filter(executed_on__gt=stay.order.happened_on):
+            if stay.holds_on(row.executed_on) and appeal in third_party_appeals(row.outcome):
+                day = format_date(row.executed_on)
+                raise DomainError(
+                    f"{day}の開示の実施が、執行停止の期間中となります。執行停止と実施の日を確認してください。"
+                )
+
+
+def last_day_to_apply(outcome: Outcome, told_on: date) -> date | None:
+    """申出の期限 of a disclosure. A stay suspends it, and the days count again from the end of the stay."""
+    ends = [stay.ended_on for stay in stays_of(outcome)]
+    return None if None in ends else application_deadline(policy_of(outcome.case), max([told_on, *filter(None, ends)]))

@@ -11,9 +11,13 @@ from axe_playwright_python.base import AXE_SCRIPT
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from history.writing import SYSTEM
 from home.demo import loading
+from public.models import PublicPolicy
 from public.site import services
-from tests.e2e.access import RULES
+from tests.e2e.access import RULES, axe_findings
+from tests.e2e.leading import Walk
+from tests.public.factories import listed_export, publishing_by
 from tests.public.test_site_export import broken_links, files_of
 
 pytestmark = pytest.mark.sweep
@@ -74,3 +78,18 @@ def test_a_resident_reads_and_searches_the_exported_site(ward, site):
     plain = ward.window(own=True, java_script_enabled=False)
     plain.goto(f"{top}files/index.html")
     assert plain.locator("li[data-words]:visible").count() == whole
+
+
+def test_the_office_sees_what_differs_and_records_the_upload(ward):
+    publishing_by("files")
+    services.record_site_upload(listed_export(), actor=SYSTEM)
+    PublicPolicy.objects.last().store_as(SYSTEM, action="edit_reference", activity_fields=["number", "name"])
+    listed_export()
+    walk = Walk(page := ward.window("kokai-tanto"))
+    ward.picture(page, "site-task")
+    walk.start("公表サイトの更新")
+    expect(page.get_by_role("row", name="業務の目的")).to_contain_text("至急")
+    ward.picture(page, "site-status")
+    assert axe_findings(page) == []
+    walk.next("掲載を記録")
+    expect(page.get_by_text("最新", exact=True)).to_be_visible()

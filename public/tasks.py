@@ -59,6 +59,14 @@ class ReportsToCorrect(TaskSource):
         return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))
 
 
+class _SiteTask(TaskSource):
+    counted_in = "site_status"
+    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+
+    def own_rows(self) -> QuerySet:
+        return self.rows()
+
+
 class _Update(NamedTuple):
     """`turn` tells one round from the next, so that each is notified."""
 
@@ -67,19 +75,15 @@ class _Update(NamedTuple):
 
 
 @register
-class SiteToUpdate(TaskSource):
+class SiteToUpdate(_SiteTask):
     """One task for all that differs. It is registered twice, and only one of the two has it."""
 
     code, title, order = "site_update", "公表サイトの更新", 8
     verb, button, assumed_days = "公表サイトを更新する", "更新", 7
-    actions, counted_in = ("record_site_upload",), "site_status"
-    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+    actions = ("record_site_upload",)
 
     def is_on(self) -> bool:
         return publication.is_carried_out()
-
-    def own_rows(self) -> QuerySet:
-        return self.rows()
 
     def read(self, rows: QuerySet) -> list[_Update]:
         pending = list(changes.pending(self.day).values())
@@ -101,19 +105,15 @@ register(SiteToUpdate, is_urgent=True)
 
 
 @register
-class MethodToChoose(TaskSource):
+class MethodToChoose(_SiteTask):
     """A new municipality is asked once it has published something."""
 
     code, title, order = "publication_method", "公表の方法", 9
     verb, button, assumed_days = "公表の方法を選択する", "選択", 0
-    actions, counted_in = ("edit_site",), "site_status"
-    is_computed, has_rows, queryset = True, False, Ward.objects.none()
+    actions = ("edit_site",)
 
     def is_on(self) -> bool:
         return municipality.last_read().publication_method == publication.UNDECIDED
-
-    def own_rows(self) -> QuerySet:
-        return self.rows()
 
     def read(self, rows: QuerySet) -> list[str]:
         return [self.title] if changes.has_publications(self.day) else []

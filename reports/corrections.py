@@ -26,16 +26,12 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
     now = as_it_stands(report, facts_of(report.fiscal_year, as_recorded=True, declarations=declarations))
     issued = report.printed["sheet"]
     # One that marked its carried-over figures is compared in the same words.
-    return differences(issued, {**now, "is_plain": issued.get("is_plain", "carried_over" not in issued)})
-
-
-def differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Difference]:
-    """Every place at which two states of a report differ."""
-    return between(dict(places(before)), dict(places(after)))
+    now["is_plain"] = issued.get("is_plain", "carried_over" not in issued)
+    return between(dict(places(issued)), dict(places(now)))
 
 
 def between(old: Mapping[str, str], new: Mapping[str, str]) -> list[Difference]:
-    """The same for their `places`."""
+    """Every place at which two states of a report differ, from their `places`."""
     return [
         Difference(place, old.get(place, NOTHING), new.get(place, NOTHING))
         for place in dict.fromkeys([*old, *new])

@@ -4,7 +4,7 @@ from copy import copy
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import BooleanField, Max, QuerySet
+from django.db.models import Max, QuerySet
 from django.forms import BaseForm
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
@@ -144,10 +144,6 @@ class EditMasterView(MasterMixin, ServiceFormView):
 
     def get_form_class(self) -> Any:
         return form_for(self.master)
-
-    def get_initial(self) -> dict[str, Any]:
-        boxes = [field.name for field in self.master.model._meta.fields if isinstance(field, BooleanField)]
-        return {name: True for name in boxes if name == self.request.GET.get("tick")}
 
     def form_options(self) -> dict[str, Any]:
         """A copy, because a model form writes into its instance even what it refuses."""

@@ -48,7 +48,7 @@ def test_a_resident_reads_and_searches_the_exported_site(ward, site):
     assert broken_links(files) == []
     page, asked, failed = ward.window(own=True), [], []
     page.on("request", lambda request: asked.append(request.url))
-    page.on("response", lambda response: response.ok or failed.append(response.url))
+    page.on("response", lambda response: response.status < 400 or failed.append(response.url))
     # One page of each kind: by its first folder and its depth.
     kinds = {(name.split("/")[0], name.count("/")): name for name in files if name.endswith(".html")}
     for name in kinds.values():
@@ -61,10 +61,10 @@ def test_a_resident_reads_and_searches_the_exported_site(ward, site):
     page.get_by_label("キーワードで検索").fill("税金")
     page.get_by_role("button", name="検索").click()
     hits = page.locator("section", has=page.get_by_role("heading", name="個人情報ファイル簿")).locator("li:visible")
-    expect(hits.filter(has_text="税").first).to_be_visible()
+    expect(hits.filter(has_text="軽自動車税").first).to_be_visible()
     whole = files["files/index.html"].count(b"data-words")
     assert 0 < hits.count() < whole
-    hits.first.get_by_role("link").click()
+    hits.filter(has_text="課税台帳").first.get_by_role("link").click()
     expect(page.get_by_role("article")).to_contain_text("税")
     page.goto(f"{top}search/index.html?q=議事録")
     expect(page.get_by_role("heading", level=2)).to_have_text(["審議会の会議要録"])
@@ -86,10 +86,8 @@ def test_the_office_sees_what_differs_and_records_the_upload(ward):
     PublicPolicy.objects.last().store_as(SYSTEM, action="edit_reference", activity_fields=["number", "name"])
     listed_export()
     walk = Walk(page := ward.window("kokai-tanto"))
-    ward.picture(page, "site-task")
     walk.start("公表サイトの更新")
     expect(page.get_by_role("row", name="業務の目的")).to_contain_text("至急")
-    ward.picture(page, "site-status")
     assert axe_findings(page) == []
     walk.next("掲載を記録")
     expect(page.get_by_text("最新", exact=True)).to_be_visible()

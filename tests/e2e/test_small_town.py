@@ -70,7 +70,8 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
     for label, number in figures.items():
         field(page, label).fill(str(number))
     town.picture(page, "report-figures")
-    assert axe_findings(page) == []
+    (second := WardOffice.window(town, "kanri")).goto(page.url)  # only such a window has axe
+    assert axe_findings(second) == []
     walk.next("保存して内容を確認")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")

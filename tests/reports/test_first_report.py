@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common import fiscal_year
 from history.writing import SYSTEM
 from incidents.publication import sheets as yearly_table
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
@@ -108,6 +109,8 @@ def test_the_page_asks_for_the_figures_before_its_primary_button_issues():
     assert "請求件数は3件で、請求者は2人だった" in words_of(following.root)
     page = page_of(office, "annual_report", BEFORE)
     assert [words_of(one) for one in page.primary()] == ["内容を確認して発行"]
+    running = reverse("enter_report_figures", args=[fiscal_year.of(timezone.localdate())])
+    assert "終了していません" in office.client.post(running, {"lock": 0, "requests": "1"}).text
     rest = office.open(reverse("enter_report_figures", args=[BEFORE]))
     office.press(rest, rest.primary()[0], {"activities": "120"})
     assert annual_report(BEFORE)["carried_over"] == {"requests": 3, "requesters": 2, "activities": 120, "incidents": 0}

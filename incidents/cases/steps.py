@@ -348,7 +348,8 @@ class Progress:
         incident, title = self.incident, "公表"
         if incident.published_facts:
             note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
-            return Step("公表内容の訂正", note=note, button=self._button("公表内容を訂正", "decide_publication"))
+            button = self._button("公表内容を訂正", "decide_publication")
+            return Step("公表内容の訂正", note=note, button=button, due=self.duties.day)
         if is_published(incident):
             return self._published(title)
         if incident.publication == Publication.WITHHELD:

@@ -144,6 +144,8 @@ class WordingForm(SummaryForm):
 class DecidePublicationForm(SummaryForm):
     """公表方法の決定."""
 
+    optional_notes = SummaryForm.optional_notes | {"publication_ground": "基準と異なる場合に入力"}
+
     publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
     publication_ground = text_box(
         "公表方法の理由",

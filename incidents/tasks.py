@@ -9,8 +9,10 @@ from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Su
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse, reverse_lazy
 
+from common.publication import awaits_upload
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
+from incidents.cases.steps import tab_url
 from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.models import (
     DutyAnswer,
@@ -143,6 +145,15 @@ class OwnIncidents(Incidents):
 
 
 @register
+class IncidentsToClose(Incidents):
+    """While a report is owed, that task leads to the same page and stands for both."""
+
+    code, title, order = "incidents_to_close", "終了していない事故", 16
+    verb, button, assumed_days = "事故の対応を進めて終了する", "対応", 30
+    actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
+
+
+@register
 class MeasuresToDo(TaskSource):
     code, title, order = "measures", "未完了の再発防止策", 102
     verb, button, form = "再発防止策を実施して報告する", "報告", "report_measure"
@@ -197,7 +208,9 @@ class PublicationsToDo(TaskSource):
             by_policy = overtaken if case.publication else suggestion
             told = by_policy(case, policy, duties[case]) if case in duties else None
             is_early, since = (case.occurred_on.start or last) > last, case.reportable_on or case.filed_on
-            decide = {"verb": "事故の公表方法を決定する", "button": "決定"}
+            is_unjudged = case.status == IncidentStatus.REPORTED or (told and not told.way)
+            url = tab_url(case, "duties") if is_unjudged else reverse("decide_publication", args=[case.pk])
+            decide = {"verb": "事故の公表方法を決定する", "button": "決定", "step_url": url}
             if case.publication == Publication.AT_ONCE:
                 task = self.line(case, step_url=reverse("publish_incident", args=[case.pk]))
             elif told and told.way != Publication.BATCH:
@@ -249,7 +262,8 @@ class OutdatedTables(TaskSource):
 
     def task(self, row: YearlyTable) -> Task:
         url = reverse("incident_year", query={"year": row.fiscal_year})
-        return Task(str(row), url, "公表した後に、事故の内容が変わりました。", ("submitted", "公表中"))
+        state = "サイト未更新" if awaits_upload("public_incident_year", row.fiscal_year) else "公表中"
+        return Task(str(row), url, "公表した後に、事故の内容が変わりました。", ("submitted", state))
 
 
 @register

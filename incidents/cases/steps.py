@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from common.leaks import OUTSIDE_68, Head, Law
 from common.municipality import localize
+from common.publication import pending_note
 from common.regime import Body
 from common.wareki import format_date, month_day
 from dispatches.steps import UNDER_WAY, paper_step
@@ -392,6 +393,7 @@ class Progress:
             return Step(title, done=True, note=note, links=[Link("公表の基準を登録", url)] if is_office else [])
         if (last := incident.published_on.end) is None or last > self.duties.day:
             return Step(title, done=True, note=f"{note}。公表日の経過後に、公表ページに掲載します。")
+        note += pending_note("public_entry", "incidents", incident.token)
         url = reverse("public_entry", args=["incidents", incident.token])
         return Step(title, done=True, note=note, links=[Link("公表ページ", url)])
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from common.leaks import DATA_NAMES, Law
+from common.publication import awaits_upload
 from common.wareki import BLANK, format_date
 from incidents.duties.coverage import names_my_number
 from incidents.models import (
@@ -325,7 +326,8 @@ def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What was published by the day of the paper; a decision alone is an intention."""
     published = facts.incident.published_on
     lines = [f"{format_date(day, 'weekday')}プレスリリースにより公表" for day in facts.released_on]
-    if published.start and published.start <= facts.day and published.start not in facts.released_on:
+    is_up = facts.incident.corrected_on or not awaits_upload("public_entry", "incidents", facts.incident.token)
+    if is_up and published.start and published.start <= facts.day and published.start not in facts.released_on:
         lines.append(f"{published.told()}公表")
     return "\n".join(lines) or _UNPUBLISHED.get(facts.incident.publication, "")
 

@@ -28,7 +28,7 @@ AFFECTING_THE_SITE = PUBLISHING | {
     "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",
     "return_minutes", "edit_correction_note", "cancel_incident", "undo_incident_cancellation", "edit_yearly_table",
-    "issue_annual_report", "edit_reference",
+    "issue_annual_report", "edit_reference", "decide_publication",
 }  # fmt: skip
 
 # The published registers (app `public`): the same for everybody.

@@ -12,13 +12,16 @@ from incidents.models import Incident, PublicationPolicy, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.upgrading import after_migrate
 from organization.models import Role
-from tests.home.dashboards import tasks
+from public.site.services import record_site_upload
+from tests.ending import end_transaction
+from tests.home.dashboards import listed, tasks
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened
-from tests.incidents.test_statements import complete, drafted, issued
+from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
+from tests.public.factories import listed_export, publishing_by
 from tests.upgrade.finishing import words
 from tests.wards import shared
 from tests.writes import nothing_written
@@ -138,7 +141,7 @@ def test_a_publication_is_owed_from_the_first_day_until_it_is_done_or_declined(p
         "public_summary": "感染しました。",
     }
     first = reported(figures="3000名分", occurred_on=str(TODAY), department_knew_on=str(TODAY), **facts)
-    assert owed() == [False]
+    assert "publications" in listed(office.get(reverse("home")))  # a row of its own
     incident = finished(
         answered(first.store_as(SYSTEM, action="accept_incident", status="open"), TODAY, rule43_4="yes")
     )
@@ -162,6 +165,22 @@ def test_a_small_incident_that_is_closed_undecided_is_due_with_its_period_and_on
     assert [one.is_awaited for day in days for one in tasks(officer, "publications", day)] == [True, False]
     PublicationPolicy.objects.get().store_as(SYSTEM, action="edit_reference", valid_to=TODAY - timedelta(days=1))
     assert tasks(officer, "publications") == []
+
+
+def test_where_files_are_carried_out_no_page_or_report_says_published_before_the_upload(people):
+    publishing_by("files")
+    incident = published()
+
+    def said():
+        end_transaction()
+        people[0].get(incident.get_absolute_url())  # after a write, the first page compares the whole site
+        pages = [words(opened(people[0], incident, query)) for query in ("", "?tab=duties")]
+        report = texts(drafted(incident, StatementKind.FINAL, "act", TODAY))["publication"]
+        return ["未更新" in page for page in pages], report.startswith("未公表")
+
+    assert said() == ([True, True], True)
+    record_site_upload(listed_export(), actor=SYSTEM)
+    assert said() == ([False, False], False)
 
 
 def test_an_upgrade_gives_the_task_to_what_was_found_within_a_year_and_changes_no_public_page(people, client):

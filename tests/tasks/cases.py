@@ -297,6 +297,11 @@ def publication_decided(w):
     )
 
 
+@start(incidents.answered)
+def ready_to_close(w):
+    w.incident.store_as(w.office, action="decide_publication", publication="withheld", publication_ground=REASON)
+
+
 @start(publication_decided)
 def publication_outdated(w):
     incident = cases.Incident.objects.get()
@@ -305,6 +310,7 @@ def publication_outdated(w):
 
 
 INCIDENTS = [
+    Case("incidents.IncidentsToClose", ready_to_close, "office"),
     Case("incidents.PublicationsToCorrect", publication_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
     Case("incidents.PublicationsToDo", publication_decided, "office"),

@@ -66,11 +66,11 @@ class ActivityLinesField(forms.CharField):
 
 
 def _find(line: str) -> Activity | None:
-    """By number in any spelling, else by the whole name of one business in force today."""
+    """By number in any spelling, else by the whole name of one business in force today or to begin."""
     try:
         return _registered().filter(number=parse(line).number).first()
     except BusinessNumberError:
-        named = ActivityVersion.objects.as_of(timezone.localdate()).filter(name=line)
+        named = ActivityVersion.objects.nameable(timezone.localdate()).filter(name=line)
         matches = list(_registered().filter(pk__in=named.values("activity"))[:2])
         return matches[0] if len(matches) == 1 else None
 

@@ -16,7 +16,7 @@ from organization import rules
 from organization.models import Department, Role, User
 from organization.module_fields import hide_links
 from registry.models import Activity, ActivityVersion
-from registry.procedure.forms import answer_field
+from registry.procedure.forms import add_start, answer_field
 from web.forms import ECHO, area, token_field
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
@@ -24,7 +24,10 @@ _HAS = [("True", "有"), ("False", "無")]
 # The boxes of the sheet that bear another name than their field (paper.js).
 BOXES = {"has_sensitive": "sensitive", "has_ordinance_sensitive": "ordinance_sensitive", "has_manual_twin": "twin"}
 SECTIONS: list[tuple[str, list[str]]] = [
-    ("ファイルの内容", ["name", "activities", "organ_name", "section_name", "purpose", "items", "scope", "held_from"]),
+    (
+        "ファイルの内容",
+        ["name", "activities", "organ_name", "section_name", "purpose", "items", "scope", "held_from", "starts_on"],
+    ),
     (
         "収集、要配慮個人情報および提供先",
         ["collection_method", "has_sensitive", "has_ordinance_sensitive", "recipients"],
@@ -133,7 +136,7 @@ class PersonalFileForm(WardModelForm):
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""
-        return {name: self.cleaned_data[name] for name in EDITABLE if name in self.cleaned_data}
+        return {name: self.cleaned_data[name] for name in [*EDITABLE, "starts_on"] if name in self.cleaned_data}
 
     def chosen_activities(self) -> list[Activity]:
         """The services' `activities`."""
@@ -153,6 +156,7 @@ class EditPersonalFileForm(PersonalFileForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
+        add_start(self, self.instance)
 
 
 class CreatePersonalFileForm(PersonalFileForm):

@@ -21,6 +21,7 @@ from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
+from registry.plans.menu import Menu, Option
 from registry.presenting import Button, label_of
 from registry.procedure import menu
 from registry.schedule import Scheduled, scheduled_abolition, scheduled_changes
@@ -32,11 +33,8 @@ _VERSION_BUTTONS = {
     "return_personal_file": ("差戻し", "btn-d", "back"),
     "submit_personal_file": ("情報公開課へ提出", "btn-p", "chev"),
     "approve_personal_file": ("確認して承認", "btn-p", "check"),
-    "request_file_abolition": ("廃止を申請", "btn-n", "x"),
     "register_personal_file": ("登録", "btn-p", "check"),
     "rename_file_section": ("名称を変更", "btn-n", "pen"),
-    "abolish_personal_file": ("廃止", "btn-d", "x"),
-    "revise_personal_file": ("変更する", "btn-n", "pen"),
 }
 _UNDECIDED_STEPS = [
     "edit_personal_file", "withdraw_personal_file", "return_personal_file", "submit_personal_file",
@@ -93,11 +91,15 @@ def entry_row(entry: PublicEntry, day: date, today: date) -> EntryRow:
 
 
 def public_buttons(
-    file: PersonalFile, entries: list[PublicEntry], open_now: set[str], *, held: bool, today: date
+    file: PersonalFile, entries: list[PublicEntry], open_now: set[str], *, held: PersonalFileVersion | None, today: date
 ) -> list[Button]:
-    """What the office may note about the public registers as they stand today; `held`: a version is in force today."""
-    if any(entry.removed_on is None or entry.removed_on > today for entry in entries):
-        actions = ["correct_file_entry", "remove_file_entry"] if held else ["remove_file_entry"]
+    """What the office may note about the public registers as they stand today; `held` is in force today."""
+    if entry := next((one for one in entries if one.removed_on is None or one.removed_on > today), None):
+        actions = (
+            ["correct_file_entry", "remove_file_entry"]
+            if held and held.pk != entry.version_id
+            else ["remove_file_entry"]
+        )
     else:
         actions = ["publish_file_entry"] if held else []
     return [
@@ -129,6 +131,7 @@ class FilePage:
     counts: list[FileCount]
     entries: list[EntryRow]
     buttons: list[Button]
+    menu: Menu
     corrections: list[tuple[str, str]]
     public_buttons: list[Button]
     may_count: bool
@@ -149,7 +152,20 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
     decision, duty = duties.judged(version, day=day)
     entries = list(file.public_entries.order_by("-published_on", "-pk"))
     open_now = open_actions(user, undecided or next(iter(registered), version))
+    held = next((row for row in registered if row.in_force(today)), None)
+    changes, public = (
+        menu.changes(FILES, user, registered, today),
+        public_buttons(file, entries, open_now, held=held, today=today),
+    )
+    if (
+        public
+        and public[-1].url == reverse("remove_file_entry", args=[file.pk])
+        and not (duty and duty.kind == duties.DutyKind.REMOVE)
+    ):
+        removal = public.pop()
+        changes.options.append(Option("公表をやめた", removal.label, removal.url))
     return FilePage(
+        menu=changes,
         file=file,
         shown=version,
         state=state_of(version, day, file),
@@ -172,9 +188,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         entries=[entry_row(entry, day, today) for entry in entries],
         buttons=_open_buttons(file, undecided, registered, today, open_now),
         corrections=menu.corrections(FILES, user, version, registered) + menu.undo_of_withdrawal(FILES, user, versions),
-        public_buttons=public_buttons(
-            file, entries, open_now, held=any(row.in_force(today) for row in registered), today=today
-        ),
+        public_buttons=public,
         may_count="count_personal_file" in open_now,
         may_correct_days="correct_entry_days" in open_now,
         scans=SCANS.panel(versions),
@@ -217,11 +231,8 @@ def _open_buttons(
     # A change that this person may not see is under way all the same.
     if not registered or file.abolished_on is not None or registered[0].under_way:
         return []
-    ending = "abolish_personal_file" if "abolish_personal_file" in open_now else "request_file_abolition"
-    newest, actions = registered[0], [ending, "revise_personal_file"]
-    if not newest.department.exists_on(today):
-        actions.insert(0, "rename_file_section")
-    return version_buttons(newest, actions, open_now)
+    is_gone = not registered[0].department.exists_on(today)
+    return version_buttons(registered[0], ["rename_file_section"] if is_gone else [], open_now)
 
 
 def visible_versions(user: User, file: PersonalFile) -> QuerySet:

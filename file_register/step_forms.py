@@ -140,7 +140,7 @@ class LinkActivityForm(StepForm):
     def __init__(self, *args: Any, version: PersonalFileVersion, today: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         own, others = [], []
-        rows = ActivityVersion.objects.as_of(today).order_by("activity__number", "name")
+        rows = ActivityVersion.objects.nameable(today).exclude(valid_from=None).order_by("activity__number", "name")
         for key, number, name, department in rows.values_list("activity", "activity__number", "name", "department"):
             (own if department == version.department_id else others).append((key, f"{number or ''}　{name}".strip()))
         groups = [(version.department.full_name, own), ("他の課", others)]

@@ -21,7 +21,7 @@ _ONE_STEP = timedelta(minutes=1)
 _PROCEDURAL = {
     "replaces", "valid_from", "valid_to", "status", "proposal", "position", "registered_on", "reported_on", "moved",
     "return_reason", "end_reason", "abolished_on", "abolition_reason", "is_migrated", "is_superseded", "answers",
-    "filed_with", "ends_on",
+    "filed_with", "ends_on", "starts_on", "supersedes",
 }  # fmt: skip
 
 
@@ -37,9 +37,11 @@ class Chapter:
 
     @property
     def state(self) -> str:
-        """A granted request for 廃止 is stored as withdrawn, since it is never in force."""
+        """A granted request for 廃止 and a superseded version are stored as withdrawn: they are never in force."""
         last = self.procedure[-1]
-        return "登録済" if last.action.startswith("register_") else str(last.after.get_status_display())
+        return (
+            "登録済" if last.action.startswith(("register_", "carry_change")) else str(last.after.get_status_display())
+        )
 
     @property
     def period(self) -> str:

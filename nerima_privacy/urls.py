@@ -8,6 +8,7 @@ urlpatterns = [
     path("activities/", include("registry.urls")),
     path("impact/", include("registry.impact_views")),
     path("misfits/", include("registry.misfits.views")),
+    path("plans/", include("registry.plans.views")),
     path("entry-updates/", include("registry.copies.views")),
     path("personal-files/", include("file_register.urls")),
     path("", include("file_register.interview.urls")),

@@ -26,17 +26,20 @@ class RecordsConfig(AppConfig):
         from records.register.impact import register_impact
         from records.register.links import register_links
         from records.register.services import moves
+        from records.register.services.timelines import Sheets
         from records.search import register_documents
         from records.shares import register_shares
         from records.sheets.kinds import KINDS
         from records.sheets.registration import register_sheets
         from records.surveys.sheets import register_survey_sheet
         from records.upgrading import after_migrate
+        from registry.coming import TIMELINES
         from registry.signals import activity_moved, activity_numbered, activity_registered, activity_split
         from registry.transfers.splits import follow_registered
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
+            TIMELINES[kind.identity] = Sheets(kind)
         register_sheets()
         register_papers()
         register_survey_sheet()

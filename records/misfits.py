@@ -16,7 +16,7 @@ from records.contracts import yearly_contracts
 from records.contracts.partner_names import PartnerBook, partner_key
 from records.models import OutsourcingVersion, Proposal, RecordVersion
 from records.models.outsourcings import Renewal
-from records.models.record_versions import end_in_effect
+from records.models.record_versions import end_in_effect, under_way
 from records.planning.recipient_lists import is_listed, is_made_once
 from records.register import facts
 from records.register.fact_filters import may_differ
@@ -47,8 +47,8 @@ class RecordRule(Rule):
         self.kind, self.noun, self.model = kind, kind.short, kind.model
 
     def read(self, rows: QuerySet) -> QuerySet:
-        under_way = self.followers().filter(status__in=UNDECIDED, valid_from=None).exclude(end_in_effect())
-        return super().read(rows).annotate(is_being_changed=Exists(under_way))
+        changes = self.model.objects.filter(under_way(), Q((self.kind.identity, OuterRef(self.kind.identity))))
+        return super().read(rows).annotate(is_being_changed=Exists(changes))
 
     def title_of(self, row: Any) -> str:
         return f"{self.noun}：{row.shown_title}"
@@ -108,7 +108,9 @@ class RecordsOfAbolished(RecordRule, Leftovers):
         if not misfit.row.is_ending:
             return super().offer_change(misfit, *more, ends_on=ends_on)
         last = format_date(misfit.row.last_day)
-        misfit.words += f"登録済みの終了の日は{last}です。早める場合は、終了の案件の受理または結果の取消しが必要です。"
+        misfit.words += (
+            f"登録済みの終了の日は{last}です。早める場合は、記録票の「変更する」から日付を変更してください。"
+        )
         return misfit
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
@@ -313,9 +315,10 @@ class UnlistedRecipients(RecordRule):
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
 
     def rows(self, day: date) -> QuerySet:
-        under_way = Q(status__in=UNDECIDED, valid_from=None, ends_on=None)
         has_file = Exists(self._links(day).filter(activity=OuterRef("activity")))
-        rows: QuerySet = self.model.objects.filter(_not_over(day) | under_way, has_file, self.not_ended(day))
+        rows: QuerySet = self.model.objects.filter(
+            _not_over(day) | Q(under_way(), ends_on=None), has_file, self.not_ended(day)
+        )
         return rows.exclude(partner_name="")
 
     def pages(self) -> Mapping[Any, str]:

@@ -13,18 +13,21 @@ class RegistryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils import timezone
 
+        from history import actions
         from history.signals import rows_written
         from notices import auth, housekeeping, jobs
         from organization.models import OrganizationChange
         from organization.models.municipality import ward_validating
         from organization.moves import cancellations
         from organization.signals import work_moved
+        from registry.coming import CARRY, TIMELINES
         from registry.copies import departments, middleware, services  # noqa: F401  the first declares its source
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.models import ActivityTransfer, EntryUpdate
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
+        from registry.plans.services import CALL_OFF, MOVE
         from registry.procedure import effects, filings
         from registry.reorganizations import move_back
         from registry.resources import register_resource
@@ -35,7 +38,9 @@ class RegistryConfig(AppConfig):
         from registry.transfers.services import complete_due_transfers, complete_passed_transfers
         from registry.transfers.splits import follow_moved_work, follow_splits
 
-        filings.REGISTERS[ACTIVITIES.model] = ACTIVITIES
+        filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
+        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), (CALL_OFF, "終了の取りやめ")):
+            actions.register(action, label)
         register_shares()
         cancellations.register(move_back)
         register_sheets()

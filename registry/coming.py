@@ -1,114 +1,270 @@
-"""先の組織改正: versions that a reorganisation has made for days to come do not freeze their business.
+"""What is accepted for a day to come, in all three registers, and how an earlier change is merged into it.
 
-Such a version says what the one before it says, under another department. A change or an abolition before its day
-starts from what is in force until then, and goes over into it.
+A change takes its place in the line of versions by its day. Each later version takes the new value of every field that
+it had not changed itself; it is not rewritten, but superseded by a merged copy. See docs/decisions/0001.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
+from typing import Any, NamedTuple, TypeAlias
+
+from django.db.models import QuerySet
+from django.utils import timezone
 
 from common.wareki import format_date
 from history import side_effects
-from history.versions import too_early
-from history.writing import Actor
-from registry import collecting
-from registry.models import ActivityStatus, ActivityTransfer, ActivityVersion
-from registry.moving import ACTION, OWN_FIELDS, retitled
-from registry.version_names import version_name
+from history.writing import Actor, Write
+from organization.models import Department
 
-# What a coming version takes over from a change: all but what it has for itself, and its own end.
-CARRIED = [
-    field.name
-    for field in ActivityVersion._meta.concrete_fields
-    if field.name not in {*OWN_FIELDS, "activity", "status", "abolished_on", "abolition_reason"}
-]
+CARRY = "carry_change"
+Version: TypeAlias = Any  # of an activity, a file or a record
+Content = Mapping[str, Any]
+TIMELINES: dict[str, "Timeline"] = {}  # by identity; each app enters its own while it starts
+
+
+def timeline_of(version: Version) -> "Timeline":
+    """Of the register that holds it."""
+    return next(one for one in TIMELINES.values() if isinstance(version, one.model))
+
+
+def is_same(one: object, other: object) -> bool:
+    """But for what a browser changes: line ends, blanks around a text, and the order of ticks."""
+    if isinstance(one, str) and isinstance(other, str):
+        return one.strip().splitlines() == other.strip().splitlines()
+    if isinstance(one, list) and isinstance(other, list) and all(isinstance(each, str) for each in one + other):
+        return {*one} == {*other}
+    return one == other
+
+
+def lasting(line: Sequence[Version]) -> list[Version]:
+    """Of versions in the order of their days, the last that has begun and all that are to come."""
+    begun = sum(one.valid_from <= timezone.localdate() for one in line)
+    return list(line[max(begun - 1, 0) :])
+
+
+def version_on(line: Sequence[Version], day: date) -> Version:
+    """The last of `line` that has begun by `day`, else its first."""
+    return next((one for one in reversed(line) if one.valid_from <= day), line[0])
+
+
+class Merge(NamedTuple):
+    """A later version, the values that it takes from a change, and the changed fields in which it keeps its own."""
+
+    version: Version
+    taken: Content
+    kept: Sequence[str]
 
 
 @dataclass(frozen=True)
-class Course:
-    """版のつながり: one registered state through the departments that it has and will have, oldest first.
+class Plan:
+    """予定: a start or an end that is accepted and has not come. An end's `day` is the first without force."""
 
-    It begins with the version that holds today, or will begin next; all others are of reorganisations to come.
-    """
-
-    versions: Sequence[ActivityVersion]
-
-    @property
-    def first(self) -> ActivityVersion:
-        """The one from which a change starts."""
-        return self.versions[0]
+    version: Version
+    day: date
+    is_end: bool = False
+    follows_end: bool = False  # a start that only takes an ending activity off a file
 
     @property
-    def last(self) -> ActivityVersion:
-        """The one that has no end, or whose end is that of the business."""
-        return self.versions[-1]
+    def timeline(self) -> "Timeline":
+        return timeline_of(self.version)
 
-    def too_early(self, on: date, today: date) -> str:
-        """Why nothing can be changed or abolished on `on`; empty when it can."""
-        return too_early(on, self.first.valid_from, today=today)
+    @property
+    def key(self) -> str:
+        """It names the entry, so it outlasts a merge."""
+        return f"{self.timeline.key(self.version)}{'end' if self.is_end else 'start'}"
 
-    def until(self, on: date) -> ActivityVersion:
-        """The version that ends when something happens on `on`; the first when none had begun before."""
-        begun = [version for version in self.versions if version.valid_from and version.valid_from < on]
-        return begun[-1] if begun else self.first
+    @property
+    def event(self) -> str:
+        return self.timeline.end if self.is_end else "変更" if self.version.replaces_id else "開始"
 
-    def on(self, day: date) -> ActivityVersion:
-        """The version in force on `day` if nothing happens; the first before it all."""
-        begun = [version for version in self.versions if version.valid_from and version.valid_from <= day]
-        return begun[-1] if begun else self.first
+    @property
+    def title(self) -> str:
+        return f"{self.timeline.title(self.version)}の{self.event}"
 
-    def since(self, on: date) -> list[ActivityVersion]:
-        """Those that begin on `on` or later, but for the first."""
-        return [version for version in self.versions[1:] if version.valid_from and version.valid_from >= on]
-
-
-def course_of(version: ActivityVersion, *, today: date, locking: bool = False) -> Course:
-    """The course that a registered `version` belongs to; with `locking` nobody else changes its versions meanwhile."""
-    rows = ActivityVersion.objects.filter(activity=version.activity_id, status=ActivityStatus.REGISTERED)
-    if locking:
-        rows = rows.select_for_update(of=("self",))
-    return through(version, list(rows.select_related("department").order_by("valid_from", "pk")), today=today)
+    @property
+    def offset(self) -> timedelta:
+        """From the day that people name to `day`."""
+        return timedelta(days=self.is_end and self.timeline.names_last_day)
 
 
-def through(version: ActivityVersion, registered: Sequence[ActivityVersion], *, today: date) -> Course:
-    """As `course_of`, among the registered versions of the business."""
-    by_pk = {row.pk: row for row in registered}
-    following = {row.replaces_id: row for row in registered if row.moved}
-    course = [by_pk.get(version.pk, version)]
-    while course[0].moved and course[0].replaces_id in by_pk:
-        course.insert(0, by_pk[course[0].replaces_id])
-    while course[-1].pk in following:
-        course.append(following[course[-1].pk])
-    begun = [place for place, row in enumerate(course) if row.valid_from and row.valid_from <= today]
-    return Course(course[begun[-1] if begun else 0 :])
+class Timeline:
+    """The versions of one register through time."""
+
+    model: Any
+    identity: str  # the version's foreign key to what it is a version of
+    noun: str
+    rank: int  # what others depend on has the lowest
+    revise: str  # the action that drafts a change
+    endings: Sequence[str]  # those that end an entry, the usual one first
+    steps: Mapping[str, str]  # what people call these
+    end, names_last_day = "廃止", False
+
+    def versions(self, version: Version) -> QuerySet:
+        """All of the same identity."""
+        rows: QuerySet = self.model.objects.filter(**{self.identity: version.serializable_value(self.identity)})
+        return rows
+
+    def key(self, version: Version) -> str:
+        """How the keys of its entry's plans begin."""
+        return f"{self.identity}-{version.serializable_value(self.identity)}-"
+
+    def line(self, version: Version) -> list[Version]:
+        """Its entry's versions that have a first day, in their order; of one day, the one that superseded the rest."""
+        rows = self.versions(version).filter(valid_from__isnull=False).order_by("valid_from", "pk")
+        return list({one.valid_from: one for one in rows}.values())
+
+    def base(self, version: Version, day: date | None) -> Version:
+        """What a change of its entry from `day` is drafted from; without a day, `version`."""
+        return version_on(lasting(self.line(version) or [version]), day) if day and version.valid_from else version
+
+    def followers(self, version: Version) -> Iterator[Version]:
+        """Every later version that was not given up."""
+        for follower in version.replaced_by.exclude(status__in=["withdrawn", "rejected"]):
+            yield follower
+            yield from self.followers(follower)
+
+    def rebased(self, change: Version, base: Version) -> dict[str, Any]:
+        """What an undecided change takes from `base`, if it was drafted from another version."""
+        if base == change.replaces:
+            return {}
+        own, old, new = map(self.content, (change, change.replaces, base))
+        return {name: new[name] for name in own if is_same(own[name], old[name]) and not is_same(own[name], new[name])}
+
+    def merges(self, change: Version, day: date) -> list[Merge]:
+        """What accepting the undecided `change` from `day` does to each later version."""
+        if change.replaces is None or (change.replaces.valid_to is None and change.replaces.valid_from <= day):
+            return []
+        line = lasting(self.line(change))
+        before, found = version_on(line, day), []
+        old, new = self.content(before), {**self.content(change), **self.rebased(change, before)}
+        for version in (one for one in line[1:] if one.valid_from > day):
+            own = self.content(version)
+            changed = [name for name in own if not is_same(old[name], new[name]) and not is_same(own[name], new[name])]
+            taken = self.adapt(
+                {name: new[name] for name in changed if is_same(own[name], old[name])}, before, version, new
+            )
+            found.append(Merge(version, taken, [name for name in changed if name not in taken]))
+            before, old, new = version, own, {**own, **taken}
+        return found
+
+    def carry(self, change: Version, merges: Iterable[Merge], actor: Actor) -> None:
+        """変更の引継ぎ, once `change` has its days."""
+        for version, taken, _ in merges:
+            if taken:
+                version.refresh_from_db()
+                self.supersede(version, taken, Write(actor, CARRY, f"{format_date(change.valid_from)}の変更の引継ぎ"))
+                side_effects.report(f"{self.title(version)}の{format_date(version.valid_from)}からの版")
+
+    def since_accepted(self, change: Version) -> tuple[list[Version], list[Version]]:
+        """Among its followers, the copies that it was merged into, and whatever was filed after it."""
+        if not (later := [one for one in self.followers(change) if not getattr(one, "moved", False)]):
+            return [], []
+        earlier = self.trail_before(change).exclude(id=change.pk)
+        older, made = set(earlier.values_list("id", flat=True)), self.copies(change)
+        newer = [one for one in later if one.pk not in older]
+        copies = [one for one in newer if one.pk in made and getattr(one, "supersedes_id", one.replaces_id) in older]
+        return copies, [one for one in newer if one not in copies]
+
+    def copies(self, version: Version) -> set[int]:
+        """The keys of its entry's merged copies."""
+        return set(self._trail(version).filter(history_type="+", action=CARRY).values_list("id", flat=True))
+
+    def trail_before(self, change: Version) -> QuerySet:
+        """Its entry's history rows until it was last submitted; none for what never was, or is no change."""
+        submitted = change.history.filter(status="submitted", replaces__isnull=False).order_by("-history_id")
+        return self._trail(change).filter(history_id__lt=submitted.values("history_id")[:1])
+
+    def _trail(self, version: Version) -> QuerySet:
+        rows: QuerySet = self.model.history.filter(**{self.identity: version.serializable_value(self.identity)})
+        return rows
+
+    def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
+        """What `version` really takes. `new` is what the version `before` it says after the merge."""
+        return taken
+
+    def label(self, name: str) -> str:
+        """Of a key of `content`."""
+        return str(self.model._meta.get_field(name).verbose_name)
+
+    def remarks(self, plan: Plan, on: date | None) -> Iterator[str]:
+        """What no longer fits once the plan is moved to `on`, or called off."""
+        yield from ()
+
+    def merge_remark(self, change: Version, later: Version) -> str:
+        """What else a reviewer of `change` must know of a later version."""
+        return ""
+
+    def ending_with(self, request: Version, on: date) -> list[Version]:
+        """The rows that end, without a request of their own, with an activity whose 廃止 is asked for from `on`."""
+        return []
+
+    def routes_of_ends(self, rows: Sequence[Version]) -> dict[str, str]:
+        """How the ends of those rows can be accepted: codes and words, the usual one first."""
+        return {}
+
+    def end_with(self, request: Version, rows: Sequence[Version], on: date, route: str, actor: Actor) -> None:
+        """End the rows of `ending_with`, of all registers that have some, by one of those routes."""
+
+    def title(self, version: Version) -> str:
+        """Its kind and its name."""
+        raise NotImplementedError
+
+    def url(self, version: Version, action: str = "") -> str:
+        """Of its page, or of an action on it."""
+        raise NotImplementedError
+
+    def department(self, version: Version) -> Department:
+        """所管課."""
+        raise NotImplementedError
+
+    def content(self, version: Version) -> Content:
+        """What a change can change, by field."""
+        raise NotImplementedError
+
+    def wanted_day(self, change: Version) -> date | None:
+        """From when an undecided change is meant to hold."""
+        raise NotImplementedError
+
+    def supersede(self, version: Version, values: Content, write: Write) -> None:
+        """Put a copy with `values` in its place."""
+        raise NotImplementedError
+
+    def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
+        """Those of these versions; no query."""
+        raise NotImplementedError
+
+    def activities(self, version: Version) -> list[int]:
+        """The keys of those that it belongs to."""
+        raise NotImplementedError
+
+    def of_activities(self, activities: Sequence[int]) -> QuerySet:
+        """The versions that belong to them."""
+        raise NotImplementedError
+
+    def move(self, plan: Plan, on: date, write: Write) -> None:
+        """Give it the day `on`. Raises ValidationError, DomainError."""
+        raise NotImplementedError
+
+    def call_off(self, plan: Plan, write: Write) -> None:
+        """The entry goes on as if this end had not been accepted. Raises DomainError."""
+        raise NotImplementedError
+
+    def end_again(self, version: Version, day: date, write: Write) -> None:
+        """Undo `call_off` of the plan of `version`. Raises DomainError where something has been built on it."""
+        raise NotImplementedError
 
 
-def withdraw(versions: Sequence[ActivityVersion], *, on: date, what: str, actor: Actor) -> None:
-    """取りやめ: versions of coming reorganisations that something on or before their first day leaves without force."""
-    for version in versions:
-        version.status = ActivityStatus.WITHDRAWN
-        version.valid_from = version.valid_to = version.abolished_on = None
-        version.abolition_reason = ""
-        version.store_as(actor, action=ACTION, reason=f"{format_date(on)}の{what}により、効力を生じない")
-
-
-def carry_over(change: ActivityVersion, versions: Sequence[ActivityVersion], *, actor: Actor) -> None:
-    """変更の引継ぎ: write what `change` says onto the versions of the reorganisations after it, in their order.
-
-    They keep their days and departments; the trail keeps what they said before.
-    """
-    reason = f"{format_date(change.valid_from)}の変更の内容を、組織改正の後に引き継ぐ" if change.valid_from else ""
-    before = change
-    transfers = ActivityTransfer.objects.standing().filter(activity=change.activity_id, on__gt=change.valid_from)
-    for version in versions:
-        # After a transfer the 責任者 is the new department's.
-        if not transfers.filter(on__lte=version.valid_from).exists():
-            version.responsible = retitled(before.responsible, before.department, version.department)
-        for name in set(CARRIED) - {"responsible"}:
-            setattr(version, name, getattr(change, name))
-        version.store_as(actor, action=ACTION, reason=reason, replaces=before, activity=change.activity)
-        collecting.take_out_forms(version, actor=actor, reason=reason)
-        collecting.copy_forms(change, version, actor=actor)
-        side_effects.report(version_name(version))
-        before = version
+def merge_notes(pending: Iterable[Version]) -> Iterator[tuple[str, str]]:
+    """For those who review these undecided versions: a title, and what becomes of a later version."""
+    for change in (one for one in pending if one.replaces_id and not (one.valid_from or one.ends_on)):
+        its = timeline_of(change)
+        for version, taken, kept in its.merges(change, its.wanted_day(change) or timezone.localdate()):
+            if not getattr(version, "moved", False):
+                words = [
+                    f"「{'」「'.join(dict.fromkeys(map(its.label, names)))}」は、その日以後{then}。"
+                    for names, then in ((taken, "も、今回の変更のとおりになります"), (kept, "は、予定の内容のままです"))
+                    if names
+                ]
+                title = f"{its.title(version)}には、{format_date(version.valid_from)}からの変更の予定があります。"
+                yield title, "".join(words) + its.merge_remark(change, version)

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.business_number import validate_business_number
@@ -13,6 +14,7 @@ from history.writing import Actor, Write
 from organization.models import Department
 from registry import collecting, departments, reading, services
 from registry.collecting import FormEntry
+from registry.coming import Content, Plan, version_on
 from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.moving import retitled
@@ -25,7 +27,8 @@ from registry.signals import activity_revived
 
 class Activities(Register):
     model, identity, noun, page = ActivityVersion, "activity", "業務", "view_activity"
-    editable = services.EDITABLE
+    editable, parts_label, start_field, rank = services.EDITABLE, "帳票", "started_on", 0
+    revise, endings = "revise_activity", ("request_activity_abolition", "abolish_activity")
     incomplete = services.ActivityIncomplete
     submit, approve = "submit_activity", "approve_activity"
     send_back, register = "return_activity", "register_activity"
@@ -69,11 +72,45 @@ class Activities(Register):
     def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
         store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
 
+    def activities(self, version: Any) -> list[int]:
+        return [version.activity_id]
+
+    def of_activities(self, activities: Sequence[int]) -> QuerySet:
+        return ActivityVersion.objects.filter(activity__in=activities)
+
+    def adapt(self, taken: dict[str, Any], before: Any, version: Any, new: Content) -> dict[str, Any]:
+        """After a reorganisation the 責任者 has the successor's title; after a transfer it is the new 課's."""
+        if not version.moved:
+            return taken
+        taken.pop("responsible", None)
+        if not version.activity.transfers.standing().filter(on=version.valid_from).exists():
+            taken["responsible"] = retitled(new["responsible"], before.department, version.department)
+        return taken
+
+    def supersede(self, version: Any, values: Content, write: Write) -> None:
+        super().supersede(version, values, write)
+        for file in version.companions.all() if version.valid_from is None else ():
+            store(file, write, filed_with=self.versions(version).get(supersedes=version, valid_from__isnull=False))
+
+    def move(self, plan: Plan, on: date, write: Write) -> None:
+        """A start that passes a reorganisation or a transfer is under the department of its new day."""
+        version, line, (first, last) = plan.version, self.line(plan.version), sorted([plan.day, on])
+        passed = [one for one in line if one.moved and first <= one.valid_from <= last and not plan.is_end]
+        then = version_on(line, on) if passed else version
+        if on < plan.day and not (version.replaces_id or plan.is_end):  # it may have been put off past one before
+            then = version.history.filter(valid_from__lte=on).order_by("history_id").last() or version
+        for move in passed:
+            corrections.drop_move(move, write)
+        version.refresh_from_db()
+        version.responsible = retitled(version.responsible, version.department, then.department)
+        version.department = then.department
+        super().move(plan, on, write)
+
     def before_new_start(self, version: Any, on: date) -> None:
         """A change that began with a transfer or a reorganisation starts earlier under the department before."""
         before, old = version.replaces, version.valid_from
         if file := version.companions.filter(valid_from__lt=on).first():
-            raise ValidationError({"on": f"先に、個人情報ファイル「{file.name}」の効力発生日を訂正してください。"})
+            raise ValidationError({"on": f"個人情報ファイル「{file.name}」の効力発生日も改める必要があります。"})
         if before is None or on >= old:
             return
         if ActivityTransfer.objects.standing().filter(activity=version.activity_id, on=old).exists():
@@ -111,7 +148,7 @@ ACTIVITIES = Activities()
 
 def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
     """For the undo of a first registration."""
-    if version.replaces_id is None and version.activity.transfers.filter(is_undone=False).exists():
+    if version.is_first and version.activity.transfers.filter(is_undone=False).exists():
         yield Effect("この後に移管が登録されています。先に移管を取り消してください。")
 
 

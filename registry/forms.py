@@ -15,12 +15,12 @@ from organization.models import Department, Role, User
 from organization.models.departments import successors_on
 from registry import kind_proposals
 from registry.collecting import FormEntry
-from registry.coming import course_of
+from registry.coming import lasting, timeline_of
 from registry.kinds import ItemKind
 from registry.models import ActivityStatus, ActivityVersion, Collection
 from registry.numbering import next_number
 from registry.procedure import filings
-from registry.procedure.forms import AbolitionForm, DatedForm, RegistrationForm, answer_field, day_field
+from registry.procedure.forms import AbolitionForm, RegistrationForm, add_start, answer_field, day_field
 from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
 from registry.purpose_notices.forms import NoticeFields
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
@@ -99,7 +99,7 @@ class ActivityForm(WardModelForm):
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""
-        return {name: self.cleaned_data[name] for name in EDITABLE}
+        return {name: self.cleaned_data[name] for name in [*EDITABLE, "starts_on"] if name in self.cleaned_data}
 
 
 class EditActivityForm(ActivityForm):
@@ -110,6 +110,7 @@ class EditActivityForm(ActivityForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
+        add_start(self, self.instance)
 
 
 class CreateActivityForm(ActivityForm):
@@ -127,16 +128,7 @@ class CreateActivityForm(ActivityForm):
         self.fields["department"].empty_label = "選択してください" if Role.OFFICE in actor.roles_today else None
 
 
-class _InCourse(DatedForm):
-    """Versions of reorganisations to come do not hold a step back."""
-
-    def first_day(self, ending: Any) -> date | None:
-        """That of what holds now, or will hold next."""
-        is_activity = isinstance(ending, ActivityVersion)
-        return (course_of(ending, today=timezone.localdate()).first if is_activity else ending).valid_from
-
-
-class FilingRegistrationForm(_InCourse, RegistrationForm):
+class FilingRegistrationForm(RegistrationForm):
     """登録 of a whole filing: from when it holds, the number where it has none, and the publication of its files."""
 
     number = forms.CharField(
@@ -148,6 +140,9 @@ class FilingRegistrationForm(_InCourse, RegistrationForm):
         strip=False,
     )
     heir = forms.ModelChoiceField(None, label="引き継ぐ課", help_text="起案した課は、組織改正による分割の対象です。")
+    route = forms.ChoiceField(
+        label="記録票の終了の手続区分", required=False, widget=forms.RadioSelect(attrs={"class": "boxes-v"})
+    )
     publish = forms.BooleanField(
         label="個人情報ファイル簿に、本日付けで反映する",
         required=False,
@@ -167,14 +162,17 @@ class FilingRegistrationForm(_InCourse, RegistrationForm):
         lead, today = self.parts[0], timezone.localdate()
         super().__init__(*args, version=lead, **kwargs)
         is_activity = isinstance(lead, ActivityVersion)
-        after = [
-            day + timedelta(days=1) for one in self.parts if one.replaces and (day := self.first_day(one.replaces))
-        ]
-        self.initial["on"] = lead.ends_on or max([today, *after])
-        start = (lead.started_on if is_activity else lead.held_from).start
-        if not lead.replaces_id and start and start > today:
-            self.initial["on"] = start
-            self.fields["on"].help_text = "所管課が入力した開始の日を表示しています。別の日にもできます。"
+        firsts = [lasting(timeline_of(one).line(one))[0].valid_from for one in self.parts if one.replaces_id]
+        self.initial["on"] = max([today, *(day + timedelta(days=1) for day in firsts)])
+        wanted = timeline_of(lead).wanted_day(lead)
+        if wanted and (lead.replaces_id or wanted > today):
+            self.initial["on"] = wanted
+            self.fields["on"].help_text = "所管課が入力した日を表示しています。別の日にもできます。"
+        if records := filings.ending_with(lead):
+            routes = timeline_of(records[0]).routes_of_ends(records)
+            self.fields["route"].choices, self.initial["route"] = list(routes.items()), next(iter(routes))
+        if not records or len(routes) < 2:
+            del self.fields["route"]
         if not is_activity or lead.ends_on or lead.number_as_printed or lead.activity.number:
             del self.fields["number"]
         elif proposed := next_number(lead.department):
@@ -211,7 +209,7 @@ class NumberForm(StepForm):
         return {"number": next_number(version.department)}
 
 
-class AbolishActivityForm(_InCourse, AbolitionForm):
+class AbolishActivityForm(AbolitionForm):
     """業務の廃止: from which day, and why."""
 
     on = day_field("廃止年月日", "例：R5.4.1。この日から効力を失います。前日までは有効です。")

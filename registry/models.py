@@ -44,9 +44,19 @@ class FiledVersion(VersionModel):
 
     ends_on = models.DateField("廃止の希望日", null=True, blank=True, editable=False)
     end_reason = models.TextField("廃止を申請する理由", blank=True, default="", editable=False)
+    starts_on = models.DateField("変更の希望日", null=True, blank=True, editable=False)
+    # That one had not begun, and is kept as it was registered, without a period (registry.coming).
+    supersedes = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="置き換えた版"
+    )
 
     class Meta(VersionModel.Meta):
         abstract = True
+
+    @property
+    def is_first(self) -> bool:
+        """Whether its entry begins with it."""
+        return not (self.replaces_id or self.supersedes_id)
 
     @property
     def filing_kind(self) -> str:
@@ -104,8 +114,8 @@ class ActivityVersionQuerySet(VersionQuerySet):
         return self.filter(pk=models.Subquery(newer.values("pk")[:1]))
 
     def nameable(self, day: date) -> Self:
-        """What a new sheet may name: those in force on `day`, and businesses on their way to registration."""
-        return self.filter(in_force_on(day) | Q(status__in=UNDECIDED, replaces=None))
+        """What a new sheet may name: those in force on `day`, and businesses on their way to it."""
+        return self.filter(in_force_on(day) | Q(Q(status__in=UNDECIDED) | Q(valid_from__gt=day), replaces=None))
 
     def with_first_registered_on(self) -> Self:
         """登録年月日: each knows as `first_registered_on` the day on which its business was first registered.
@@ -387,6 +397,37 @@ class EntryUpdate(TrackedModel):
         coming = f"{format_date(self.on)}に、{len(self.chosen):,}件に反映します。"
         words = (done if self.completed_on else coming) if self.chosen else ""
         return words + (f"{len(self.kept):,}件を対応不要としました。" if self.kept else "")
+
+
+class PlanChange(DepartmentScoped, TrackedModel):
+    """予定の変更: a request to move what is accepted for `day`, or to call its end off (registry.plans)."""
+
+    department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
+    status = models.CharField("状態", max_length=16, choices=ActivityStatus)
+    title = models.TextField("件名")
+    day = models.DateField("予定の日")  # of an end, the first without force
+    on = models.DateField("変更後の日", null=True, blank=True)  # None: the end is called off
+    due_on = models.DateField("受理の期限")  # afterwards it would change a day that is past
+    # Keys and no foreign keys, since most of the tables are of apps above this one. The first was asked about.
+    members = models.JSONField("対象の予定", default=list, editable=False)
+    reason = models.TextField("理由", validators=[reason_text])
+    return_reason = models.TextField("差戻し・取下げ・取消しの理由", blank=True)
+
+    class Meta:
+        verbose_name = "予定の変更"
+        verbose_name_plural = "予定の変更"
+
+    def __str__(self) -> str:
+        return self.title
+
+    def get_absolute_url(self) -> str:
+        """Its page."""
+        return reverse("view_planchange", args=[self.pk])
+
+    @classmethod
+    def shared_with(cls, departments: Iterable[int]) -> Q:
+        """What was accepted is open to all staff, as its entries are."""
+        return Q(status=ActivityStatus.REGISTERED)
 
 
 class Dismissal(TrackedModel):

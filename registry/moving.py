@@ -13,11 +13,11 @@ from organization.models import Department, Succession
 from organization.models.walking import reached
 from organization.reassignment import Share, Transferring, Way, WithActivity
 from registry import collecting
-from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion
+from registry.models import UNDECIDED, ActivityStatus, ActivityTransfer, ActivityVersion, PlanChange
 
 ACTION = "reorganize"
 # What a version of its own has for itself; everything else goes over as it stands.
-OWN_FIELDS = frozenset({"id", "department", "replaces", "valid_from", "valid_to", "lock", "moved"})
+OWN_FIELDS = frozenset({"id", "department", "replaces", "valid_from", "valid_to", "lock", "moved", "supersedes"})
 
 
 def register_shares() -> None:
@@ -45,6 +45,9 @@ def register_shares() -> None:
             needs_successor=True,
             with_activity=WithActivity(_drafts_of, _move_draft),
         ),
+    )
+    reassignment.register(
+        PlanChange, Share("department", "手続中の予定の変更", Way.FOLLOWS, _requests, "view_planchange", str)
     )
     for side in ("source", "target"):
         reassignment.exempt(ActivityTransfer, side, "移管そのものの記録であり、改正の後も変わらない")
@@ -125,6 +128,10 @@ def _registered(departments: Collection[int], on: date) -> QuerySet:
 
 def _undecided(departments: Collection[int], on: date) -> QuerySet:
     return _in_order(ActivityVersion.objects.filter(status__in=UNDECIDED, department__in=departments))
+
+
+def _requests(departments: Collection[int], on: date) -> QuerySet:
+    return PlanChange.objects.filter(status__in=UNDECIDED, department__in=departments).order_by("pk")
 
 
 def _in_order(rows: QuerySet) -> QuerySet:

@@ -14,9 +14,9 @@ from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry import links
-from registry.coming import through
 from registry.corrections import ACTIVITIES
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion, FiledVersion
+from registry.plans.menu import Menu
 from registry.procedure import filings, menu
 from registry.reading import Line, differences, lines
 from registry.scans import SCANS
@@ -46,13 +46,10 @@ _BUTTONS = {
     "withdraw_activity": ("取下げ", "btn-n", "dash"),
     "submit_activity": ("情報公開課へ提出", "btn-p", "chev"),
     "approve_activity": ("確認して承認", "btn-p", "check"),
-    "request_activity_abolition": ("廃止を申請", "btn-n", "x"),
     "number_activity": ("業務登録番号を付ける", "btn-n", "pen"),
     "return_activity": ("差戻し", "btn-d", "back"),
     "register_activity": ("登録", "btn-p", "check"),
-    "revise_activity": ("変更する", "btn-n", "pen"),
     "edit_collecting_forms": ("帳票を編集", "btn-n", "docs"),
-    "abolish_activity": ("廃止", "btn-d", "x"),
 }
 
 
@@ -91,6 +88,7 @@ class ActivityPage:
     links: list[links.LinkCount]
     buttons: list[Button]
     scans: Panel
+    menu: Menu
     corrections: list[tuple[str, str]]
     may_transfer: bool
     transfers: list[ActivityTransfer]
@@ -134,7 +132,8 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         events=Story(versions).outcomes,
         deceased_article=regime.on(day).living_only if shown.has_deceased else "",
         links=links.counts([activity.pk], day)[activity.pk],
-        buttons=_open_buttons(user, undecided, registered, today),
+        buttons=_open_buttons(user, undecided, registered),
+        menu=menu.changes(ACTIVITIES, user, registered, today),
         scans=SCANS.panel(versions),
         corrections=corrections + menu.undo_of_withdrawal(ACTIVITIES, user, versions),
         may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,
@@ -151,24 +150,11 @@ def transfers_of(version: ActivityVersion) -> list[ActivityTransfer]:
     return list(rows.select_related("source__parent", "target__parent").reverse()) if version.has_transfers else []
 
 
-def _open_buttons(
-    user: User, undecided: ActivityVersion | None, registered: list[ActivityVersion], today: date
-) -> list[Button]:
+def _open_buttons(user: User, undecided: ActivityVersion | None, registered: list[ActivityVersion]) -> list[Button]:
     if undecided is not None:
         return buttons(user, undecided, _UNDECIDED_STEPS[2:] if undecided.ends_on else _UNDECIDED_STEPS)
-    if not registered:
-        return []
-    # A change starts from the newest version, also when that one is registered but not yet in force; only those of
-    # reorganisations to come stand after it.
-    course = through(registered[0], registered, today=today)
-    current = course.first
-    is_over = current.valid_to is not None and current.valid_to <= today
-    # A change that this person may not see is under way all the same.
-    if is_over or course.last.abolished_on or current.under_way:
-        return []
-    ending = "abolish_activity" if rules.may(user, "abolish_activity") else "request_activity_abolition"
-    numbering = [] if current.activity.number else ["number_activity"]
-    return buttons(user, current, [*numbering, "revise_activity", ending])
+    needs_number = registered and not (registered[0].activity.number or registered[0].abolished_on)
+    return buttons(user, registered[0], ["number_activity"]) if needs_number else []
 
 
 def visible_versions(user: User, activity: Activity) -> QuerySet:

@@ -19,8 +19,8 @@ from organization import rules
 from organization.locks import locked
 from organization.models import Department
 from organization.services import one_at_a_time
-from registry import collecting, coming, departments
-from registry.coming import Course, course_of
+from registry import collecting, departments, moving
+from registry.coming import lasting, timeline_of
 from registry.misfits import leftovers
 from registry.models import OTHER_NUMBER, UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.procedure import filings, steps
@@ -54,7 +54,7 @@ class ChangeUnderWay(DomainError):
 
 
 class AlreadyChanged(DomainError):
-    """変更済みの版: a change or an abolition starts from the newest registered version."""
+    """変更済みの版: a change or an abolition starts from a version that is in force or to come."""
 
     default_message = "この内容は、既に変更されています。最新の内容から操作してください。"
 
@@ -89,6 +89,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     version.check_lock(lock)
     if version.ends_on:
         raise steps.AsksForEnd
+    filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
 
@@ -121,32 +122,30 @@ def register_activity(
     registered_on: date | None = None,
     number: str = "",
     heir: Department | None = None,
+    route: str = "",
 ) -> ActivityVersion:
     """業務の登録: put a submitted version into force from `on`, and end the one that it replaces.
 
-    A change before the day of a coming reorganisation holds until that day; from then on what it says holds under the
-    new department (`registry.coming`).
+    A change before a later version holds until that begins, and is merged into it (`registry.coming`).
 
     `number` is the 業務登録番号 that the office gives, in any spelling, where the department left it empty. Gives the
     business its number when the version carries one. A first draft follows the reorganisations of its department;
     `heir` says where it goes after a split. The files that are filed with it are registered from the same day, and a
-    request for 廃止 abolishes. Raises NumberTaken, DomainError, ValidationError.
+    request for 廃止 abolishes, and ends its 記録票 by `route`. Raises NumberTaken, DomainError, ValidationError.
     """
     version = locked(version, actor, "register_activity", ["activity"])
     if version.ends_on:
         steps.close_request(version, Write(actor, "register_activity", reason))
-        abolish_activity(version.replaces, on=on, reason=version.end_reason, actor=actor)
+        if records := filings.ending_with(version, on):
+            timeline_of(records[0]).end_with(version, records, on, route, actor)
+        abolish_activity(filings.register_of(version).last(version), on=on, reason=version.end_reason, actor=actor)
         filings.register_companions(version, on=on, actor=actor, reason=reason)
         return version
-    later: list[ActivityVersion] = []
-    if version.replaces is not None:
-        course = course_of(version.replaces, today=timezone.localdate(), locking=True)
-        later = _take_place(version, course, on, actor)
     version.number_as_printed = version.number_as_printed or number
     write = Write(actor, "register_activity", reason)
     give_number(version, write)
-    steps.register(version, write, on=on, registered_on=registered_on)
-    if version.replaces is None and (version.department.valid_to or version.replaced_by.exists()):
+    filings.register_of(version).enter(version, write, on=on, registered_on=registered_on)
+    if version.is_first and (version.department.valid_to or version.replaced_by.exists()):
         departments.realign(version.activity_id, date.min, write, heir)
         if departments.outlasts_department(version.activity_id, on):
             raise DomainError(
@@ -154,48 +153,59 @@ def register_activity(
                 "引き継ぐ課を選択してください。引き継ぐ課がない場合は、取り下げてください。"
             )
         version.refresh_from_db()
-    coming.carry_over(version, later, actor=actor)
     activity_registered.send(ActivityVersion, version=version, actor=actor)
     filings.register_companions(version, on=on, actor=actor, reason=reason, registered_on=registered_on)
     return version
 
 
 @transaction.atomic
-def revise_activity(version: ActivityVersion, *, reason: str, actor: Actor) -> ActivityVersion:
-    """業務登録の変更の起案: a new draft that starts as a copy of the version in force.
+def revise_activity(
+    version: ActivityVersion, *, reason: str, actor: Actor, starts_on: date | None = None
+) -> ActivityVersion:
+    """業務登録の変更の起案: a new draft that starts as a copy of `version`, or of the one in force on `starts_on`.
 
     The same person with the same reason again (a double click) gets the first draft back. Raises ChangeUnderWay,
-    AlreadyAbolished, AlreadyChanged: two versions that replace the same one would be in force at the same time.
+    AlreadyAbolished, AlreadyChanged for a version that is over, ValidationError for a day that cannot be.
     """
     version = locked(version, actor, "revise_activity", ["activity"])
+    _require_lasting(version)
+    base = timeline_of(version).base(version, starts_on)
     under_way = version.activity.versions.filter(status__in=UNDECIDED).first()
     if under_way is not None:
-        if steps.is_second_click(under_way, version, actor=actor, action="revise_activity", reason=reason):
+        if steps.is_second_click(under_way, base, actor=actor, action="revise_activity", reason=reason):
             return under_way
         raise ChangeUnderWay
-    return _draft_after(version, Write(actor, "revise_activity", reason))
+    return _draft_after(base, version.department, Write(actor, "revise_activity", reason), starts_on=starts_on)
 
 
 @transaction.atomic
 def request_activity_abolition(version: ActivityVersion, *, on: date, reason: str, actor: Actor) -> ActivityVersion:
-    """業務の廃止の申請: from `on`, with the files that serve nothing else; it is taken off the others. Handed on.
+    """業務の廃止の申請: from `on`, with its 記録票 and the files that serve nothing else; it is taken off the others.
 
-    Raises as `revise_activity`, and ValidationError for a day that is not after the version's first.
+    It is handed on. Raises as `revise_activity`, and ValidationError for a day that is not after the version's first.
     """
     version = locked(version, actor, "request_activity_abolition", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise ChangeUnderWay
-    request = _draft_after(version, Write(actor, "request_activity_abolition", reason), ends_on=on)
+    _ending(version, on)
+    request = _draft_after(version, version.department, Write(actor, "request_activity_abolition", reason), ends_on=on)
     for register in filings.REGISTERS.values():
         register.follow_abolition(request, actor)
     return filings.hand_on(request, actor=actor)
 
 
-def _draft_after(version: ActivityVersion, write: Write, ends_on: date | None = None) -> ActivityVersion:
-    first = _require_newest(version).first
-    draft = ActivityVersion(activity=version.activity, replaces=version, department=version.department)
+def _draft_after(
+    version: ActivityVersion,
+    department: Department,
+    write: Write,
+    *,
+    starts_on: date | None = None,
+    ends_on: date | None = None,
+) -> ActivityVersion:
+    draft = ActivityVersion(activity=version.activity, replaces=version, department=department)
     draft.is_searchable = version.is_searchable
-    steps.ask_for_end(draft, ends_on, write, since=first.valid_from)
+    filings.register_of(draft).ask_for_day(draft, starts_on)
+    steps.ask_for_end(draft, ends_on, write, since=None)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
     draft.save_as(write.actor, action=write.action, reason=write.reason)
     collecting.copy_forms(version, draft, actor=write.actor)
@@ -224,16 +234,16 @@ def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> A
 def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: Actor) -> ActivityVersion:
     """業務の廃止: from `on` the business is no longer in force; its number is never given out again.
 
-    Starts from the newest registered version; those of reorganisations to come, on that day or later, never come into
-    force. Raises ReasonRequired, ChangeUnderWay (register the change or end it
-    first), AlreadyChanged, AlreadyAbolished, ValidationError when `on` is not after the day the version took effect.
+    Versions of reorganisations to come, on that day or later, never come into force. Raises ReasonRequired,
+    ChangeUnderWay, AlreadyChanged, AlreadyAbolished, ValidationError unless `on` is after the last change's day.
     """
     version = locked(version, actor, "abolish_activity", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise ChangeUnderWay
-    course = _require_newest(version)
-    coming.withdraw(course.since(on), on=on, what="廃止", actor=actor)
-    version = course.until(on)
+    version, *moves = _ending(version, on)
+    for move in moves:
+        write = Write(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
+        steps.store(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.store_as(actor, action="abolish_activity", reason=reason)
@@ -246,33 +256,25 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     return version
 
 
-def _require_newest(version: ActivityVersion) -> Course:
-    """The course of `version`, locked, that no registered change follows."""
-    course = course_of(version, today=timezone.localdate(), locking=True)
-    if course.last.abolished_on is not None:
+def _require_lasting(version: ActivityVersion) -> list[ActivityVersion]:
+    """The versions in force or to come, locked; `version` must be one of them."""
+    rows = version.activity.versions.filter(status=ActivityStatus.REGISTERED).select_for_update()
+    line = lasting(list(rows.order_by("valid_from")))
+    if version not in line:
+        raise AlreadyAbolished if line[-1].abolished_on else AlreadyChanged
+    if (line[-1].abolished_on or date.max) <= timezone.localdate():
         raise AlreadyAbolished
-    is_past = version.pk not in {one.pk for one in course.versions}
-    if is_past or course.last.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).exists():
-        raise AlreadyChanged
-    return course
+    return line
 
 
-def _take_place(version: ActivityVersion, course: Course, on: date, actor: Actor) -> list[ActivityVersion]:
-    """Make room for a change from `on`; answers the versions of reorganisations after it, not yet written."""
-    if fault := course.too_early(on, timezone.localdate()):
+def _ending(version: ActivityVersion, on: date) -> list[ActivityVersion]:
+    """The version that an abolition from `on` ends, and the moves after it."""
+    line = _require_lasting(version)
+    if line[-1].abolished_on:
+        raise AlreadyAbolished
+    if fault := filings.register_of(version).day_fault(version, on, is_end=True):
         raise ValidationError({"on": fault})
-    then = course.on(on)
-    if version.department != then.department:  # reorganised or transferred between the draft and its day
-        version.department = then.department
-        if version.responsible == version.replaces.responsible:
-            version.responsible = then.responsible
-    ended, later = course.until(on), course.since(on)
-    begins_with = [one for one in later if one.valid_from == on]
-    later = [one for one in later if one not in begins_with]
-    coming.withdraw(begins_with, on=on, what="変更", actor=actor)
-    version.replaces = ended
-    version.valid_to = later[0].valid_from if later else None
-    return later
+    return line[sum(one.valid_from is not None and one.valid_from < on for one in line) - 1 :]
 
 
 def give_number(version: ActivityVersion, write: Write) -> None:

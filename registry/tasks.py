@@ -6,7 +6,7 @@ from django.urls import reverse_lazy
 
 from registry.copies.tasks import OutdatedCopies
 from registry.misfits.tasks import Misfits, WatchedMisfits
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import ActivityStatus, ActivityVersion, PlanChange
 from web.tasks import Drafts, Task, TaskSource, register
 
 
@@ -42,6 +42,20 @@ class ActivityDrafts(Activities, Drafts):
     verb, button, form = "業務登録を作成して提出する", "再開", "resume_activity"
     actions = ("submit_activity",)
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
+
+
+@register
+class PlanChangesToApprove(TaskSource):
+    code, title, order = "plan_changes_to_approve", "承認待ちの予定の変更", 64
+    verb, button, form, actions = "予定の変更を承認する", "確認", "approve_plan_change", ("approve_plan_change",)
+    counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
+    queryset = PlanChange.objects.all()
+
+
+@register
+class PlanChangesToAccept(PlanChangesToApprove):
+    code, title = "plan_changes_to_accept", "審査待ちの予定の変更"
+    verb, button, form, actions = "予定の変更を審査する", "審査", "accept_plan_change", ("accept_plan_change",)
 
 
 register(Misfits)

@@ -1,6 +1,7 @@
 """業務登録のページ: read the request, ask the services, answer."""
 
 from copy import copy
+from datetime import date, timedelta
 from typing import Any
 
 from django.forms import model_to_dict
@@ -15,12 +16,14 @@ from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
 from registry import impact_paper, offers, presenting, reading, services
+from registry.coming import timeline_of
 from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
 from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
 from registry.misfits.queries import marks, with_marks
 from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.procedure import filings
 from registry.procedure import views as steps
 from web.editing import ServiceFormView
 
@@ -35,8 +38,8 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
-    elif page.undecided and page.undecided.ends_on:
-        context["offers"] = offers.shown(request.user, page.registered[0])
+    elif page.undecided:
+        context["ending"] = steps.links_to(filings.ending_with(page.undecided))
     return render(request, "registry/activity.html", context)
 
 
@@ -105,8 +108,16 @@ class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
 
 class RegisterActivityView(steps.RegisterView, ActivityStepView):
     def page_context(self, form: Any) -> dict[str, Any]:
-        hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today) if self.object.ends_on else []
-        return super().page_context(form) | {"leftovers": hanging, "is_request": True}
+        return super().page_context(form) | (_ending(self, self.object.ends_on) if self.object.ends_on else {})
+
+
+def _ending(view: ActivityStepView, on: date) -> dict[str, Any]:
+    """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
+    rows = filings.ending_with(view.object, on)
+    ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
+    hanging = leftovers.hanging_on(view.user, view.object.activity_id, view.today)
+    left = [one for one in hanging if one.url not in ended]
+    return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
 
 
 class NumberActivityView(ActivityStepView):
@@ -134,9 +145,10 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
 class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityView):
     service = services.request_activity_abolition
     explanation = (
-        "この業務のみが利用する個人情報ファイルも、合わせて廃止を申請します。"
-        "他の業務も利用するファイルからは、この業務を外します。記録票の終了は、申請の後の画面から作成できます。"
+        "記録票と、この業務のみが利用する個人情報ファイルも、合わせて終了します。"
+        "他の業務も利用するファイルからは、この業務を外します。"
     )
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return super().page_context(form) | {"is_request": True, "offers": []}
+        first = max(self.today, self.object.valid_from) + timedelta(days=1)
+        return {"lines": reading.lines(self.object), "impact": ""} | _ending(self, first)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Any, TypeAlias
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from file_register.kinds import FileKind
@@ -51,11 +51,10 @@ def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any
 
 
 def current(rows: QuerySet[Any], identity: str) -> list[Any]:
-    """Of each 業務 or file that has not ended: its version under way, else the one that a change starts from."""
+    """Of each 業務 or file that has not ended: its version under way, else the one in force or the first to begin."""
     today = timezone.localdate()
-    rows = rows.exclude(status=ActivityStatus.WITHDRAWN).exclude(moved=True, valid_from__gt=today)
-    newest = {getattr(one, identity): one for one in rows.order_by(F("valid_from").asc(nulls_last=True))}
-    return [one for one in newest.values() if one.valid_to is None or one.valid_to > today]
+    rows = rows.exclude(status=ActivityStatus.WITHDRAWN).filter(Q(valid_to=None) | Q(valid_to__gt=today))
+    return list({getattr(one, identity): one for one in rows.order_by(F("valid_from").desc(nulls_last=True))}.values())
 
 
 def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:

@@ -1,11 +1,13 @@
 """Saves the answers through the services of both registers, and carries them to what said the same."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.forms import model_to_dict
+from django.utils import timezone
 
 from file_register import services as files
 from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
@@ -18,6 +20,7 @@ from history.writing import Actor
 from organization import rules
 from organization.models import Department
 from registry import services as activities
+from registry.coming import timeline_of
 from registry.kind_proposals import with_proposed_kinds
 from registry.models import Activity, ActivityStatus, ActivityVersion
 
@@ -67,14 +70,22 @@ def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, 
 
 @transaction.atomic
 def change_filing(
-    version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], reason: str, actor: Actor
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    followers: Sequence[Version],
+    reason: str,
+    actor: Actor,
+    starts_on: date | None = None,
 ) -> tuple[Version, list[Version]]:
     """The draft of a change with `values`, and the drafts of those `followers` that held a value which changes."""
-    before, own, waiting = facts_of(version), dict(values), {}
+    day = starts_on or version.valid_from
+    followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
+    before, own, waiting = facts_of(timeline_of(version).base(version, starts_on)), dict(values), {}
     leads = [one for one in followers[:1] if isinstance(one, ActivityVersion) and one.valid_from]
     if own.get("persons") and any(is_same(one.persons, before["persons"]) for one in leads):
         waiting["persons"] = own.pop("persons")  # as the file's `coming_count`
-    draft = _change(version, own, reason, None, actor)
+    draft = _change(version, own, reason, None, actor, starts_on)
     return draft, _carry(draft, before, facts_of(draft) | waiting, followers, reason, actor)
 
 
@@ -89,7 +100,7 @@ def _carry(
             is_changed_file = isinstance(follower, PersonalFileVersion) and not is_new(follower)
             if is_changed_file and lead and lead.replaces_id and lead.persons and lead.persons == values.get("persons"):
                 del values["persons"]  # it waits as the file's `coming_count`
-            drafts.append(draft := _change(follower, values, reason, lead, actor))
+            drafts.append(draft := _change(follower, values, reason, lead, actor, source.starts_on))
             side_effects.report(label_of(draft))
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
@@ -99,15 +110,17 @@ def _carry(
     return drafts
 
 
-def _change(version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor) -> Version:
+def _change(
+    version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
+) -> Version:
     """Its draft with `values`. A file's count alone is no 変更, and needs none."""
     if isinstance(version, PersonalFileVersion) and values.keys() == {"persons"}:
         _count(version, values["persons"], actor)
         return version
     if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
-        version = activities.revise_activity(version, reason=reason, actor=actor)
+        version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
-        version = files.revise_personal_file(version, reason=reason, filed_with=lead, actor=actor)
+        version = files.revise_personal_file(version, reason=reason, filed_with=lead, actor=actor, starts_on=day)
     return _save(version, values, version.lock, actor) if values else version
 
 

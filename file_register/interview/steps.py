@@ -22,17 +22,14 @@ class Kind:
     code: str
     short: str
     print_route: str
-    ending: tuple[str, str]  # the office's route of a 廃止, and a department's
 
     @property
     def pages(self) -> list[Page[Question]]:
         return _pages()[self.code]
 
 
-ACTIVITY = Kind("activity", "業務", "print_activity", ("abolish_activity", "request_activity_abolition"))
-FILE = Kind(
-    "personal_file", "個人情報ファイル", "print_file_entry", ("abolish_personal_file", "request_file_abolition")
-)
+ACTIVITY = Kind("activity", "業務", "print_activity")
+FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry")
 
 
 @cache

@@ -28,7 +28,9 @@ from registry import impact_paper
 from registry.forms import ActivityForm, CreateActivityForm, EditActivityForm
 from registry.impact_subjects import of_activity
 from registry.models import ActivityStatus, ActivityVersion
+from registry.plans.menu import actions_of, menu
 from registry.procedure import filings
+from registry.procedure.forms import add_start
 from registry.services import create_activity
 from web import menu_counts
 from web.base import PageMixin
@@ -218,6 +220,7 @@ class ChangeView(QuestionsView):
                 widget=CheckboxSelectMultiple({"class": "boxes-v"}),
                 help_text="変更する項目の内容が同じ場合に限り、併せて変更します。つぎの画面で確認できます。",
             )
+        add_start(form, self.object)
         form.fields["reason"] = text_box("変更の理由", 2)
         return form
 
@@ -227,7 +230,9 @@ class ChangeView(QuestionsView):
         before = forms.answers_of(self.object, names)
         values = {name: given[name] for name in names if not is_same(given[name], before[name])}
         followers = [one for one in self.related if url_for("edit", one) in given.get("followers", [])]
-        draft, followed = self.call_service(values=values, followers=followers, reason=given["reason"])
+        draft, followed = self.call_service(
+            values=values, followers=followers, reason=given["reason"], starts_on=given.get("starts_on")
+        )
         drafts = [one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT] or [draft]
         together = filings.parts_of(drafts[0])
         if apart := "、".join(label_of(one) for one in drafts if one not in together):
@@ -250,5 +255,7 @@ class ChangeView(QuestionsView):
         else:
             touched = of_file(version.file, version.name, self.today)
         closed = [label_of(one) for one, is_open in self.related.items() if not is_open]
-        ending = next((one for one in self.kind.ending if rules.may_on(self.user, one, version)), "")
-        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "ending": ending}
+        its = filings.register_of(version)
+        allowed = rules.allowed(self.user, actions_of(its), version)
+        others = menu(self.user, its.line(version), allowed, self.today, is_busy=False).options
+        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "others": others}

@@ -151,7 +151,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
             models.UniqueConstraint(
                 name="personalfile_version_replaced_once",
                 fields=["replaces"],
-                condition=Q(replaces__isnull=False) & ~Q(status=FileStatus.WITHDRAWN),
+                condition=Q(replaces__isnull=False, status=FileStatus.REGISTERED),
                 violation_error_message="この内容は、既に変更されています。",
             ),
             models.CheckConstraint(

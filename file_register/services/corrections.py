@@ -8,12 +8,13 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
 from file_register import duties, reading
 from file_register.kinds import FileStatus
-from file_register.models import PersonalFileVersion
+from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import steps
 from file_register.services.drafting import EDITABLE, follow_split, link_activities
 from file_register.services.errors import FileIncomplete
@@ -22,6 +23,8 @@ from file_register.services.published_copies import keep_published_words
 from file_register.services.publishing import record_due
 from history.writing import Actor, Write
 from organization import modules
+from organization.models import Department
+from registry.coming import TIMELINES, Plan
 from registry.corrections import ACTIVITIES
 from registry.models import Activity, ActivityVersion
 from registry.procedure import corrections, effects, filings, withdrawals
@@ -34,7 +37,8 @@ from registry.transfers.services import forget_move, move_revived
 
 class Files(Register):
     model, identity, noun, page = PersonalFileVersion, "file", "個人情報ファイル", "view_personalfile"
-    editable = EDITABLE
+    editable, parts_label, start_field, rank = EDITABLE, "利用する業務", "held_from", 1
+    revise, endings = "revise_personal_file", ("request_file_abolition", "abolish_personal_file")
     incomplete = FileIncomplete
     submit, approve = "submit_personal_file", "approve_personal_file"
     send_back, register = "return_personal_file", "register_personal_file"
@@ -77,6 +81,36 @@ class Files(Register):
     def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
         store(last, write, valid_to=on)
         store(last.file, write, abolished_on=on, abolition_reason=reason)
+
+    def department_after(self, change: Any, base: Any) -> Department:
+        """A successor that has filed it takes the file."""
+        return self.department(base if change.department_id == change.replaces.department_id else change)
+
+    def activities(self, version: Any) -> list[int]:
+        return [one.pk for one in version.activities]
+
+    def of_activities(self, activities: Sequence[int]) -> QuerySet:
+        links = FileActivity.objects.filter(activity__in=activities, is_linked=True)
+        belongs = Q(pk__in=links.values("version")) | Q(filed_with__activity__in=activities)
+        return PersonalFileVersion.objects.filter(belongs).select_related("file", "filed_with")
+
+    def plans(self, versions: Iterable[Any], today: date) -> Iterator[Plan]:
+        for plan in super().plans(versions, today):
+            lead = None if plan.is_end else plan.version.filed_with
+            yield replace(plan, follows_end=bool(lead and lead.ends_on))
+
+    def call_off(self, plan: Plan, write: Write) -> None:
+        """A file that was to lose the activity keeps it."""
+        if plan.is_end:
+            super().call_off(plan, write)
+        for one in [plan.version, *self.followers(plan.version)] if plan.follows_end else ():
+            self.set_parts(one, {*one.activities, plan.version.filed_with.activity}, write)
+
+    def end_again(self, version: Any, day: date, write: Write) -> None:
+        if version.valid_from != day:
+            super().end_again(version, day, write)
+        for one in [version, *self.followers(version)] if version.valid_from == day else ():
+            self.set_parts(one, {*one.activities} - {version.filed_with.activity}, write)
 
     def before_new_start(self, version: Any, on: date) -> None:
         """A file was not published before it was held."""
@@ -165,7 +199,7 @@ def _follow_transfers(last: PersonalFileVersion, ended: date, write: Write) -> P
 
 def register_effects() -> None:
     """Called once, while the application starts."""
-    filings.REGISTERS[FILES.model] = FILES
+    filings.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
     effects.register(FILES.undo_registration, _of_registration)
     effects.register(FILES.undo_abolition, _of_abolition)
     effects.register(ACTIVITIES.undo_registration, _of_activity)
@@ -178,10 +212,10 @@ def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> No
 
 def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
     # What a 一括反映 wrote goes with the registration, and is the office's task again where it is still needed.
-    later = FILES.versions(version).filter(valid_from__gt=version.valid_from)
+    later = FILES.versions(version).filter(valid_from__gt=version.valid_from, moved=True)
     if PersonalFileVersion.history.filter(id__in=later, history_type="+").exclude(action="update_entries").exists():
         yield Effect("この後に、業務とともに移管されています。先に業務の移管を取り消してください。")
-    if version.replaces_id is None and version.file.public_entries.open_on(timezone.localdate()).exists():
+    if version.is_first and version.file.public_entries.open_on(timezone.localdate()).exists():
         yield Effect("このファイルは公表中です。先に消除を記録してください。")
 
 
@@ -210,5 +244,5 @@ def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
     files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
-    if version.replaces_id is None and (names := named(one.name for one in files.exclude(filed_with=version))):
+    if version.is_first and (names := named(one.name for one in files.exclude(filed_with=version))):
         yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

@@ -19,6 +19,7 @@ from organization import rules
 from organization.locks import locked
 from organization.models import Department
 from registry.models import UNDECIDED, Activity, ActivityVersion
+from registry.procedure import filings
 from registry.procedure.steps import AsksForEnd
 from registry.transfers.splits import follow_moved_work
 
@@ -82,6 +83,7 @@ def edit_personal_file(
     version.check_lock(lock)
     if version.ends_on:
         raise AsksForEnd
+    filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
     if activities is not None:
         activities, lead = list(activities), version.filed_with
         stays = lead is not None and (lead.activity in activities or lead.ends_on is not None)
@@ -113,7 +115,7 @@ def link_file_activity(version: PersonalFileVersion, *, activity: Activity, acto
     version = locked(version, actor, "link_file_activity")
     if version.activities:
         raise DomainError("このファイルは、既に業務に関連付けられています。変更または誤記の訂正で改めてください。")
-    if not activity.versions.as_of(timezone.localdate()).exists():
+    if not activity.versions.nameable(timezone.localdate()).exclude(valid_from=None).exists():
         raise DomainError("有効な業務ではありません。登録されている業務を選択してください。")
     later = version.file.versions.filter(Q(valid_from__gte=version.valid_from) | Q(status__in=UNDECIDED))
     for one in later:

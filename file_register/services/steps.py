@@ -18,11 +18,11 @@ from file_register.services.drafting import EDITABLE, follow_split, link_activit
 from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from file_register.services.locks import locked_file, locked_version
 from history.errors import DomainError
-from history.versions import too_early
 from history.writing import SYSTEM, Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models.departments import heir_for
+from registry.coming import lasting
 from registry.models import Activity, ActivityVersion
 from registry.procedure import filings, steps
 from registry.procedure.registers import notify_departments
@@ -70,21 +70,21 @@ def register_personal_file(
     undecided, ValidationError when it would start before that or before what it replaces.
     """
     version = locked(version, actor, "register_personal_file", ["file", "replaces"])
-    write = Write(actor, "register_personal_file", reason)
+    its, write = filings.register_of(version), Write(actor, "register_personal_file", reason)
     if (lead := filings.lead_of(version)) != version:
         raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
-    if version.replaces and (fault := too_early(on, version.replaces.valid_from, today=timezone.localdate())):
+    if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
         steps.close_request(version, write)
         business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
         is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
-        abolish_personal_file(version.replaces, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
+        abolish_personal_file(its.last(version), on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
         return version
     refuse_before_activity(version, on)
     if coming := version.coming_count:
         count_today(version.file, coming, actor)
-    return follow_split(steps.register(version, write, on=on, registered_on=registered_on), write)
+    return follow_split(its.enter(version, write, on=on, registered_on=registered_on), write)
 
 
 def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:
@@ -97,9 +97,14 @@ def refuse_before_activity(version: PersonalFileVersion, on: date) -> None:
 
 @transaction.atomic
 def revise_personal_file(
-    version: PersonalFileVersion, *, reason: str, actor: Actor, filed_with: ActivityVersion | None = None
+    version: PersonalFileVersion,
+    *,
+    reason: str,
+    actor: Actor,
+    filed_with: ActivityVersion | None = None,
+    starts_on: date | None = None,
 ) -> PersonalFileVersion:
-    """個人情報ファイルの変更の起案: a new draft that starts as a copy of the version in force, businesses included.
+    """個人情報ファイルの変更の起案: a new draft that copies `version`, or the one in force on `starts_on`.
 
     After a reorganisation it is the successor's, under its name. `filed_with`: the business's change, to go with.
     The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
@@ -107,12 +112,17 @@ def revise_personal_file(
     """
     locked_file(version.file)
     version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
+    _require_lasting(version)
+    version = filings.register_of(version).base(version, starts_on)
     under_way = version.file.versions.filter(status__in=UNDECIDED).first()
     if under_way and steps.is_second_click(
         under_way, version, actor=actor, action="revise_personal_file", reason=reason
     ):
         return under_way
-    return _draft_after(version, Write(actor, "revise_personal_file", reason), version.activities, filed_with)
+    if under_way:
+        raise ChangeUnderWay
+    write = Write(actor, "revise_personal_file", reason)
+    return _draft_after(version, write, version.activities, filed_with, starts_on=starts_on)
 
 
 @transaction.atomic
@@ -120,6 +130,7 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
     """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
     locked_file(version.file)
     version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
+    refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
     request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
     return filings.hand_on(request, actor=actor)
 
@@ -151,12 +162,13 @@ def _draft_after(
     activities: list[Activity],
     filed_with: ActivityVersion | None = None,
     ends_on: date | None = None,
+    starts_on: date | None = None,
 ) -> PersonalFileVersion:
-    refuse_unless_newest(version, version.file.versions.filter(status__in=UNDECIDED).first())
     # After a split, the half that only takes its business off a common file does not take the file.
     taker = write.actor if activities == version.activities else SYSTEM
     department = heir_for(taker, version.department, timezone.localdate())
     draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
+    filings.register_of(draft).ask_for_day(draft, starts_on)
     steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
     for name in EDITABLE:
         setattr(draft, name, getattr(version, name))
@@ -188,6 +200,13 @@ def abolish_personal_file(
     if notify:
         notify_departments([version.department], text, reverse("view_personalfile", args=[file.pk]), actor)
     return version
+
+
+def _require_lasting(version: PersonalFileVersion) -> None:
+    if (version.file.abolished_on or date.max) <= timezone.localdate():
+        raise Abolished
+    if version not in lasting(filings.register_of(version).line(version)):
+        raise AlreadyChanged
 
 
 def refuse_unless_newest(version: PersonalFileVersion, under_way: PersonalFileVersion | None) -> None:

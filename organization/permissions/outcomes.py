@@ -74,6 +74,7 @@ _ASSESSMENT = Subject("assessments.Assessment", "{row}", ("work.departments",), 
 _FOLLOW_UP = Subject("councils.FollowUp", "審議会の要対応事項")
 _REFERRAL = Subject("complaints.ComplaintReferral", "{row}", request="refer_complaint")
 _ANOMALY = Subject("safeguards.LogReview", "{row}のログの異常", ("system.department",))
+_PLAN = Subject("registry.PlanChange", "{row}", request="submit_plan_change")
 
 _UNREGISTERED = "の登録が取り消され、情報公開課の審査待ちに戻りました。"
 _ENTERED = f"の公表が登録されました。{PENDING}"
@@ -95,6 +96,10 @@ OUTCOMES: dict[str, Outcome] = {
     "return_personal_file": Outcome(_FILE, "が差し戻されました。", task="file_drafts"),
     "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
     "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
+    "approve_plan_change": Outcome(_PLAN, "を課長が承認し、情報公開課に提出しました。"),
+    "accept_plan_change": Outcome(_PLAN, "が受理されました。"),
+    "withdraw_plan_change": Outcome(_PLAN, "は、差戻しまたは取下げにより終了しました。予定は変わりません。"),
+    "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),
     "publish_file_entry": _LISTED,
     "publish_migrated_files": _LISTED,
     "correct_file_entry": Outcome(

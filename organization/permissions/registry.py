@@ -136,6 +136,17 @@ REGISTRY = {
         caution="取り消した場合も、公表した事実は残ります。公表している記載は、取消しの日に再び修正します。",
     ),
     "undo_entry_update": Rule("変更の一括反映の取消し", _TRANSFER, needs_reason=True, reverse="update_entries"),
+    # 予定の変更: asked of a version of whichever register.
+    "submit_plan_change": Rule("予定の変更の申請", _DISMISS, needs_reason=True, reverse="withdraw_plan_change"),
+    "view_planchange": Rule("予定の変更の閲覧", _SEE_ACTIVITY, only=READS),
+    "approve_plan_change": Rule("予定の変更の課長承認", _APPROVE, reverse="withdraw_plan_change"),
+    "accept_plan_change": Rule(
+        "予定の変更の受理", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}, reverse="undo_plan_change"
+    ),
+    "withdraw_plan_change": Rule(
+        "予定の変更の差戻し・取下げ", _WITHDRAW, needs_reason=True, reverse="submit_plan_change"
+    ),
+    "undo_plan_change": Rule("予定の変更の受理の取消し", _CORRECT, needs_reason=True, reverse="submit_plan_change"),
     # 台帳の点検: asked of the row that no longer fits, of whichever register.
     "misfit_list": page("台帳の点検の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "dismiss_misfit": Rule("対応不要の登録", _DISMISS, needs_reason=True, reverse="undo_dismissal"),

@@ -28,7 +28,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["submit_activity", "submit_personal_file", "approve_activity", "approve_personal_file"], _FILING),
     **dict.fromkeys(["register_activity", "register_personal_file"], _FILING),
     "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),
-    **dict.fromkeys(["publish_migrated_files", "update_entries"], ()),
+    **dict.fromkeys(["publish_migrated_files", "update_entries", "approve_plan_change", "accept_plan_change"], ()),
     **dict.fromkeys(["request_approval", "submit_proposal", "approve_proposal", "accept_proposal"], _REVIEW),
     **dict.fromkeys(["send_back_proposal", "return_proposal"], _REVIEW),
     **dict.fromkeys(["decide_proposal", "reject_proposal", "report_proposal", "fulfil_conditions"], _PROPOSAL),

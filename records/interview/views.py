@@ -121,7 +121,7 @@ def answer_questions(
     if not questions:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
-    activity = versions.as_of(timezone.localdate()).first()
+    activity = versions.nameable(timezone.localdate()).first()
     asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
     form = sections.form(lambda: asked.form)
     if asked.is_valid(is_strict=goes_on(request)):

@@ -78,8 +78,9 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
     # 終了: such a version ends the one that it replaces after this day, and is itself never in force.
     ends_on = models.DateField("終了する日", null=True, blank=True)
     end_reason = models.TextField("終了の理由", blank=True, validators=[reason_text])
+    is_called_off = models.BooleanField("終了の取りやめ", default=False, editable=False)  # it stays in its proposal
 
-    # A 変更 took its place from its very first day: `valid_to` is `valid_from`, and it is in force on no day.
+    # A 変更 or a 終了 took its place from its very first day: `valid_to` is `valid_from`, and it is never in force.
     is_superseded = models.BooleanField("効力発生前の変更", default=False, editable=False)
 
     class Meta(VersionModel.Meta):
@@ -137,6 +138,11 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
         return self.replaces_id is not None
 
     @property
+    def has_effect(self) -> bool:
+        """Whether it is settled, or accepted to be reported."""
+        return self.status in SETTLED or (self.status in WAITING and self.route == Route.REPORT)
+
+    @property
     def is_migrated(self) -> bool:
         """移行: whether this version came from the former register, without the approval procedure."""
         return self.status == Status.MIGRATED
@@ -160,7 +166,14 @@ def taken_out(model: type[RecordVersion]) -> Exists:
 
 def end_in_effect() -> Q:
     """終了が効いている: settled, or accepted to be reported, as with a case that is in force before its report."""
-    return Q(ends_on__isnull=False) & (Q(status__in=SETTLED) | Q(status__in=WAITING, route=Route.REPORT))
+    accepted = Q(status__in=SETTLED) | Q(status__in=WAITING, route=Route.REPORT)
+    return Q(accepted, ends_on__isnull=False, is_called_off=False)
+
+
+def under_way() -> Q:
+    """手続中: it has no effect yet. A record has one such version at most."""
+    awaits_report = Q(status__in=WAITING, route=Route.REPORT, ends_on__isnull=False)
+    return Q(status__in=UNDECIDED, valid_from__isnull=True) & ~awaits_report
 
 
 def decided_has_number(name: str, *numbers: str) -> models.BaseConstraint:
@@ -198,7 +211,7 @@ def version_constraints(identity: str, never_in_force: Q | None = None) -> list[
         models.UniqueConstraint(
             name="%(class)s_one_undecided",
             fields=[identity],
-            condition=Q(status__in=UNDECIDED, valid_from__isnull=True),
+            condition=under_way(),
             violation_error_message="この記録には手続中の変更があります。",
         ),
         models.UniqueConstraint(

@@ -20,4 +20,6 @@ def _count(model: type[RecordVersion]) -> RawSQL:
     """Raw SQL, because building the four subqueries with the ORM makes the list a sixth slower."""
     sheets, proposals = model._meta.db_table, Proposal._meta.db_table
     count = f'SELECT COUNT(*) FROM "{sheets}" s WHERE s.proposal_id = "{proposals}".id AND s.status <> %s'  # noqa: S608
+    merged = f'SELECT 1 FROM "{sheets}" r WHERE r.id = s.replaces_id AND r.proposal_id = s.proposal_id'  # noqa: S608
+    count += f" AND NOT EXISTS ({merged})"
     return RawSQL(count, [Status.WITHDRAWN.value], output_field=IntegerField())  # noqa: S611  names of tables only

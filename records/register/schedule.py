@@ -7,7 +7,6 @@ from common.wareki import format_date
 from records.models import RecordVersion
 from records.register.services.revisions import START_FIELDS
 from records.review.comparing import Compared, between
-from records.states import SETTLED, WAITING, Route
 from registry.schedule import Scheduled, scheduled_changes
 
 
@@ -16,8 +15,7 @@ def scheduled_for(record: RecordVersion, versions: Sequence[RecordVersion], toda
     url_of = RecordVersion.get_absolute_url
     found = scheduled_changes(record, versions, today, differences=_differences, url_of=url_of)
     for end in versions if record.valid_from else ():
-        is_settled = end.status in SETTLED or (end.status in WAITING and end.route == Route.REPORT)
-        if is_settled and end.ends_on and end.ends_on >= today:
+        if end.has_effect and end.ends_on and end.ends_on >= today and not end.is_called_off:
             words = f"終了が登録されています。効力は、{format_date(end.ends_on)}までです。"
             found.append(Scheduled(words, url_of(end), "終了の記録票を表示"))
     return found

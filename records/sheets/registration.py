@@ -12,7 +12,7 @@ from records.models import RecordVersion
 from records.sheets import linkage, out_of_purpose, outsourcing, provision
 from records.sheets.kinds import KINDS, kind_of
 from records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
-from records.states import SETTLED, WAITING, Route
+from records.states import WAITING
 
 
 def _form_date(record: RecordVersion) -> date | None:
@@ -30,11 +30,12 @@ def _standing(record: RecordVersion, day: date) -> str:
     A sheet that waits for the council is the council's paper, and prints as the form is, even after the last day
     that it names itself, unless a result was undone.
     """
-    has_effect = record.status in SETTLED or (record.status in WAITING and record.route == Route.REPORT)
-    if not has_effect and record.status in WAITING:
+    if record.is_called_off:
+        return standing.mark(record, day, "終了の取りやめ")
+    if not record.has_effect and record.status in WAITING:
         is_undone = record.history.filter(action="undo_decision").exists()
         return standing.mark(record, day, "結果の取消し") if is_undone else ""
-    if not has_effect:
+    if not record.has_effect:
         return standing.mark(record, day, record.get_status_display())
     is_over = record.valid_to is not None and record.valid_to <= day
     if record.status in WAITING and is_over and record.valid_to == kind_of(record).period(record)[1]:

@@ -6,21 +6,19 @@ from functools import partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.utils import timezone
 
 from common.wareki import format_date
 from history import side_effects
 from history.errors import DomainError
-from history.versions import too_early
 from history.writing import Write
+from registry.coming import is_same
 from registry.models import UNDECIDED
 from registry.procedure import effects
 from registry.procedure.effects import Effect
-from registry.procedure.registers import Register
-from registry.procedure.steps import Status, empty_fields, rewrite, store
+from registry.procedure.registers import PARTS, Register
+from registry.procedure.steps import Status, empty_fields, give_way, store
 from registry.version_names import version_name
 
-_PARTS = "parts"
 _BY_MOVE = "この版は、組織改正、移管または一括反映によるものです。前の版を訂正するか、元の操作を取り消してください。"
 _NOT_ABOLISHED = "廃止されていません。廃止が既に取り消されていないか、確認してください。"
 
@@ -41,23 +39,23 @@ def correct(
     """
     version = register.locked(version, write)
     version.check_lock(lock)
-    before, was_empty = _said(register, version), empty_fields(version, register.required())
+    before, was_empty = register.content(version), empty_fields(version, register.required())
     typed = {name: values[name] for name in register.editable if name in values}
-    register.fill(version, {name: value for name, value in typed.items() if not _is_same(value, before[name])}, write)
+    register.fill(version, {name: value for name, value in typed.items() if not is_same(value, before[name])}, write)
     if emptied := [name for name in empty_fields(version, register.required()) if name not in was_empty]:
         raise ValidationError(dict.fromkeys(emptied, "登録に必要な項目のため、空欄にはできません。"))
-    after = _said(register, version) | ({} if parts is None else {_PARTS: parts})
+    after = register.content(version) | ({} if parts is None else {PARTS: parts})
     right = {name: value for name, value in after.items() if value != before[name]}
     if not right:
         raise NothingCorrected
-    _say(register, version, right, write)
-    for copies in (_origins(version), _followers(version)):
+    register.say(version, right, write)
+    for copies in (_origins(version), register.followers(version)):
         wrong = list(right)
         for copy in copies:
-            said = _said(register, copy)
+            said = register.content(copy)
             if wrong := [name for name in wrong if said[name] == before[name]]:
                 copy.lock += 1
-                _say(register, copy, {name: right[name] for name in wrong}, write)
+                register.say(copy, {name: right[name] for name in wrong}, write)
                 side_effects.report(version_name(copy))
     if "name" in right:  # other departments know it by its name
         words = f"の誤記が訂正されました。訂正前の名称は「{before['name']}」です。"
@@ -79,15 +77,7 @@ def correct_day(register: Register, version: Any, write: Write, *, on: date, reg
     registered_on = registered_on or (on if version.registered_on == old else version.registered_on)
     if (on, registered_on) == (old, version.registered_on):
         raise NothingCorrected
-    register.before_new_start(version, on)
-    if fault := _start_fault(version, on):
-        raise ValidationError({"on": fault})
-    if version.replaces is not None:
-        store(version.replaces, write, valid_to=on)
-    store(version, write, valid_from=on, registered_on=registered_on)
-    for move in _moves_after(version):
-        store(move, write, registered_on=registered_on)
-    register.realign(version, min(on, old), write)
+    register.set_start(version, on, registered_on, write)
     is_renaming = version.replaces is not None and version.replaces.name != version.name
     told = register.concerned(version, date.max) if is_renaming else ()  # they were told of the wrong day
     register.notify(version, f"の日付が訂正されました（効力発生日：{format_date(on)}）。", write.actor, told)
@@ -97,19 +87,21 @@ def correct_day(register: Register, version: Any, write: Write, *, on: date, reg
 
 def registration_effects(register: Register, version: Any) -> list[Effect]:
     """What undoing the registration of `version` would do, or what stands in its way."""
-    last = register.last(version)
     if version.moved:
         return [Effect(_BY_MOVE)]
-    if last not in [version, *_moves_after(version)]:
+    copies, newer = register.since_accepted(version)
+    if any(one.valid_from for one in newer):
         return [Effect("この後に変更が登録されています。新しい変更から順に取り消してください。")]
-    if register.abolition(last)[0]:
+    abolished_on = register.abolition(register.last(version))[0]
+    if abolished_on and not register.trail_before(version).filter(action__startswith="abolish_").exists():
         return [Effect("この後に廃止が登録されています。先に廃止を取り消してください。")]
     if register.versions(version).filter(status__in=UNDECIDED).exists():
         return [Effect("手続中の変更があります。先にその変更を取り下げてください。")]
     text = f"{format_date(version.valid_from)}からの登録がなくなり、提出済に戻ります。"
-    if version.replaces is not None:
-        text += "変更前の内容が、引き続き有効になります。"
-    own = Effect(text, partial(_unregister, register, version), list(_moves_after(version)))
+    if not version.is_first:
+        text += "変更前の内容が、引き続き有効になります。" + ("後の変更への引継ぎも取り消します。" if copies else "")
+    moves = [one for one in register.followers(version) if one.moved]
+    own = Effect(text, partial(_unregister, register, version, moves, copies), [*moves, *copies])
     return [own, *effects.of(register.undo_registration, version)]
 
 
@@ -130,11 +122,7 @@ def correct_abolition(register: Register, version: Any, write: Write, *, on: dat
     reason = abolition_reason.strip() or old_reason
     if (on, reason) == (old, old_reason):
         raise NothingCorrected
-    last = register.before_new_end(last, on, write)
-    if fault := too_early(on, last.valid_from, today=timezone.localdate()):
-        raise ValidationError({"on": fault})
-    register.set_abolition(last, on, reason, write)
-    register.realign(last, old, write)
+    register.set_end(last, on, reason, write)
     words = f"の廃止が訂正されました（廃止の日：{format_date(on)}）。"
     register.notify(last, words, write.actor, register.concerned(last, min(on, old)))
     return register.last(last)
@@ -146,12 +134,9 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
     on = register.abolition(last)[0]
     if on is None:
         return [Effect(_NOT_ABOLISHED)]
-
-    def reopen(write: Write) -> None:
-        register.set_abolition(last, None, "", write)
-        register.realign(last, on, write)
-
-    own = Effect(f"{format_date(on)}の廃止がなくなり、その日以後も有効になります。", reopen)
+    own = Effect(
+        f"{format_date(on)}の廃止がなくなり、その日以後も有効になります。", partial(register.set_end, last, None, "")
+    )
     return [own] if alone else [own, *effects.of(register.undo_abolition, last)]
 
 
@@ -168,72 +153,32 @@ def undo_abolition(register: Register, version: Any, write: Write, *, alone: boo
 def drop_move(move: Any, write: Write) -> None:
     """A version that changed only the 所管課 never was: the one before it lasts as long as it did."""
     move.refresh_from_db()
-    ending = {"valid_to": None, "abolished_on": None, "abolition_reason": ""}
-    ending = {name: value for name, value in ending.items() if hasattr(move, name)}  # a file has its own 廃止
-    store(move.replaces, write, **{name: getattr(move, name) for name in ending})
-    store(move, write, status=Status.WITHDRAWN, valid_from=None, **ending)
-    for follower in move.replaced_by.exclude(status=Status.WITHDRAWN):
-        store(follower, write, replaces=move.replaces)
+    give_way(move, move.replaces, write)
 
 
-def _unregister(register: Register, version: Any, write: Write) -> None:
+def _unregister(register: Register, version: Any, moves: list[Any], copies: list[Any], write: Write) -> None:
     since = version.valid_from
-    for move in list(_moves_after(version)):
+    for move in moves:
         drop_move(move, write)
-    store(
-        version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None, registered_on=None, is_migrated=False
-    )
-    if version.replaces is not None:
-        store(version.replaces, write, valid_to=None)
-        register.realign(version, since, write)
-        register.hand_back(version, write)
-
-
-def _start_fault(version: Any, on: date) -> str:
-    redo = "この範囲にない日にするときは、登録を取り消してから、改めて登録してください。"
-    if version.replaces is not None and on <= version.replaces.valid_from:
-        return f"前の版の効力が始まる{format_date(version.replaces.valid_from)}より後の日にしてください。{redo}"
-    if version.valid_to is not None and on >= version.valid_to:
-        return f"つぎの版または廃止の日（{format_date(version.valid_to)}）より前の日にしてください。{redo}"
-    founded = version.department.valid_from
-    if founded is not None and on < founded <= version.valid_from:
-        return f"所管課の設置日（{format_date(founded)}）以後の日にしてください。"
-    return ""
-
-
-def _is_same(typed: Any, stored: Any) -> bool:
-    """A browser sends every text back with its own line ends, and without the blanks around it."""
-    return (
-        isinstance(typed, str) and isinstance(stored, str) and typed.strip().splitlines() == stored.strip().splitlines()
-    )
-
-
-def _said(register: Register, version: Any) -> dict[str, Any]:
-    return {name: getattr(version, name) for name in register.editable} | {_PARTS: register.parts(version)}
-
-
-def _say(register: Register, version: Any, values: Mapping[str, Any], write: Write) -> None:
-    register.fill(version, {name: value for name, value in values.items() if name != _PARTS}, write)
-    rewrite(version, write)
-    if _PARTS in values:
-        register.set_parts(version, values[_PARTS], write)
+    for copy in copies:
+        copy.refresh_from_db()
+        give_way(copy, copy.supersedes, write)
+    version.refresh_from_db()
+    # A merged copy stands for the change that it superseded, which therefore does not return.
+    heir = version.replaces if version.pk in register.copies(version) else version.supersedes or version.replaces
+    version.registered_on, version.is_migrated, version.supersedes = None, False, None
+    if heir is None:
+        store(version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None)
+        return
+    give_way(version, heir, write, Status.SUBMITTED)
+    if heir != version.replaces:
+        store(version, write, replaces=heir)
+    register.realign(version, since, write)
+    register.hand_back(version, write)
 
 
 def _origins(version: Any) -> Iterator[Any]:
     """The versions whose words `version` took over when only the 所管課 changed, newest first."""
     while version.moved:
         version = version.replaces
-        yield version
-
-
-def _followers(version: Any) -> Iterator[Any]:
-    """Every later version in its order, the one under way last."""
-    for follower in version.replaced_by.exclude(status=Status.WITHDRAWN):
-        yield follower
-        yield from _followers(follower)
-
-
-def _moves_after(version: Any) -> Iterator[Any]:
-    """The versions that follow at once and change only the 所管課."""
-    while version := version.replaced_by.filter(status=Status.REGISTERED, moved=True).first():
         yield version

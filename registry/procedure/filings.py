@@ -7,13 +7,13 @@ from datetime import date
 from typing import Any, TypeVar
 
 from django.db import transaction
-from django.urls import reverse
 
 from common import municipality
 from history.writing import Actor, Write
 from organization import rules
 from organization.models import User
 from organization.paper_approvals import note_of, works_alone
+from registry.coming import TIMELINES
 from registry.models import UNDECIDED, FiledVersion
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status, empty_fields, store
@@ -47,6 +47,13 @@ def parts_of(version: FiledVersion) -> list[Any]:
     return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
 
 
+def ending_with(request: Any, on: date | None = None) -> list[Any]:
+    """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
+    if not (hasattr(request, "activity") and (day := on or request.ends_on)):
+        return []
+    return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
+
+
 def summaries(parts: list[Any]) -> list[dict[str, Any]]:
     """For registry/_filing.html."""
     return [{"version": one, "noun": register_of(one).noun, **register_of(one).summary(one)} for one in parts]
@@ -54,8 +61,7 @@ def summaries(parts: list[Any]) -> list[dict[str, Any]]:
 
 def page_of(version: FiledVersion) -> str:
     """The URL of its business or file."""
-    its = register_of(version)
-    return reverse(its.page, args=[version.serializable_value(its.identity)])
+    return register_of(version).url(version)
 
 
 def landing_url(version: FiledVersion) -> str:
@@ -77,15 +83,17 @@ def submit(version: Version, *, actor: Actor, on: date | None = None, to: Status
     return version
 
 
-def goes_to_head(actor: Actor) -> bool:
-    """Whether what `actor` hands on needs the head's approval. The only officer names a 決裁 on paper instead."""
-    return municipality.last_read().head_approves_filings and isinstance(actor, User) and not works_alone(actor)
+def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
+    """Whether the head must approve, as of every 記録票. The only officer names a 決裁 on paper instead."""
+    is_needed = has_records or municipality.last_read().head_approves_filings
+    return is_needed and isinstance(actor, User) and not works_alone(actor)
 
 
 @transaction.atomic
 def hand_on(version: Version, *, actor: Actor) -> Version:
     """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
-    version = submit(version, actor=actor, to=Status.AWAITING_HEAD if goes_to_head(actor) else Status.SUBMITTED)
+    to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
+    version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
     return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from common.formfields import WholeDateField
 from common.validators import reason_text
-from history.versions import too_early
+from registry.procedure.filings import register_of
 from web.forms import ECHO, StepForm, area
 
 
@@ -38,25 +38,20 @@ class ReasonForm(StepForm):
 
 
 class DatedForm(StepForm):
-    """A step that ends a version on the day `on`, which must come after that version's first."""
+    """A step from the day `on`, which must lie in the days that the entry of `version` has left."""
+
+    is_end = False
 
     def __init__(self, *args: Any, version: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.version = version
 
-    def ending(self) -> Any:
-        """The version that ends; None where there is none."""
-        return self.version
-
-    def first_day(self, ending: Any) -> date | None:
-        """The day after which `ending` can end."""
-        return ending.valid_from
-
     def clean_on(self) -> date:
         """Refused beside the field."""
         day: date = self.cleaned_data["on"]
-        ending = self.ending()
-        if ending and (fault := too_early(day, self.first_day(ending), today=timezone.localdate())):
+        version, is_end = self.version, self.is_end or bool(self.version.ends_on)
+        is_new = not (version.replaces_id or version.valid_from)
+        if not is_new and (fault := register_of(version).day_fault(version, day, is_end=is_end)):
             raise ValidationError(fault)
         return day
 
@@ -67,15 +62,23 @@ class RegistrationForm(DatedForm):
     on = day_field("効力発生日", "例：R4.4.1。変更の場合、現在の内容はこの日の前日まで有効です。")
     registered_on = day_field("登録年月日", "空欄の場合は、効力発生日と同じ日になります。", required=False)
 
-    def ending(self) -> Any:
-        """What the change replaces."""
-        return self.version.replaces
-
 
 class AbolitionForm(DatedForm, ReasonForm):
     """廃止: from which day, and why. Each register names the day in its own words."""
 
-    field_order = ["on", "reason"]
+    is_end, field_order = True, ["on", "reason"]
+
+
+def add_start(form: Any, version: Any) -> None:
+    """The form of a change asks from when; a released one does not send it."""
+    is_change = version.replaces_id if version.valid_from is None else "lock" not in form.fields
+    if is_change and (not form.is_bound or "starts_on" in form.data):
+        words = "例：R9.4.1。この日から、変更後の内容になります。空欄の場合は、登録の日からです。"
+        form.fields["starts_on"] = day_field("変更する日", words, required=False)
+        is_coming = version.valid_from and version.valid_from > timezone.localdate()
+        form.initial["starts_on"] = (
+            version.valid_from if is_coming else None if version.valid_from else version.starts_on
+        )
 
 
 def correction_reason() -> forms.CharField:

@@ -1,6 +1,7 @@
-"""The links to corrections and undos on the page of a business or a file."""
+"""What 変更する offers on the page of a business or a file."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django.urls import reverse
@@ -8,8 +9,18 @@ from django.urls import reverse
 from common.wareki import format_date
 from organization import rules
 from organization.models import User
+from registry.coming import lasting
+from registry.plans import menu as plans
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status
+
+
+def changes(register: Register, user: User, registered: Sequence[Any], today: date) -> plans.Menu:
+    """`registered` is newest first; each knows whether a version is `under_way`, which `user` may not see."""
+    if not registered:
+        return plans.Menu([])
+    allowed = rules.allowed(user, plans.actions_of(register), lasting(registered[::-1])[0])
+    return plans.menu(user, registered, allowed, today, is_busy=registered[0].under_way)
 
 
 def corrections(register: Register, user: User, shown: Any, registered: Sequence[Any]) -> list[tuple[str, str]]:
@@ -45,7 +56,9 @@ def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) 
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):
         return []
-    withdrawn = (one for one in versions if one.status == Status.WITHDRAWN and not one.moved and not one.ends_on)
+    superseded = {one.supersedes_id for one in versions}
+    withdrawn = (one for one in versions if one.status == Status.WITHDRAWN and not (one.moved or one.ends_on))
+    withdrawn = (one for one in withdrawn if one.pk not in superseded and not one.supersedes_id)
     version = next((one for one in withdrawn if one.replaces_id == (newest and newest.pk)), None)
     if version is None or not rules.may_on(user, register.undo_withdrawal, version):
         return []

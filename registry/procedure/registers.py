@@ -1,19 +1,25 @@
-"""What the shared corrections need to know of a register."""
+"""What the shared steps, corrections and plans need to know of a register, and how its versions get their days."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from common.wareki import PartialDate, format_date
+from history.errors import DomainError
+from history.versions import too_early
 from history.writing import Actor, Write
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
 from organization.models import Department, Role
-from registry.procedure.steps import Incomplete, Status
+from registry.coming import CARRY, Content, Plan, Timeline, lasting
+from registry.procedure.steps import Incomplete, Status, ending_of, give_way, rewrite, store, with_paper_approval
+
+PARTS = "parts"
 
 
 def notify_departments(departments: Iterable[Department], text: str, url: str, actor: Actor) -> None:
@@ -29,12 +35,11 @@ def notify_departments(departments: Iterable[Department], text: str, url: str, a
             tell(user, text, url)
 
 
-class Register:
+class Register(Timeline):
     """台帳: a table of versions, and its actions. A version with `moved` changes only the 所管課."""
 
-    model: Any
-    identity: str  # the version's foreign key to what it is a version of
-    noun: str
+    parts_label: str
+    start_field: str  # in which a new entry says when it begins
     page: str  # route of the identity's page
     editable: Sequence[str]
     incomplete: type[Incomplete]
@@ -50,9 +55,148 @@ class Register:
     withdraw: str
     undo_withdrawal: str
 
-    def versions(self, version: Any) -> QuerySet:
-        """All of the same identity."""
-        return self.model.objects.filter(**{self.identity: getattr(version, f"{self.identity}_id")})
+    @property
+    def steps(self) -> Mapping[str, str]:  # type: ignore[override]
+        return dict(zip([self.revise, *self.endings], ["変更の起案", "廃止を申請", "廃止"], strict=True))
+
+    def title(self, version: Any) -> str:
+        return f"{self.noun}「{version.name}」"
+
+    def url(self, version: Any, action: str = "") -> str:
+        return reverse(action or self.page, args=[version.pk if action else version.serializable_value(self.identity)])
+
+    def department(self, version: Any) -> Department:
+        return version.department  # type: ignore[no-any-return]
+
+    def label(self, name: str) -> str:
+        return self.parts_label if name == PARTS else super().label(name)
+
+    def content(self, version: Any) -> dict[str, Any]:
+        return {name: getattr(version, name) for name in self.editable} | {PARTS: self.parts(version)}
+
+    def say(self, version: Any, values: Content, write: Write) -> None:
+        """Save some of `content`."""
+        self.fill(version, {name: value for name, value in values.items() if name != PARTS}, write)
+        rewrite(version, write)
+        if PARTS in values:
+            self.set_parts(version, values[PARTS], write)
+
+    def wanted_day(self, change: Any) -> date | None:
+        """Also of a new entry and of a 廃止."""
+        day: date | None = change.starts_on if change.replaces_id else getattr(change, self.start_field).start
+        return change.ends_on or day
+
+    def day_fault(self, version: Any, on: date, *, is_end: bool = False) -> str:
+        """Why its entry cannot be changed from `on`, or end then; empty when it can."""
+        line, today = lasting(self.line(version)), timezone.localdate()
+        first = [line[0], *(one for one in line if is_end and not one.moved)][-1].valid_from
+        if is_end and on <= first != line[0].valid_from:
+            return f"{format_date(first)}に変更の予定があります。より後の日にするか、先にその予定を改めてください。"
+        if (end := line[-1].valid_to) and on >= end:
+            return f"{format_date(end)}に廃止されます。それより前の日にするか、先に廃止の予定を改めてください。"
+        return "" if on == first > today and not is_end else too_early(on, first, today=today)
+
+    def ask_for_day(self, draft: Any, on: date | None) -> None:
+        """Note on the draft of a change from when it shall hold. Raises ValidationError."""
+        if draft.replaces_id and on != draft.starts_on:
+            if on and (fault := self.day_fault(draft, on)):
+                raise ValidationError({"starts_on": f"「{draft.replaces.name}」：{fault}"})
+            draft.starts_on = on
+
+    def enter(self, version: Any, write: Write, *, on: date, registered_on: date | None) -> Any:
+        """登録: in force from `on` until what is registered for a later day. Raises PaperApprovalMissing."""
+        write, version.registered_on = with_paper_approval(version, write), registered_on or on
+        if version.replaces is None:
+            return store(version, write, status=Status.REGISTERED, valid_from=on)
+        list(self.versions(version).select_for_update().order_by("pk").values_list("pk"))
+        if fault := self.day_fault(version, on):
+            raise ValidationError({"on": fault})
+        base, merges = self.base(version.replaces, on), self.merges(version, on)
+        version.department = self.department_after(version, base)
+        if values := self.rebased(version, base):
+            self.say(version, values, Write(write.actor, CARRY, ""))
+        if base.valid_from == on:
+            version.supersedes = None if base.moved else base
+            give_way(base, version, write)
+        else:
+            ending, blank = ending_of(base)
+            store(base, write, **blank | {"valid_to": on})
+            for follower in base.replaced_by.filter(status=Status.REGISTERED):
+                store(follower, Write(write.actor, CARRY, ""), replaces=version)
+            store(version, write, status=Status.REGISTERED, valid_from=on, replaces=base, **ending)
+        self.carry(version, merges, write.actor)
+        for move in self.moves_after(version):
+            store(move, Write(write.actor, CARRY, ""), registered_on=version.registered_on, is_migrated=False)
+        return version
+
+    def department_after(self, change: Any, base: Any) -> Department:
+        """Whose a change is once it follows `base`."""
+        return self.department(base)
+
+    def supersede(self, version: Any, values: Content, write: Write) -> None:
+        """Nobody has filed a version that only changes the 所管課, so that is rewritten."""
+        if not version.moved:
+            columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
+            merged, values = (
+                self.model(**columns | {"id": None, "supersedes_id": version.pk}),
+                self.content(version) | values,
+            )
+            give_way(version, merged, write)
+            version = merged
+        self.say(version, values, write)
+
+    def moves_after(self, version: Any) -> Iterator[Any]:
+        """The versions that follow at once and change only the 所管課."""
+        while version := version.replaced_by.filter(status=Status.REGISTERED, moved=True).first():
+            yield version
+
+    def plans(self, versions: Iterable[Any], today: date) -> Iterator[Plan]:
+        for version in (one for one in versions if one.valid_from):
+            if version.valid_from > today and not version.moved:
+                yield Plan(version, version.valid_from)
+            if version.valid_to and today < version.valid_to == self.abolition(version)[0]:
+                yield Plan(version, version.valid_to, is_end=True)
+
+    def move(self, plan: Plan, on: date, write: Write) -> None:
+        version = plan.version
+        if plan.is_end:
+            self.set_end(version, on, self.abolition(version)[1], write)
+            return
+        if version.replaces_id is None and getattr(version, self.start_field).start == plan.day:
+            setattr(version, self.start_field, PartialDate.of(on))
+        self.set_start(version, on, on if version.registered_on == plan.day else version.registered_on, write)
+
+    def set_start(self, version: Any, on: date, registered_on: date | None, write: Write) -> None:
+        """The version starts on `on`, and what it replaces ends then. Raises ValidationError."""
+        old = version.valid_from
+        self.before_new_start(version, on)
+        if fault := _start_fault(version, on):
+            raise ValidationError({"on": fault})
+        if version.replaces is not None:
+            store(version.replaces, write, valid_to=on)
+        store(version, write, valid_from=on, registered_on=registered_on)
+        for move in self.moves_after(version):
+            store(move, write, registered_on=registered_on)
+        self.realign(version, min(on, old), write)
+
+    def set_end(self, last: Any, on: date | None, reason: str, write: Write) -> None:
+        """Give its abolition another day, or none. Raises ValidationError."""
+        old = last.valid_to or date.max
+        last = self.before_new_end(last, on, write) if on else last
+        if on and (fault := too_early(on, last.valid_from, today=timezone.localdate())):
+            raise ValidationError({"on": fault})
+        self.set_abolition(last, on, reason, write)
+        self.realign(last, old, write)
+
+    def call_off(self, plan: Plan, write: Write) -> None:
+        self.set_end(plan.version, None, "", write)
+
+    def end_again(self, version: Any, day: date, write: Write) -> None:
+        last = self.last(version)
+        if last.valid_to or self.day_fault(last, day, is_end=True):
+            raise DomainError("その後に、変更または廃止が登録されています。")
+        ended = version if hasattr(version, "abolition_reason") else getattr(version, self.identity)
+        self.set_end(last, day, ended.history.filter(abolished_on=day).latest("history_id").abolition_reason, write)
 
     def last(self, version: Any) -> Any:
         """The registered version that no other follows."""
@@ -68,8 +212,7 @@ class Register:
 
     def notify(self, version: Any, words: str, actor: Actor, departments: Iterable[Department] = ()) -> None:
         """Tell the clerks and heads of `departments`, else of the version's, but not the actor."""
-        url = reverse(self.page, args=[getattr(version, f"{self.identity}_id")])
-        notify_departments(departments or [version.department], f"{self.noun}「{version.name}」{words}", url, actor)
+        notify_departments(departments or [version.department], self.title(version) + words, self.url(version), actor)
 
     def concerned(self, last: Any, on: date) -> list[Department]:
         """The departments that a 廃止 from `on` concerns."""
@@ -127,3 +270,15 @@ class Register:
 
     def realign(self, version: Any, since: date, write: Write) -> None:
         """Periods have changed from `since` on: give these days their 所管課."""
+
+
+def _start_fault(version: Any, on: date) -> str:
+    redo = "この範囲にない日にするときは、先にその日付を改めるか、登録を取り消してください。"
+    if version.replaces is not None and on <= version.replaces.valid_from:
+        return f"前の版の効力が始まる{format_date(version.replaces.valid_from)}より後の日にしてください。{redo}"
+    if version.valid_to is not None and on >= version.valid_to:
+        return f"つぎの版または廃止の日（{format_date(version.valid_to)}）より前の日にしてください。{redo}"
+    founded = version.department.valid_from
+    if founded is not None and on < founded <= version.valid_from:
+        return f"所管課の設置日（{format_date(founded)}）以後の日にしてください。"
+    return ""

@@ -53,12 +53,24 @@ def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
     return [name for name, value in values.items() if value is None or not str(value).strip()]
 
 
-def register(version: Any, write: Write, *, on: date, registered_on: date | None) -> Any:
-    """登録: in force from `on`, the day on which the version that it replaces ends. Raises PaperApprovalMissing."""
-    write = _with_paper_approval(version, write)
-    if version.replaces is not None:
-        store(version.replaces, write, valid_to=on)
-    return store(version, write, status=Status.REGISTERED, valid_from=on, registered_on=registered_on or on)
+def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
+    """The columns that say how it ends, and the same of a version without an end. A file has its own 廃止."""
+    blank = {"valid_to": None} | (
+        {"abolished_on": None, "abolition_reason": ""} if hasattr(version, "activity") else {}
+    )
+    return {name: getattr(version, name) for name in blank}, blank
+
+
+def give_way(version: Any, heir: Any, write: Write, status: Status = Status.WITHDRAWN) -> None:
+    """`version` never was in force. The version before it lasts as long; any other `heir` takes its whole place."""
+    place, blank = ending_of(version)
+    if heir != version.replaces:
+        place |= {"status": Status.REGISTERED, "valid_from": version.valid_from, "replaces": version.replaces}
+    followers = list(version.replaced_by.exclude(status=Status.WITHDRAWN).exclude(pk=heir.pk))
+    store(version, write, status=status, valid_from=None, **blank)
+    store(heir, write, **place)
+    for follower in followers:
+        store(follower, write, replaces=heir)
 
 
 def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None) -> None:
@@ -72,10 +84,10 @@ def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None
 
 def close_request(request: Row, write: Write) -> Row:
     """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
-    return store(request, _with_paper_approval(request, write), status=Status.WITHDRAWN)
+    return store(request, with_paper_approval(request, write), status=Status.WITHDRAWN)
 
 
-def _with_paper_approval(version: TrackedModel, write: Write) -> Write:
+def with_paper_approval(version: TrackedModel, write: Write) -> Write:
     """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
     if isinstance(actor := write.actor, User) and works_alone(actor):
         submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)

@@ -7,9 +7,12 @@ from django.http import HttpResponse
 from django.urls import reverse
 
 from common.municipality import localize
+from common.wareki import format_date
 from history.approvals import approval_lines, change_reasons
+from organization import rules
 from organization.models import User
 from organization.paper_approvals import works_alone
+from registry.coming import merge_notes, timeline_of
 from registry.forms import FilingRegistrationForm
 from registry.misfits.relations import foreseen
 from registry.procedure import corrections, filings
@@ -48,11 +51,23 @@ class FilingView(ServiceFormView):
         return [*parts, *(getattr(part, filings.register_of(part).identity) for part in parts)]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `filing` and `submission`, for registry/_filing.html."""
+        """With `filing`, `submission`, for registry/_filing.html, `merges` and `ending`."""
         parts = self.get_parts()
         submit, approve = (filings.action(parts[0], step) for step in ("submit", "approve"))
         submission = [*change_reasons(parts), *approval_lines(parts[0], hands_on=[submit], approves=approve)]
-        return super().get_context_data(**kwargs) | {"filing": filings.summaries(parts), "submission": submission}
+        if (
+            not parts[0].ends_on
+            and (day := timeline_of(parts[0]).wanted_day(parts[0]))
+            and (parts[0].replaces_id or day > self.today)
+        ):
+            submission.insert(0, ("効力発生の希望日", format_date(day)))
+        context = {"filing": filings.summaries(parts), "submission": submission, "merges": list(merge_notes(parts))}
+        return super().get_context_data(**kwargs) | context | {"ending": links_to(filings.ending_with(parts[0]))}
+
+
+def links_to(versions: list[Any]) -> list[tuple[str, str]]:
+    """Their titles and URLs."""
+    return [(timeline_of(one).title(one), timeline_of(one).url(one)) for one in versions]
 
 
 def handed_on_message(user: User, version: Any) -> str:
@@ -129,6 +144,11 @@ class RequestAbolitionView(AbolishView):
 
     def get_success_message(self, result: Any) -> str:
         return handed_on_message(self.user, result)
+
+    def get_next_url(self, result: Any) -> Any:
+        """The only officer would wait for their own registration."""
+        its = filings.register_of(result)
+        return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
 
 
 class CorrectView(ServiceFormView):

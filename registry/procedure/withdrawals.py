@@ -9,6 +9,7 @@ from common.municipality import localize
 from history.writing import Actor, Write
 from organization import rules
 from organization.models import User
+from registry.coming import lasting
 from registry.models import UNDECIDED
 from registry.procedure import filings
 from registry.procedure.effects import BuiltUpon
@@ -69,10 +70,13 @@ def _overtaken(register: Register, version: Any) -> str:
     versions = register.versions(version)
     if versions.filter(status__in=UNDECIDED).exists():
         return "別の変更が手続中です。先にその変更を取り下げてください。"
-    newest = register.last(version) if versions.filter(status=Status.REGISTERED).exists() else None
-    if newest != version.replaces:
+    line = lasting(register.line(version))
+    # One that was filed later may have taken the same place.
+    later = register.model.history.filter(id__in=[one.pk for one in line], history_type="+")
+    is_overtaken = later.filter(history_id__gt=version.history.latest("history_id").history_id).exists()
+    if is_overtaken or (version.replaces not in line if line else version.replaces):
         return f"取下げの後に、登録の内容または所管課が変わっています。{_ANEW}"
-    if newest is not None and register.abolition(newest)[0]:
+    if line and (end := line[-1].valid_to) and (version.ends_on or end <= timezone.localdate()):
         return "廃止が登録されています。先に廃止を取り消してください。"
     if (ended := version.department.valid_to) and ended <= timezone.localdate():
         return f"所管課が、組織改正で廃止されています。{_ANEW}"

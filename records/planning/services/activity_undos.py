@@ -15,7 +15,7 @@ from records.proposals.services.locks import lock_proposal, lock_record
 from records.proposals.services.notifications import is_renaming, notify_of_business
 from records.proposals.services.steps import move
 from records.proposals.services.telling import tell_department
-from records.register.services.validity import period_on_paper, require_only_one, take_back_force
+from records.register.services.validity import take_back_force
 from records.sheets.kinds import KINDS
 from records.states import UNDECIDED, Status
 from registry.corrections import ACTIVITIES
@@ -43,7 +43,7 @@ def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
             "記録票にこの業務を記載している課に、名称が元に戻ることを通知します。",
             lambda write: notify_of_business(version.activity_id, text, actor=write.actor),
         )
-    if version.replaces_id is not None:
+    if not version.is_first:
         return
     standing = []
     for kind in KINDS.values():
@@ -105,7 +105,8 @@ def _bulk_ends(last: Any) -> list[Proposal]:
         filed = kind.model.history.filter(activity=last.activity_id, action="end_activity_records")
         recent = Q(pk__in=filed.filter(history_date__date__gte=since).values("id")) if entered else Q()
         belongs = recent | Q(status__in=UNDECIDED) | Q(ends_on__gte=last.abolished_on - timedelta(days=1))
-        ends = kind.model.objects.filter(belongs, pk__in=filed.values("id")).exclude(status__in=_GONE)
+        ends = kind.model.objects.filter(belongs, pk__in=filed.values("id"), is_called_off=False)
+        ends = ends.exclude(status__in=_GONE)
         found |= set(ends.values_list("proposal", flat=True))
     return list(Proposal.objects.filter(pk__in=found).order_by("pk"))
 
@@ -114,8 +115,7 @@ def _withdraw(proposal: Proposal, write: Write) -> None:
     proposal = lock_proposal(proposal)
     records: list[Any] = proposal.records()
     for end in records:
-        if end.replaces.valid_to == end.ends_on + timedelta(days=1):
-            require_only_one(end.replaces, *period_on_paper(end.replaces))
+        if end.has_effect:
             end.status = Status.WITHDRAWN
             take_back_force(end, actor=write.actor, action=write.action, reason=write.reason)
     move(proposal, Status.WITHDRAWN, actor=write.actor, action=write.action, reason=write.reason, records=records)

@@ -23,6 +23,7 @@ from records.proposals.services.locks import lock_proposal, locked_record
 from records.sheets import sharing
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
+from registry.coming import timeline_of
 from registry.models import ActivityVersion
 
 CHANGE_SUFFIX = "（変更）"  # ends the title that is offered for a change
@@ -188,6 +189,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
     before = _columns(record)
     for name, value in values.items():
         setattr(record, name, value)
+    _follow_day(record)
     kind_of(record).derive(record)
     if (after := _columns(record)) == before:
         return
@@ -202,6 +204,17 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
         raise in_words(record, refusal) from refusal
     if (old := before.get("subject")) and (new := values.get("subject")) and new != old:
         _follow_subject(record, old, new, actor)
+
+
+def _follow_day(record: RecordVersion) -> None:
+    """A change whose first day now lies in another version is drafted from that one."""
+    replaced, its, day = record.replaces, timeline_of(record), kind_of(record).period(record)[0]
+    if replaced is None or day is None or replaced.in_force(day) or (base := its.base(replaced, day)) == replaced:
+        return
+    for name, value in its.rebased(record, base).items():
+        setattr(record, name, value)
+        side_effects.report(f"{its.label(name)}（変更する日に有効な記録票の内容）")
+    record.replaces = base
 
 
 def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> None:

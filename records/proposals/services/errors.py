@@ -98,12 +98,9 @@ class AlreadySettled(DomainError):
 
 
 class AlreadyChanged(DomainError):
-    """変更済み: a later version took effect; only the latest can be changed."""
+    """変更済み: a later version has taken its place."""
 
-    default_message = (
-        "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
-        "年度更新の効力発生より前に変更・終了する場合は、年度更新のページで「この契約のみ取消し」を行います。"
-    )
+    default_message = "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
 
 
 class ChangeTooEarly(DomainError):
@@ -114,6 +111,13 @@ class ChangeTooEarly(DomainError):
             f"変更の開始日（{format_date(change)}、期間の初日または「以降継続」の初日）は、変更前の効力発生日"
             f"（{format_date(previous)}）{'以後' if or_same else 'より後'}の日にしてください。"
         )
+
+
+class ChangeTooLate(ChangeTooEarly):
+    """A change that would not begin before what follows the version that it was drafted from."""
+
+    def __init__(self, words: str) -> None:
+        DomainError.__init__(self, words)
 
 
 class InForce(DomainError):
@@ -131,7 +135,8 @@ class Ended(DomainError):
 
     def __init__(self, last_day: date) -> None:
         super().__init__(
-            f"この記録は、{format_date(last_day)}に終了したか、終了することが決まっています。続けるときは、新しい案件を作成してください。"
+            f"この記録は、{format_date(last_day)}に終了したか、終了することが決まっています。"
+            "終了の日までは、記録票の「変更する」から日付の変更や取りやめができます。その後は、新しい案件を作成してください。"
         )
 
 

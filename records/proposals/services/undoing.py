@@ -7,7 +7,7 @@ from django.db import transaction
 
 from common.municipality import localize
 from history.errors import DomainError
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import User
@@ -20,20 +20,21 @@ from records.proposals.services.routes import suggested_route
 from records.proposals.services.settling import bracket_of
 from records.proposals.services.telling import tell_department
 from records.register.services.amending import require_latest
-from records.register.services.validity import period_on_paper, put_into_force, require_only_one, take_back_force
+from records.register.services.validity import leave_line, put_into_force, take_back_force
 from records.sheets.kinds import kind_of
 from records.states import RESULTS, UNDECIDED, WAITING, Route, Status
-
-_GONE = [Status.WITHDRAWN, Status.REJECTED]
 
 
 class HasSuccessor(AlreadyChanged):
     """A later change or end was built on the record."""
 
     def __init__(self, record: RecordVersion, later: Proposal) -> None:
+        cause = f"後続の案件「{later}」（{later.get_status_display()}）があります。"
+        if later == record.proposal:
+            cause = "後から受理された変更の案件が引き継がれています。"
         DomainError.__init__(
             self,
-            f"記録票「{record}」には、後続の案件「{later}」（{later.get_status_display()}）があります。"
+            f"記録票「{record}」には、{cause}"
             "先にその案件の結果や受理を取り消し、取り下げてください。取り下げた案件の内容は残ります。",
         )
 
@@ -144,22 +145,19 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
 
 def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
     """The version before goes on, unless something has followed this one or taken the place of that one."""
-    if later := record.replaced_by.exclude(status__in=_GONE).select_related("proposal").first():
+    if later := leave_line(record, Write(actor, action, reason)):
         raise HasSuccessor(record, later.proposal)
-    replaced = record.replaces
-    if replaced is not None and replaced.valid_to not in (None, own_end := period_on_paper(replaced)[1]):
-        try:
-            require_only_one(replaced, replaced.valid_to, own_end)
-        except SamePairInForce as refusal:
-            raise CannotUndo(
-                f"取り消すと「{replaced}」の効力が戻り、業務と相手方が同じ後の記録票と重複します。"
-                "先に、後の記録票の結果や受理を取り消してください。"
-            ) from refusal
-    take_back_force(record, actor=actor, action=action, reason=reason)
+    try:
+        take_back_force(record, actor=actor, action=action, reason=reason)
+    except SamePairInForce as refusal:
+        raise CannotUndo(
+            f"取り消すと「{record.replaces}」の効力が戻り、業務と相手方が同じ後の記録票と重複します。"
+            "先に、後の記録票の結果や受理を取り消してください。"
+        ) from refusal
 
 
 def _require_revivable(record: RecordVersion) -> None:
-    """A change or an end that was given up goes on only while what it follows is still the latest in force."""
+    """A change or an end that was given up goes on only while what it follows can still be changed."""
     if record.replaces is None:
         return
     if record.replaces.valid_from is None:

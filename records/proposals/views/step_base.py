@@ -19,6 +19,7 @@ from records.proposals.services.locks import file_version, require_version
 from records.review.comparing import Compared, compared
 from records.review.services import inquiries
 from records.sheets.kinds import kind_of
+from registry.coming import merge_notes
 from web import page_versions
 from web.editing import ServiceFormView
 
@@ -91,6 +92,7 @@ class StepView(ServiceFormView):
         return {
             "proposal": self.proposal,
             "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",
+            "merges": list(merge_notes(self.records)),
             "sheets": [self._sheet(record) for record in self.records],
         }
 

@@ -14,7 +14,7 @@ from organization.models.departments import heir_for
 from records.importing.services.migrating import require_essentials
 from records.interview.stored import lasting
 from records.models import Proposal, RecordVersion
-from records.models.record_versions import end_in_effect
+from records.models.record_versions import end_in_effect, under_way
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.drafting import create_proposal
 from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, Ended, NotInForceYet, RouteDoesNotFit
@@ -23,10 +23,10 @@ from records.proposals.services.routes import offered_routes
 from records.register import facts
 from records.register.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
 from records.register.services.revisions import set_start
-from records.register.services.validity import put_into_force, require_later
+from records.register.services.validity import put_into_force, require_room
 from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
-from records.states import UNDECIDED
+from registry.coming import timeline_of
 
 
 @once()
@@ -42,7 +42,8 @@ def revise_record(
 ) -> Proposal:
     """記録の変更の起案: a new file with a version that starts as a copy; the old one stays in force until then.
 
-    The same `token` again gives the first file back. `starts_on`: the day from which the change holds.
+    The same `token` again gives the first file back. `starts_on`: the day from which the change holds, and whose
+    version it copies.
     Raises ChangeUnderWay, AlreadyChanged, Ended, ChangeTooEarly.
     """
     record = locked_record(record, actor, "revise_record")
@@ -51,7 +52,8 @@ def revise_record(
         return existing
     require_latest(record)
     if starts_on is not None:
-        require_later(starts_on, record)
+        record = timeline_of(record).base(record, starts_on)
+        require_room(starts_on, record)
     department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, token=token, actor=actor, source_note=source_note)
     add_change(record, proposal, position=1, actor=actor, action="revise_record", reason=reason, starts_on=starts_on)
@@ -102,20 +104,20 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
     return draft
 
 
-def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None) -> None:
-    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change or an end may follow on `record`.
+def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None, is_end: bool = False) -> None:
+    """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change, or with `is_end` an end, may follow `record`.
 
     `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
     """
-    if record.replaced_by.filter(valid_from__isnull=False).exists():
+    today, versions = timezone.localdate(), timeline_of(record).versions(record)
+    if record.is_superseded or record.replaced_by.filter(valid_from__lte=today).exists():
         raise AlreadyChanged
     if record.consent_ends_on is not None and not (revived and _outlived_consent(revived, record)):
         raise Ended(record.consent_ends_on)
-    kind = kind_of(record)
-    versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
-    if end := versions.filter(end_in_effect()).first():
+    end = versions.filter(end_in_effect()).first()
+    if end and (end.ends_on < today or is_end or (revived and revived.is_end)):
         raise Ended(end.ends_on)
-    if versions.not_yet_in_force().filter(status__in=UNDECIDED).exists():
+    if versions.filter(under_way()).exists():
         raise ChangeUnderWay
 
 

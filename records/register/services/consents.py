@@ -19,7 +19,7 @@ from records.proposals.services.errors import SamePairInForce
 from records.proposals.services.locks import lock_record, locked_record
 from records.proposals.services.notifications import notify
 from records.register.services.validity import end_with_consent, period_on_paper, put_into_force
-from records.states import FINAL, SETTLED, WAITING, Route, Status
+from records.states import FINAL, Status
 
 Use = OutOfPurposeUseVersion
 _GONE = (Status.WITHDRAWN, Status.REJECTED)
@@ -99,7 +99,7 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
         before = rows.order_by("-history_id").first() or Use()
         version.consent_ends_on, version.consent_end_reason = before.consent_ends_on, before.consent_end_reason
         version.lock += 1
-        if version.status in SETTLED or (version.status in WAITING and version.route == Route.REPORT):
+        if version.has_effect:
             try:
                 put_into_force(version, actor=actor, action="undo_consent_withdrawal", reason=reason)
             except SamePairInForce as refusal:
@@ -111,9 +111,10 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
 
 
 def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
-    """`use`, and all its versions with the oldest first."""
+    """`use`, and all its versions in the order of their first days."""
     use = locked_record(use, actor, action)
-    return use, [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
+    versions = [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
+    return use, sorted(versions, key=lambda one: period_on_paper(one)[0] or date.max)
 
 
 def _reaches(end: date | None, day: date) -> bool:

@@ -56,7 +56,9 @@ def _left_open(kind: RecordKind, records: QuerySet) -> QuerySet:
     if kind is OUT_OF_PURPOSE:
         records = records.filter(consent_ends_on=None)
     # A change follows, or an end was filed.
-    filed = Q(replaced_by__ends_on__isnull=False) & ~Q(replaced_by__status=Status.WITHDRAWN)
+    filed = Q(replaced_by__ends_on__isnull=False, replaced_by__is_called_off=False) & ~Q(
+        replaced_by__status=Status.WITHDRAWN
+    )
     followed = records.filter(Q(replaced_by__valid_from__isnull=False) | filed).order_by().values("pk")
     column = kind.model._meta.model_name
     same_end = {column: OuterRef("pk"), "until": OuterRef("valid_to")}

@@ -29,12 +29,13 @@ from records.proposals.services.locks import lock_record, locked_record
 from records.register.services.amending import require_latest
 from records.register.services.validity import end_problems
 from records.sheets.kinds import KINDS, kind_of
+from registry.coming import timeline_of
 from registry.models import ActivityVersion
 
 # What the new version does not take over from the one that ends: its place in the procedure.
 _OWN = frozenset(
     {"id", "proposal", "position", "status", "route", "replaces", "valid_from", "valid_to", "lock", "reported_on"}
-) | {"transferred_to"}
+) | {"transferred_to", "is_superseded"}
 
 
 def records_of_activity(activity: ActivityVersion, day: date, *, actor: Actor) -> list[RecordVersion]:
@@ -123,6 +124,7 @@ def edit_end(record: RecordVersion, *, ends_on: date, reason: str, lock: int, ac
     if lock != record.lock:
         raise StaleEdit(record)
     record.ends_on, record.end_reason, record.lock = ends_on, reason, record.lock + 1
+    record.replaces = timeline_of(record).base(record.replaces, ends_on)
     _require_fitting(record)
     return record.store_as(actor, action="edit_end")
 
@@ -141,7 +143,8 @@ def add_end(
 ) -> RecordVersion:
     """The end of `record` in the draft `proposal`; part of a step that has asked the table."""
     words = actions.reason_or_label(action, reason)
-    require_latest(record)
+    require_latest(record, is_end=True)
+    record = timeline_of(record).base(record, ends_on)
     end = _copy(record)
     end.proposal, end.position, end.replaces = proposal, position, record
     end.ends_on, end.end_reason = ends_on, words

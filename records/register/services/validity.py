@@ -1,8 +1,8 @@
 """効力の期間: from the dates on a record's paper to the days on which it is in force.
 
 The versions of one record that took effect follow each other; each ends on the first of: its own last day on paper, the
-day on which the next one starts, the last day of a withdrawn consent. Within the procedure only this module writes the
-two dates. A version that has not begun may be superseded by one with the same first day.
+day on which the next one starts, the last day of a 終了 or of a withdrawn consent. Only this module and `timelines`
+write the two dates. A version that has not begun may be superseded by one with the same first day, or by a 終了.
 """
 
 from datetime import date, timedelta
@@ -12,12 +12,12 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from history.errors import DomainError
-from history.writing import Actor
+from history.writing import Actor, Write
 from records.models import RecordVersion
 from records.models.record_versions import end_in_effect
 from records.proposals.services.errors import (
-    AlreadyChanged,
     ChangeTooEarly,
+    ChangeTooLate,
     Ended,
     InForce,
     RecordContradictory,
@@ -26,8 +26,12 @@ from records.proposals.services.errors import (
 from records.proposals.services.notifications import notify
 from records.sheets.kinds import kind_of
 from records.states import Status
+from registry.coming import CARRY, timeline_of
 from registry.models import Activity
+from registry.procedure.steps import store
 from registry.transfers.holders import heirs_of
+
+_GONE, _DAY = (Status.WITHDRAWN, Status.REJECTED), timedelta(days=1)
 
 
 def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
@@ -40,7 +44,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         _end_what_it_replaces(record, actor=actor, action=action, reason=reason)
         return
     start, own_end = period_on_paper(record)
-    following = record.replaced_by.filter(valid_from__isnull=False).first() if record.pk else None
+    following = _following(record)
     stays_superseded = record.is_superseded and start == record.valid_from
     if following is not None and following.valid_from <= start and not stays_superseded:
         raise ChangeTooEarly(following.valid_from, start)
@@ -55,23 +59,68 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     heirs = heirs_of(record.activity_id) if record.activity_id is not None else {}
     record.transferred_to_id = heirs.get(record.proposal.department_id)
     require_only_one(record, start, own_end)
-    if (replaced := record.replaces) is not None:
-        require_later(start, replaced)
-        end = earlier(period_on_paper(replaced)[1], start)
+    replaced, ended, later, merges = record.replaces, ended_on(record), [], []
+    if replaced is not None:
+        (require_later if record.valid_from else require_room)(start, replaced)
+        if record.valid_from is None and replaced.valid_to is not None:  # it may come before something
+            following, merges = _following(replaced), timeline_of(record).merges(record, start)
+            later = list(replaced.replaced_by.exclude(status__in=_GONE).exclude(pk=record.pk))
+        end = _until(replaced, start, ended)
         if not replaced.is_superseded:
             _end_on(replaced, end, actor=actor, action=action, reason=reason)
-    cut_short = following.valid_from if following else ended_on(record)
-    record.valid_from, record.valid_to = start, earlier(own_end, cut_short)
-    record.is_superseded = following is not None and cut_short == start
+    record.valid_from = start
+    record.valid_to = _until(record, following and following.valid_from, ended)
+    record.is_superseded = record.valid_to == start
     record.store_as(actor, action=action, reason=reason)
     if replaced is not None and replaced.is_superseded:  # a corrected start gives the first day back, once it is free
         _end_on(replaced, end, actor=actor, action=action, reason=reason)
+    for follower in later:
+        store(follower, Write(actor, CARRY, ""), replaces=record)
+    timeline_of(record).carry(record, merges, actor)
+
+
+def realign(record: RecordVersion, write: Write) -> None:
+    """Give each version of its record the end that it has now. Raises SamePairInForce where one lasts longer."""
+    rows = list(timeline_of(record).versions(record).filter(valid_from__isnull=False).order_by("valid_from", "pk"))
+    ended, starts = ended_on(record), [*(row.valid_from for row in rows[1:]), None]
+    ends = [(row, _until(row, start, ended)) for row, start in zip(rows, starts, strict=False)]
+    # The constraints allow no overlap meanwhile, so what gets shorter is written first.
+    for row, end in sorted(ends, key=lambda pair: (pair[1] or date.max) > (pair[0].valid_to or date.max)):
+        if (end or date.max) > (row.valid_to or date.max):
+            require_only_one(row, row.valid_to, end)
+        _end_on(row, end, actor=write.actor, action=write.action, reason=write.reason)
+        for held in (one for one in (record, record.replaces) if one == row):
+            held.valid_to, held.is_superseded = row.valid_to, row.is_superseded
+
+
+def leave_line(record: RecordVersion, write: Write) -> RecordVersion | None:
+    """Before a change loses its force: take it out of the later versions. Answers what was filed since, if anything."""
+    copies, newer = timeline_of(record).since_accepted(record)
+    if newer:
+        return newer[0]
+    for leaving in [*copies, record]:
+        replaced = leaving.replaces_id
+        for follower in leaving.replaced_by.exclude(status__in=_GONE):
+            store(follower, write, replaces_id=replaced)
+        if leaving != record:
+            store(leaving, write, status=Status.WITHDRAWN, valid_from=None, valid_to=None, is_superseded=False)
+    return None
+
+
+def _following(record: RecordVersion) -> RecordVersion | None:
+    return record.replaced_by.filter(valid_from__isnull=False).first() if record.pk else None
+
+
+def _until(record: RecordVersion, following: date | None, ended: date | None) -> date | None:
+    """Its `valid_to`, given the first day of the next version and the first after a 終了."""
+    end = earlier(period_on_paper(record)[1], following, ended, record.consent_until)
+    return end and max(end, record.valid_from or end)
 
 
 def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
     """Undo `put_into_force` for a record whose first day has not come; the version before goes on as its paper says.
 
-    Raises InForce for one that has been used already, AlreadyChanged for one that a later version follows.
+    Raises InForce for one that has been used already, DomainError for one on which another was built.
     """
     if record.is_end:
         _undo_end(record, actor=actor, action=action, reason=reason)
@@ -79,17 +128,14 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
     if record.valid_from is not None:
         if record.valid_from <= timezone.localdate():
             raise InForce(record.valid_from)
-        if record.replaced_by.filter(valid_from__isnull=False).exists():
-            raise AlreadyChanged
-        if record.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]).exists():
+        if leave_line(record, Write(actor, action, reason)):
             raise DomainError(
                 f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
             )
-    was_in_force, replaced = record.valid_from is not None, record.replaces
-    record.valid_from = record.valid_to = None
-    record.store_as(actor, action=action, reason=reason)
-    if was_in_force and replaced is not None:
-        _resume(replaced, actor=actor, action=action, reason=reason)
+    was_in_force = record.valid_from is not None
+    record.store_as(actor, action=action, reason=reason, valid_from=None, valid_to=None, is_superseded=False)
+    if was_in_force:
+        realign(record, Write(actor, action, reason))
 
 
 def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -101,7 +147,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     until = replaced.valid_to if replaced is not None else None
     record.store_as(actor, action=action, reason=reason, valid_from=None, valid_to=None, is_superseded=False)
     if replaced is not None and (was_in_force or record.is_end):
-        _end_on(replaced, period_on_paper(replaced)[1], actor=actor, action=action, reason=reason)
+        realign(record, Write(actor, action, reason))
     # The step itself notifies the department of its proposal or batch, which may be another.
     if record.transferred_to is not None and (was_in_force or (replaced is not None and replaced.valid_to != until)):
         outcome = "変更・終了の前の内容に戻りました" if replaced else "効力がなくなりました"
@@ -126,7 +172,8 @@ def end_with_consent(record: RecordVersion, *, actor: Actor, action: str, reason
 
 def ended_on(record: RecordVersion) -> date | None:
     """First day no longer in force because a 終了 took effect; None when there is none."""
-    end = record.replaced_by.filter(end_in_effect()).first() if record.pk else None
+    is_alone = record.replaces_id is None and record.valid_from is None
+    end = None if is_alone else timeline_of(record).versions(record).filter(end_in_effect()).first()
     return end.ends_on + timedelta(days=1) if end is not None else None
 
 
@@ -134,27 +181,18 @@ def _end_what_it_replaces(record: RecordVersion, *, actor: Actor, action: str, r
     """終了: the version before ends after `ends_on`; raises RecordContradictory when it does not hold on that day."""
     if problems := end_problems(record):
         raise RecordContradictory([f"{record}：{problem}" for problem in problems])
-    _end_on(record.replaces, record.ends_on + timedelta(days=1), actor=actor, action=action, reason=reason)
     record.store_as(actor, action=action, reason=reason)
+    realign(record, Write(actor, action, reason))
 
 
 def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
     """The record that was to end goes on as its paper says; Ended once its last day is over."""
-    after = record.ends_on + timedelta(days=1)
-    took_effect = record.replaces.valid_to == after and record.replaces.valid_to != period_on_paper(record.replaces)[1]
-    if took_effect and after <= timezone.localdate():
+    took_effect = type(record).objects.filter(end_in_effect(), pk=record.pk).exists()
+    if took_effect and record.ends_on < timezone.localdate():
         raise Ended(record.ends_on)
     record.store_as(actor, action=action, reason=reason)
     if took_effect:
-        _resume(record.replaces, actor=actor, action=action, reason=reason)
-
-
-def _resume(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
-    """Let a version that was cut short go on as its paper says. Raises SamePairInForce where another took its place."""
-    own_end = earlier(period_on_paper(record)[1], record.consent_until)
-    if record.valid_to not in (None, own_end):
-        require_only_one(record, record.valid_to, own_end)
-    _end_on(record, own_end, actor=actor, action=action, reason=reason)
+        realign(record, Write(actor, action, reason))
 
 
 def end_problems(record: RecordVersion) -> list[str]:
@@ -163,8 +201,13 @@ def end_problems(record: RecordVersion) -> list[str]:
     if ended.valid_from is None or record.ends_on < ended.valid_from:
         since = format_date(ended.valid_from) if ended.valid_from else "未発生"
         return [f"終了する日は、効力発生日（{since}）以後の日にしてください。"]
-    if ended.last_day is not None and record.ends_on >= ended.last_day:
-        return [f"この記録は、{format_date(ended.last_day)}に期間が満了します。それより前の日にしてください。"]
+    if ended.valid_to is not None and (following := _following(ended)):
+        if following.valid_from <= max(record.ends_on, timezone.localdate()):
+            return [
+                f"{format_date(following.valid_from)}から変更されます。その日からの記録票で、終了を起案してください。"
+            ]
+    elif (own := earlier(period_on_paper(ended)[1], ended.consent_until)) and record.ends_on >= own - _DAY:
+        return [f"この記録は、{format_date(own - _DAY)}に期間が満了します。それより前の日にしてください。"]
     return []
 
 
@@ -218,9 +261,22 @@ def require_later(start: date, previous: RecordVersion) -> None:
         raise ChangeTooEarly(start, previous.valid_from, or_same=is_unused)
 
 
-def earlier(one: date | None, other: date | None) -> date | None:
-    """The earlier of two ends; None is no end."""
-    return min(filter(None, (one, other)), default=None)
+def require_room(start: date, replaced: RecordVersion) -> None:
+    """As `require_later`; a new change also begins before what follows `replaced`, while that is still to come."""
+    require_later(start, replaced)
+    if replaced.valid_to is None:
+        return
+    if (ended := ended_on(replaced)) and start >= ended:
+        last = format_date(ended - _DAY)
+        raise ChangeTooLate(f"この記録は{last}で終了します。その日以前にするか、先に終了の予定を改めてください。")
+    if (following := _following(replaced)) and following.valid_from <= max(start, timezone.localdate()):
+        day = format_date(following.valid_from)
+        raise ChangeTooLate(f"{day}からの変更が先に効力を生じます。変更の開始日を、それより後の日に改めてください。")
+
+
+def earlier(*ends: date | None) -> date | None:
+    """The earliest of these ends; None is no end."""
+    return min(filter(None, ends), default=None)
 
 
 def _end_on(record: RecordVersion, day: date | None, *, actor: Actor, action: str, reason: str) -> None:

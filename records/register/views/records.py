@@ -1,6 +1,7 @@
 """記録票のページ: one record with its sheet, its history, and its PDF."""
 
 from copy import copy
+from datetime import date
 from functools import partial
 from typing import Any, cast
 
@@ -40,7 +41,10 @@ from records.review.services.remarks import remarks
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import refuse
+from records.states import UNDECIDED
+from registry.coming import timeline_of
 from registry.misfits import queries as misfits
+from registry.plans.menu import Menu, Option, actions_of, menu
 from web.editing import ActionView
 
 
@@ -52,13 +56,14 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     marks = request.GET.get("changes") == "1"
     history = story(request.user, record)
     entries = history.writes_of(record)
-    actions = ["revise_record", "end_record", "correct_record", "complete_record", "supervision", "record_contract"]
+    actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
-    goes_on = record.in_force(max(today, record.valid_from or today)) and record.consent_ends_on is None
+    undos = reversals.offered(record, allowed, entries, today)
     found = misfits.marks(request.user, record, today)
     changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
     has_begun = record.valid_from is not None and record.valid_from <= today
     may_refresh = changed and not has_begun and rules.may_on(request.user, "refresh_record", record)
+    may_correct = record.valid_from is not None and "correct_record" in allowed
     context = {
         "record": record,
         "kind": kind,
@@ -77,10 +82,9 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "errata": errata(entries, kind.box_labels),
         "late": late_filing(record.proposal, [record]),
         "name_changes": name_changes(record),
-        "reversals": reversals.offered(record, allowed, entries, today),
-        "may_revise": goes_on and "revise_record" in allowed,
-        "may_end": goes_on and "end_record" in allowed,
-        "may_correct": not record.is_end and "correct_record" in allowed,
+        "reversals": undos,
+        "menu": _menu(request.user, record, history.versions, allowed, undos, today),
+        "corrections": [("正誤を登録", reverse("correct_record", args=[kind, record.pk]))] if may_correct else [],
         "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
         "may_confirm": not record.is_end and "confirm_data_categories" in allowed,
         "may_complete": "complete_record" in allowed,
@@ -90,6 +94,18 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "may_open_proposal": any(one.may_open_proposal for one in history.versions if one == record),
     }
     return render(request, "records/record.html", context)
+
+
+def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], undos: set[str], today: date) -> Menu:
+    """That of the whole record, on the page of each of its versions."""
+    its, last = timeline_of(record), max(versions, key=lambda one: (one.valid_from or date.min, one.pk))
+    is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
+    found = menu(user, versions, allowed, today, is_busy=is_busy or last.consent_ends_on is not None)
+    if "undo_ending_answer" in undos:
+        found.options.append(
+            Option("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
+        )
+    return found
 
 
 def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:

@@ -12,7 +12,7 @@ from records.models import CriterionScope, Ground, OutOfPurposeUseVersion, Recor
 from records.models.grounds import CURRENT_GROUNDS, NumberData
 from records.proposals.services.errors import ChangeTooEarly, SamePairInForce
 from records.register.services.revisions import UNTOUCHED, is_untouched
-from records.register.services.validity import end_problems, require_later, require_none_of, starts_on
+from records.register.services.validity import end_problems, require_later, require_none_of, require_room, starts_on
 from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.kinds.base import OTHERS
 from records.sheets.legal_grounds import foreign_problems, ground_problems, open_families
@@ -40,7 +40,7 @@ def _of_the_period(record: RecordVersion) -> Iterator[str]:
     pair = kind_of(record).same_pair(record)
     try:
         if record.replaces is not None:
-            require_later(first, record.replaces)
+            (require_later if record.valid_from else require_room)(first, record.replaces)
             if record.valid_from is None and first == record.replaces.valid_from and is_untouched(record):
                 yield UNTOUCHED
         if pair is not None:

@@ -1,0 +1,83 @@
+"""変更する: what can have happened to an entry now, each in plain words beside the step that it leads to."""
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import Q
+from django.urls import reverse
+
+from common.wareki import format_date
+from organization import rules
+from organization.models import User
+from registry.coming import Plan, Timeline, Version, lasting, timeline_of
+from registry.models import HANDED_ON, PlanChange
+from registry.plans import services
+
+
+class Option(NamedTuple):
+    """An answer to 何がありましたか."""
+
+    words: str
+    step: str
+    url: str
+
+
+class Menu(NamedTuple):
+    """For registry/_change_menu.html. `waiting`: the request under way that names the entry."""
+
+    options: list[Option]
+    waiting: PlanChange | None = None
+
+
+def actions_of(its: Timeline) -> list[str]:
+    """Those that `menu` needs the permission table's answer to."""
+    return [its.revise, *its.endings, services.SUBMIT]
+
+
+def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
+    """Of the form that moves it, or calls it off."""
+    what = "continue" if calls_off else "end" if plan.is_end else "start"
+    return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
+
+
+def menu(user: User, versions: Sequence[Version], allowed: Collection[str], today: date, *, is_busy: bool) -> Menu:
+    """Of an entry's `versions`; `is_busy`: one is under way. One query, unless nothing was ever planned."""
+    its = timeline_of(versions[0])
+    plans = sorted(its.plans(versions, today), key=lambda one: one.day)
+    by_day = {one.valid_from: one for one in sorted(versions, key=lambda one: one.pk) if one.valid_from}
+    line = lasting([by_day[day] for day in sorted(by_day) if by_day[day].valid_to != day])
+    goes_on = bool(line) and (line[-1].valid_to or date.max) > today and not is_busy
+    options = list(_changes(its, line)) if goes_on and its.revise in allowed else []
+    may_undo = rules.may(user, "undo_plan_change")
+    changes = (
+        list(services.of_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
+        if plans or may_undo
+        else []
+    )
+    waiting = next((one for one in changes if one.status in HANDED_ON), None)
+    for plan in plans if services.SUBMIT in allowed and not waiting else ():
+        day = format_date(plan.day - plan.offset)
+        options.append(Option(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
+        if plan.is_end:
+            options.append(Option(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
+    ending = next((one for one in its.endings if one in allowed), None)
+    if goes_on and ending and not any(one.is_end for one in plans):
+        last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
+        options.append(Option("終わる・やめる", its.steps[ending], its.url(last, ending)))
+    if may_undo and changes and not waiting:
+        options.append(
+            Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
+        )
+    return Menu(options, waiting if waiting and rules.may_on(user, "view_planchange", waiting) else None)
+
+
+def _changes(its: Timeline, line: Sequence[Version]) -> Iterator[Option]:
+    """One for each version that people have filed, since a change is drafted from that of its day."""
+    first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
+    before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""
+    yield Option(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))
+    for one in later:
+        yield Option(
+            f"内容が変わる（{format_date(one.valid_from)}以後）", its.steps[its.revise], its.url(one, its.revise)
+        )

@@ -1,0 +1,161 @@
+"""予定の変更: the form that asks for it, and the pages of its steps."""
+
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django import forms
+from django.http import Http404, HttpResponse
+from django.shortcuts import render
+from django.urls import path, reverse
+from django.views.decorators.http import require_safe
+
+from common.wareki import format_date
+from history.approvals import approval_lines
+from organization import rules
+from organization.http import SignedInRequest
+from registry.coming import TIMELINES, Plan
+from registry.models import HANDED_ON, PlanChange
+from registry.plans import services
+from registry.procedure.forms import ReasonForm, UndoForm, day_field
+from registry.procedure.views import handed_on_message
+from web.editing import ServiceFormView
+from web.forms import StepForm, text_box
+from web.menu import in_menu
+
+TEMPLATE = "registry/plan_change.html"
+
+
+class PlanChangeForm(StepForm):
+    """The new day, unless the end is called off, and which of the `others` go with it."""
+
+    on = day_field("変更後の日")
+    chosen = forms.MultipleChoiceField(
+        label="併せて変更するもの", required=False, widget=forms.CheckboxSelectMultiple({"class": "boxes-v"})
+    )
+    reason = text_box("理由", 2)
+
+    def __init__(self, data: Any = None, *, plan: Plan, others: list[Plan], calls_off: bool) -> None:
+        # What belongs to an activity goes with it; the activity follows one of its parts only where that is ticked.
+        super().__init__(data, initial={"chosen": [one.key for one in others if plan.timeline.rank == 0]})
+        self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
+        self.fields["chosen"].help_text = "同じ日に始まるもの、終わるものです。選択しないものは、予定のままです。"
+        meaning = (
+            "最終日を入力します。" if plan.offset else f"この日から効力{'を失い' if plan.is_end else 'が生じ'}ます。"
+        )
+        self.fields["on"].help_text = f"例：R9.4.1。{meaning}"
+        for name in ["on"] * calls_off + ["chosen"] * (not others):
+            del self.fields[name]
+
+    def arguments(self) -> dict[str, Any]:
+        given = self.cleaned_data
+        on: date | None = given["on"] + self.plan.offset if "on" in given else None
+        return {"on": on, "chosen": given.get("chosen", []), "reason": given["reason"]}
+
+
+class SubmitView(ServiceFormView):
+    """`what` is "start" or "end" for a day that moves, and "continue" for an end that is called off."""
+
+    form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"
+    form_takes = {"plan": "plan", "others": "others", "calls_off": "calls_off"}
+    submit_label = "申請"
+
+    def get_object(self) -> object:
+        what, its = self.kwargs["what"], TIMELINES.get(self.kwargs["register"])
+        if its is None or what not in ("start", "end", "continue"):
+            raise Http404
+        version = self.find(its.model.objects.all())
+        plans = [one for one in its.plans([version], self.today) if one.is_end != (what == "start")]
+        if not plans:
+            raise Http404
+        self.plan, self.calls_off, day = plans[0], what == "continue", format_date(plans[0].day - plans[0].offset)
+        self.heading = f"{its.end}の取りやめ" if self.calls_off else "日付の変更"
+        self.planned = f"{self.plan.title}は、{day}の予定です。"
+        return version
+
+    @cached_property
+    def together(self) -> dict[Plan, bool]:
+        """The others of its day, each with whether the user may change it."""
+        plans = services.together(self.plan, calls_off=self.calls_off)[1:]
+        return {one: rules.may_on(self.user, services.SUBMIT, one.version) for one in plans}
+
+    @property
+    def others(self) -> list[Plan]:
+        return [one for one, is_open in self.together.items() if is_open]
+
+    def get_service_row(self) -> Plan:
+        return self.plan
+
+    def get_back_url(self) -> str:
+        return self.plan.timeline.url(self.object)
+
+    def get_breadcrumbs(self) -> list[str]:
+        return [self.plan.timeline.title(self.object), self.get_back_url()]
+
+    def get_success_message(self, result: PlanChange) -> str:
+        return "" if rules.may(self.user, "accept_plan_change") else handed_on_message(self.user, result)
+
+    def get_next_url(self, result: PlanChange) -> str:
+        """The office would wait for its own acceptance."""
+        route = "accept_plan_change" if rules.may_on(self.user, "accept_plan_change", result) else "view_planchange"
+        return reverse(route, args=[result.pk])
+
+
+def _context(change: PlanChange) -> dict[str, Any]:
+    warnings: list[str] = []
+    if change.status in HANDED_ON:
+        try:
+            warnings += services.remarks(services.plans_of(change, change.day), change.on)
+        except services.PlanGone as gone:
+            warnings.append(str(gone))
+    lines = approval_lines(change, hands_on=[services.SUBMIT], approves="approve_plan_change")
+    return {"change": change, "warnings": warnings, "submission": [("理由", change.reason), *lines]}
+
+
+@require_safe
+def view_planchange(request: SignedInRequest, pk: int) -> HttpResponse:
+    """With the steps that are open."""
+    change = rules.find(PlanChange.objects.all(), request.user, "view_planchange", pk=pk)
+    return render(request, "registry/view_planchange.html", _context(change))
+
+
+class StepView(ServiceFormView):
+    """A step of a request, under what it asks for."""
+
+    queryset, template_name = PlanChange.objects.all(), TEMPLATE
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return _context(self.object)
+
+
+class ApproveView(StepView):
+    service, heading, submit_label = services.approve_plan_change, "予定の変更の承認", "承認"
+    success_message = "承認し、提出しました。"
+
+
+class AcceptView(StepView):
+    service, heading, submit_label = services.accept_plan_change, "予定の変更の受理", "受理"
+    success_message = "受理しました。予定を変更しました。"
+
+
+class WithdrawView(StepView):
+    service, form_class, submit_label = services.withdraw_plan_change, ReasonForm, "差戻し・取下げ"
+    explanation = "この申請を終了します。予定は変わりません。必要な場合は、所管課が改めて申請します。"
+    success_message, is_destructive = "申請を終了しました。予定は変わりません。", True
+
+
+class UndoView(StepView):
+    service, form_class, submit_label = services.undo_plan_change, UndoForm, "受理を取消し"
+    explanation = "誤って受理した予定の変更を取り消し、元の予定に戻します。"
+    success_message, is_destructive = "元の予定に戻しました。", True
+
+
+urlpatterns = in_menu(
+    "activity_list",
+    path("<slug:register>/<int:pk>/<slug:what>/", SubmitView.as_view(), name=services.SUBMIT),
+    path("<int:pk>/", view_planchange, name="view_planchange"),
+    path("<int:pk>/approve/", ApproveView.as_view(), name="approve_plan_change"),
+    path("<int:pk>/accept/", AcceptView.as_view(), name="accept_plan_change"),
+    path("<int:pk>/withdraw/", WithdrawView.as_view(), name="withdraw_plan_change"),
+    path("<int:pk>/undo/", UndoView.as_view(), name="undo_plan_change"),
+)

@@ -153,8 +153,8 @@ class Timeline:
         for version, taken, _ in merges:
             if taken:
                 version.refresh_from_db()
-                self.supersede(version, taken, Write(actor, CARRY, f"{format_date(change.valid_from)}の変更の引継ぎ"))
                 side_effects.report(f"{self.title(version)}の{format_date(version.valid_from)}からの版")
+                self.supersede(version, taken, Write(actor, CARRY, f"{format_date(change.valid_from)}の変更の引継ぎ"))
 
     def since_accepted(self, change: Version) -> tuple[list[Version], list[Version]]:
         """Among its followers, the copies that it was merged into, and whatever was filed after it."""

@@ -151,4 +151,5 @@ class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityVi
 
     def page_context(self, form: Any) -> dict[str, Any]:
         first = max(self.today, self.object.valid_from) + timedelta(days=1)
-        return {"lines": reading.lines(self.object), "impact": ""} | _ending(self, first)
+        found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in filings.REGISTERS.values())
+        return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | _ending(self, first)

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from file_register import duties, reading
-from file_register.kinds import FileStatus
+from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import steps
 from file_register.services.drafting import EDITABLE, follow_split, link_activities
@@ -52,6 +52,10 @@ class Files(Register):
 
     def enact(self, version: Any, **arguments: Any) -> Any:
         return steps.register_personal_file(version, **arguments)
+
+    def abolition_obstacle(self, activity: int, actor: Actor) -> str:
+        busy = steps.files_to_follow(activity, actor).filter(file__versions__status__in=UNDECIDED)
+        return f"ファイル{named(busy)}の変更が手続中です。登録または取下げの後に申請してください。" if busy else ""
 
     def follow_abolition(self, request: Any, actor: Actor) -> None:
         steps.follow_abolition(request, actor)

@@ -5,6 +5,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -135,20 +136,26 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
     return filings.hand_on(request, actor=actor)
 
 
+def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
+    """The last versions of the actor's files that serve the business and have no end."""
+    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=FileStatus.REGISTERED, valid_to=None)
+    return rules.permitted(newest.order_by("pk"), actor, "request_file_abolition")
+
+
 def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     """Draft, to go with a business's request for 廃止, the end of each file of the actor's that serves nothing else.
 
     The business is taken off their other files. Those of other departments become these departments' tasks.
     """
-    files = PersonalFileVersion.objects.all().serving(request.activity_id)
-    newest = files.filter(status=FileStatus.REGISTERED, valid_to=None).order_by("pk")
-    write = Write(actor, "request_file_abolition", request.end_reason)
-    for version in rules.permitted(newest, actor, write.action):
+    write, files = (
+        Write(actor, "request_file_abolition", request.end_reason),
+        files_to_follow(request.activity_id, actor),
+    )
+    for version in files:
         locked_file(version.file)
-        if version.file.versions.filter(status__in=UNDECIDED).exists():
-            raise ChangeUnderWay(
-                f"ファイル「{version.name}」の変更が手続中です。登録または取下げの後に申請してください。"
-            )
+    if obstacle := filings.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
+        raise ChangeUnderWay(obstacle)
+    for version in files:
         others = [one for one in version.activities if one != request.activity]
         if ActivityVersion.objects.filter(activity__in=others, status=FileStatus.REGISTERED, valid_to=None).exists():
             _draft_after(version, replace(write, action="revise_personal_file"), others, request)

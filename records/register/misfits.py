@@ -19,7 +19,7 @@ from records.register.facts import RECENT
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.states import Route
-from registry.misfits.relations import FiledRelation, Relation
+from registry.misfits.relations import FiledRelation, Relation, moving
 from registry.misfits.rules import Cause, Misfit, Remedy, register, remedy
 from registry.misfits.shapes import Among, Answer, Beginning, Breach, Implies, Open, SensitiveItems, Shape, Within
 from registry.misfits.sources import NOTICE, Reading, Source, Version, activity_of
@@ -44,7 +44,10 @@ class RecordRelation(Relation, RecordRule):
     def settle(self, misfit: Misfit, breach: Breach) -> None:
         if breach.is_early:  # its acceptance is undone there
             proposal = misfit.row.proposal
-            misfit.remedies = [Remedy("案件を開く", "view_proposal", proposal, proposal.get_absolute_url())]
+            misfit.remedies = [
+                *moving(misfit.row),
+                Remedy("案件を開く", "view_proposal", proposal, proposal.get_absolute_url()),
+            ]
         else:
             self.offer_change(misfit)
 

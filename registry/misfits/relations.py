@@ -12,10 +12,13 @@ from django.utils import timezone
 
 from common.municipality import localize
 from organization import modules
-from registry.misfits.rules import CHANGE, Misfit, Rule, all_rules, remedy
+from registry.coming import Plan
+from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, all_rules, remedy
 from registry.misfits.shapes import Breach, Shape
 from registry.misfits.sources import Reading, Version
 from registry.models import UNDECIDED
+from registry.plans.menu import plan_url
+from registry.plans.services import SUBMIT
 from registry.procedure.filings import REGISTERS
 
 
@@ -108,13 +111,18 @@ class FiledRelation(Relation):
         if row.is_migrated and row.entered_at:
             misfit.is_inherited = breach.since < timezone.localdate(row.entered_at)
         if breach.is_early:
-            misfit.remedies = [remedy("効力発生日を訂正", self.correct_day, row)]
+            misfit.remedies = [*moving(row), remedy("効力発生日を訂正", self.correct_day, row)]
         elif row.is_being_changed:
             misfit.words += f"{noun}の変更が手続中です。"
             misfit.waits_for = CHANGE
         else:
-            change = [remedy(f"{noun}の変更を起案", self.revise, row)] if row.valid_to is None else []
-            misfit.remedies = [*change, remedy("誤記を訂正", self.correct, row)]
+            misfit.remedies = [remedy(f"{noun}の変更を起案", self.revise, row), remedy("誤記を訂正", self.correct, row)]
+
+
+def moving(row: Version) -> list[Remedy]:
+    """日付の変更 of a version that has not begun."""
+    is_coming = row.valid_from > timezone.localdate()
+    return [Remedy("日付を変更", SUBMIT, row, plan_url(Plan(row, row.valid_from)))] if is_coming else []
 
 
 class Foreseen(NamedTuple):

@@ -226,6 +226,10 @@ class Register(Timeline):
         """Call the service that registers a submitted version."""
         raise NotImplementedError
 
+    def abolition_obstacle(self, activity: int, actor: Actor) -> str:
+        """What `follow_abolition` would refuse on any day; empty for nothing."""
+        return ""
+
     def follow_abolition(self, request: Any, actor: Actor) -> None:
         """Draft what the 廃止 of a business, asked for by `request`, means for the rows of this register."""
 

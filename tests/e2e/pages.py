@@ -5,7 +5,7 @@ with a reason.
 """
 
 import uuid
-from datetime import date
+from datetime import date, timedelta
 from io import BytesIO
 
 from django.contrib import admin
@@ -49,9 +49,11 @@ from records.register.services import record_ends
 from records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.surveys.services import surveying
+from registry.coming import Plan
 from registry.copies import queries
 from registry.copies.services import update_entries
 from registry.models import ActivityVersion
+from registry.plans import services as plans
 from registry.scans import attach_activity_scan
 from registry.services import withdraw_activity
 from registry.transfers.services import transfer_activity
@@ -467,6 +469,27 @@ def entry_updates():
     ]
 
 
+def plan_changes():
+    """A start that is to come, and a request to move one in each of its states."""
+    department, soon = Department.objects.get(name="収納課"), timezone.localdate() + timedelta(days=30)
+    clerk, found = User.objects.get(username="shuno-tanto"), []
+    coming, *others = (registered_activity(department, soon, name=f"見本の予定の業務{number}") for number in range(4))
+    for version in others:
+        found.append(
+            plans.submit_plan_change(Plan(version, soon), on=soon + timedelta(days=9), reason="見本", actor=clerk)
+        )
+    found[0].store_as(SYSTEM, action="submit_plan_change", reason="見本", status="awaiting_head")
+    for change in found[1:]:
+        change.store_as(SYSTEM, action="approve_plan_change", status="submitted")
+    plans.accept_plan_change(found[2], actor=SYSTEM)
+    return [
+        Page("submit_plan_change", "shuno-tanto", ["activity", coming.pk, "start"]),
+        *(Page(name, "shuno-kacho", [found[0].pk]) for name in ("view_planchange", "approve_plan_change")),
+        *(Page(name, "kokai-tanto", [found[1].pk]) for name in ("accept_plan_change", "withdraw_plan_change")),
+        Page("undo_plan_change", "kokai-tanto", [found[2].pk]),
+    ]
+
+
 def drafts():
     """A draft and its editors."""
     draft = collection_draft(["軽自動車税に関する業務"])
@@ -766,6 +789,7 @@ PARTS = [
     activities,
     files,
     entry_updates,
+    plan_changes,
     drafts,
     papers,
     on_the_way,

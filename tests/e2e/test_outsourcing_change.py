@@ -47,6 +47,7 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     clerk, head, office = (ward.window(name) for name in ("zeimu-tanto", "zeimu-kacho", "kokai-tanto"))
 
     clerk.goto(before.get_absolute_url())
+    clerk.get_by_text("変更する", exact=True).click()
     clerk.get_by_role("link", name="変更の案件を作成").click()
     clerk.get_by_label("委託内容", exact=True).check()
     fill(clerk, {"変更する日": "R7.3.1", "件名": TITLE, "理由": REASON})

@@ -162,7 +162,7 @@ def test_page_puts_the_days_right_and_a_day_ahead_is_marked_on_the_files_page(wa
     assert "消除済" not in text
     assert "将来の日付：要訂正" in text
     assert f'href="{url}"' in text
-    assert "消除を記録" in [button.label for button in page.context["page"].public_buttons]
+    assert "消除を記録" in [one.step for one in page.context["page"].menu.options]
     form = client.get(url).context["form"]
     assert [form[name].value() for name in form.fields][:2] == ["令和5年4月1日", "令和81年11月15日"]
     sent = {"published_on": "R5.4.1", "removed_on": "R99.11.15", "reason": "誤記"}

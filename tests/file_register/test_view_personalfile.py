@@ -96,8 +96,8 @@ def test_offers_each_person_the_steps_that_are_open_to_them(ward):
         ("担当", "submitted", ["取下げ"]),
         ("担当", "withdrawn", []),
         ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
-        ("担当", "registered", ["廃止を申請", "変更する"]),
-        ("情報公開課", "registered", ["廃止", "変更する", "公表を記録"]),
+        ("担当", "registered", []),
+        ("情報公開課", "registered", ["公表を記録"]),
         ("他課の担当", "registered", []),
         ("監査", "registered", []),
     ]:
@@ -108,7 +108,10 @@ def test_offers_correction_and_removal_of_an_open_entry_only(ward):
     version = ward.versions["registered"]
     published(version)
     office = ward.client("情報公開課")
-    assert labels(office.get(url(version)))[-2:] == ["修正を記録", "消除を記録"]
+    page = office.get(url(version))
+    assert (labels(page), page.context["page"].menu.options[-1].step) == ([], "消除を記録")
+    version = changed_file(version, date(2024, 4, 1), purpose="別の目的")
+    assert labels(office.get(url(version))) == ["修正を記録"]
     abolish_personal_file(version, on=date(2026, 4, 1), reason="事業の終了", actor=SYSTEM)
     assert labels(office.get(url(version))) == ["消除を記録"]
 

@@ -38,7 +38,8 @@ _BOUNDS = """
     records.ProvisionVersion.applied_on records.ProvisionVersion.continues_from records.ProvisionVersion.ends_on
     records.ProvisionVersion.period_from records.RenewalLine.starts_on records.RenewalLine.ends_on
     records.SurveyRow.starts_on registry.ActivityVersion.started_on safeguards.LogReview.first_day
-    safeguards.LogReview.last_day safeguards.SafeguardPlan.logs_from
+    safeguards.LogReview.last_day safeguards.SafeguardPlan.logs_from registry.ActivityVersion.starts_on
+    file_register.PersonalFileVersion.starts_on
 """
 
 # A day that may lie ahead and is nobody's deadline, with the reason.
@@ -59,6 +60,7 @@ NO_TASK = {
         "a wish; the request is a task until it is decided, and may be granted for a past day",
     ),
     "registry.ActivityTransfer.on": "the system completes the transfer on that day",
+    **dict.fromkeys(["registry.PlanChange.day", "registry.PlanChange.on"], "its task is due before the earlier one"),
     "registry.EntryUpdate.on": "the system writes the entries on that day",
     "signin.Session.expire_date": _EXPIRY,
     "signin.SharedNote.ends_at": _EXPIRY,

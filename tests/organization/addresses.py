@@ -63,6 +63,8 @@ STANDS_ON = {
     "personal-files/#": "file_register.PersonalFile",
     "personal-files/scans/#": "file_register.PersonalFileScan.version",
     "personal-files/versions/#": "file_register.PersonalFileVersion",
+    "plans/#": "registry.PlanChange",
+    "plans/activity/#": "registry.ActivityVersion",
     "proposals/#": "records.Proposal",
     "provisions/#": "records.ProvisionVersion",
     "safeguards/attendance/#": "safeguards.CourseAttendance",

@@ -171,8 +171,7 @@ def test_page_refuses_a_change_that_would_start_too_early(ward):
 
 
 def test_page_says_so_when_what_would_be_replaced_has_not_started_yet(ward):
-    version = ward.versions["registered"]
-    coming = call(submitted_change_of(version), on=date(2999, 4, 1))
+    coming = registered_activity(ward.department, date(2999, 4, 1))
     change = submitted_change_of(coming)
     answer = ward.client("情報公開課").post(url(change), {"on": "R4.4.1"})
     assert answer.context["form"].errors["on"] == [

@@ -161,10 +161,11 @@ def test_of_a_day_before_the_registration_shows_the_newest_version_as_not_yet_in
     assert (page.shown, page.state[1]) == (changed, "効力発生前")
 
 
-def test_warns_while_the_number_is_missing(ward):
+def test_warns_of_a_missing_number_once_the_office_has_registered_it_without_one(ward):
     warning = "業務登録番号が未設定です。"
-    assert warning in ward.client("担当").get(url(ward.versions["draft"])).content.decode()
-    numbered = activity_draft(ward.department, number_as_printed="1309-14")
+    assert warning in ward.client("担当").get(url(ward.versions["registered"])).content.decode()
+    assert warning not in ward.client("担当").get(url(ward.versions["draft"])).content.decode()
+    numbered = registered_activity(ward.department, number_as_printed="1309-14")
     assert warning not in ward.client("担当").get(url(numbered)).content.decode()
 
 
@@ -177,8 +178,8 @@ def test_offers_the_steps_of_the_permission_table(ward):
         ("担当", "submitted", ["取下げ"]),
         ("情報公開課", "submitted", ["取下げ", "差戻し", "登録"]),
         ("担当", "withdrawn", []),
-        ("担当", "registered", ["変更する", "廃止を申請"]),
-        ("情報公開課", "registered", ["業務登録番号を付ける", "変更する", "廃止"]),
+        ("担当", "registered", []),
+        ("情報公開課", "registered", ["業務登録番号を付ける"]),
         ("他課の担当", "registered", []),
     ]:
         assert labels(ward.client(who).get(url(ward.versions[status]))) == expected, (who, status)
@@ -186,7 +187,8 @@ def test_offers_the_steps_of_the_permission_table(ward):
 
 def test_offers_no_second_change_and_no_change_of_what_was_replaced(changed, ward):
     client = ward.client("担当")
-    assert labels(client.get(url(changed), {"as_of": "R3.4.1"})) == ["変更する", "廃止を申請"]
+    options = client.get(url(changed), {"as_of": "R3.4.1"}).context["page"].menu.options
+    assert [one.step for one in options] == ["変更の起案", "廃止を申請"]
     change_of(changed)
     assert labels(client.get(url(changed))) == ["編集", "帳票を編集", "取下げ", "情報公開課へ提出"]
 

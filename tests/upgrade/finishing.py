@@ -6,10 +6,12 @@ It knows no field's name: a form is sent as it opens, with what it requires or r
 import re
 from datetime import datetime, timedelta
 from itertools import cycle, islice
+from types import SimpleNamespace
 from urllib.parse import urljoin
 
 import pytest
 from django.apps import apps
+from django.db import transaction
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -151,6 +153,25 @@ def look_at(name, key):
     found = (client.get(page_of(rows.get(), user), follow=True).status_code, read(rows))
     if found != (200, expected):
         raise Stranded(f"{found} in place of {(200, expected)}")
+    if read is in_force:
+        with transaction.atomic():
+            move_and_change(rows.get(), user)
+            transaction.set_rollback(True)
+
+
+def move_and_change(row, user):
+    """Its day is put off by a week, and a change is put before it. Raises Stranded."""
+    from registry.coming import timeline_of
+    from tests.registry.test_plans import change, replan
+
+    its, today = timeline_of(row), timezone.localdate()
+    day, week = today + timedelta(days=DAYS_AHEAD), timedelta(days=7)
+    people = SimpleNamespace(clerk=signed_in(DEPARTMENT[0])[1], head=signed_in(DEPARTMENT[1])[1], office=user)
+    replan(people, row, day, day + week)
+    change(people, row, today + week, purpose="先に変わる目的（見本）")
+    found = [[one.purpose for one in its.versions(row).as_of(on)] for on in (day, day + week)]
+    if found != [["先に変わる目的（見本）"], ["先に変わる目的（見本）"] * bool(row.replaces_id)]:
+        raise Stranded(f"after a move and a change: {found}")
 
 
 def finish(name, key):

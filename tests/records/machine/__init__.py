@@ -2,4 +2,5 @@
 
 import pytest
 
-pytest.register_assert_rewrite(*(f"{__name__}.{module}" for module in ("invariants", "lists", "pages", "walk")))
+ASSERTING = ("invariants", "plan_invariants", "lists", "pages", "walk")
+pytest.register_assert_rewrite(*(f"{__name__}.{module}" for module in ASSERTING))

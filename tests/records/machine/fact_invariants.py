@@ -11,7 +11,7 @@ from registry.models import ActivityVersion
 from tests.file_register.factories import VALUES as FILE
 from tests.home.dashboards import tasks
 from tests.records.machine.contract_steps import CORRECTED, is_marked
-from tests.records.machine.rows import has_effect, identity
+from tests.records.machine.rows import identity, is_ending
 
 
 def differences(rows, sheet, day):
@@ -45,7 +45,7 @@ def was_so_before_its_first_day(sheet):
 
 
 def nothing_comes_into_force_that_differs_without_a_task(ward, rows):
-    ended = {identity(one) for one in rows.records if one.is_end and has_effect(one)}
+    ended = {identity(one) for one in rows.records if is_ending(one)}
     for sheet in rows.records:
         if not sheet.valid_from or sheet.is_migrated or sheet.is_superseded or identity(sheet) in ended:
             continue

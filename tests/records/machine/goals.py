@@ -12,6 +12,7 @@ from tests.records.machine import (  # noqa: F401
     contract_steps,
     meeting_steps,
     move_steps,
+    plan_steps,
     proposal_steps,
     register_steps,
     source_steps,

@@ -16,6 +16,7 @@ from tests.records.machine.fact_invariants import (
     a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task,
     nothing_comes_into_force_that_differs_without_a_task,
 )
+from tests.records.machine.plan_invariants import nothing_is_in_force_before_its_activity_without_a_task
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
 
 DAY = timedelta(days=1)
@@ -95,9 +96,14 @@ def a_record_is_in_force_as_its_sheet_and_what_followed_say(ward, rows):
         if record.is_end or not has_effect(record) or (record.consent_ends_on or date.max) < first:
             assert (record.valid_from, record.valid_to) == (None, None), (record, record.pk)
         else:
-            ends = [end, record.consent_until, *(one.ends_on + DAY for one in same if one.is_end)]
-            ends += [one.valid_from for one in same if one.pk > record.pk]
-            assert (record.valid_from, record.valid_to) == (first, min(filter(None, ends), default=None)), record.pk
+            ends = [
+                end,
+                record.consent_until,
+                *(one.ends_on + DAY for one in same if one.is_end and not one.is_called_off),
+            ]
+            ends += [one.valid_from for one in same if (one.valid_from or date.min, one.pk) > (first, record.pk)]
+            until = min(filter(None, ends), default=None)
+            assert (record.valid_from, record.valid_to) == (first, until and max(first, until)), record.pk
         if record.is_change and (record.status in UNDECIDED or has_effect(record)):
             assert record.replaces_id in [one.pk for one in same], (record, record.pk)
 
@@ -127,6 +133,8 @@ def bracket(record):
 def a_sheet_says_how_it_was_settled(ward, rows):
     for record in rows.records:
         assert SETTLED_BY.get(record.status, record.route) == record.route, record.pk
+        if record.is_change and record.replaces.proposal_id == record.proposal_id:
+            continue  # a merged copy prints the decision of its original
         assert bool(bracket(record)[1]) == (record.status in (Status.DECIDED, Status.REJECTED)), record.pk
         assert bool(record.reported_on) == (record.status == Status.REPORTED), record.pk
 
@@ -205,7 +213,11 @@ def leftovers(rows):
 
 def is_ending(rows, record):
     """Its department has done what the task asks: an end has taken effect, and its last day is within a month."""
-    ends = [one.ends_on for one in rows.records if identity(one) == identity(record) and has_end(one)]
+    ends = [
+        one.ends_on
+        for one in rows.records
+        if identity(one) == identity(record) and has_end(one) and not one.is_called_off
+    ]
     return bool(ends) and min(ends) <= rows.today + 30 * DAY
 
 
@@ -235,13 +247,15 @@ def no_file_takes_effect_before_the_activity_that_it_was_filed_with(ward, rows):
     for file in (one for one in rows.files if one.filed_with_id and one.valid_from):
         lead = activities[file.filed_with_id]
         assert lead.status not in UNDECIDED, file.pk
-        assert lead.replaces_id or (lead.valid_from and lead.valid_from <= file.valid_from), file.pk
+        is_superseded = lead.status == "withdrawn" and any(one.supersedes_id == lead.pk for one in rows.activities)
+        assert lead.replaces_id or is_superseded or (lead.valid_from and lead.valid_from <= file.valid_from), file.pk
 
 
 INVARIANTS = [
     an_activitys_sheet_says_what_is_in_force,
     no_file_takes_effect_before_the_activity_that_it_was_filed_with,
     no_two_versions_overlap,
+    nothing_is_in_force_before_its_activity_without_a_task,
     *owners.INVARIANTS,
     no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,

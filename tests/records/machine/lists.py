@@ -15,7 +15,7 @@ COLUMNS = [
     "registered_on", "activity_id", "providing_department_id", "owner", "consent_ends_on", "ends_on",
     "council_date", "consultation_number", "change_consultation_number", "reported_on", "conditions",
     "report_conditions", "conditions_met_on", "deferred_on", "held_on", "lacked_quorum", "result", "successor_id",
-    "published_on", "removed_on", "on",
+    "published_on", "removed_on", "on", "purpose", "is_called_off",
 ]  # fmt: skip
 
 

@@ -10,6 +10,7 @@ from file_register import services as files
 from records.proposals.services import settling, steps, undoing
 from records.states import UNDECIDED, Route, Status
 from registry import services as activities
+from registry.plans import services as plans
 from registry.procedure import filings
 from tests.records.machine.meeting_steps import close, settle
 from tests.records.machine.steps import REASON
@@ -33,6 +34,8 @@ def open_cases(ward):
         sheets = rows.sheets(proposal)
         state = [(one.status, one.route, *((it.valid_from, it.valid_to) for it in rows.course(one))) for one in sheets]
         yield (proposal, proposal.status, *state), list(of_proposal(ward, proposal))
+    for change in (one for one in rows.plan_changes if one.status in UNDECIDED):
+        yield (change, change.status), [partial(plans.withdraw_plan_change, change, reason=REASON)]
     for meeting in rows.meetings:
         items = [item for item in rows.items if item.meeting_id == meeting.pk]
         left = [item for item in items if item.pk not in rows.outcome]

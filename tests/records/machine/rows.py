@@ -11,9 +11,10 @@ from history.writing import SYSTEM
 from records.models import Paper, Partner, Proposal, RenewalBatch
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import SETTLED, WAITING, Route, Status
+from registry.coming import timeline_of
 from registry.copies.queries import waiting
 from registry.misfits import queries
-from registry.models import ActivityTransfer, ActivityVersion, EntryUpdate
+from registry.models import ActivityTransfer, ActivityVersion, EntryUpdate, PlanChange
 from tests.records.machine.owners import OrganizationRows
 
 
@@ -38,6 +39,10 @@ def has_effect(record):
     return record.status in SETTLED or (record.status in WAITING and record.route == Route.REPORT)
 
 
+def is_ending(record):
+    return record.is_end and has_effect(record) and not record.is_called_off
+
+
 def route_of(item):
     return Route.CONSULTATION if item.block.kind == "consultation" else Route.REPORT
 
@@ -46,6 +51,7 @@ class Rows(OrganizationRows):
     activities = table(ActivityVersion.objects.select_related("activity"))
     transfers = table(ActivityTransfer.objects.all())
     updates = table(EntryUpdate.objects.all())
+    plan_changes = table(PlanChange.objects.all())
     policies = table(FilePolicy.objects.all())
     files = table(PersonalFileVersion.objects.all())
     personal_files = table(PersonalFile.objects.all())
@@ -103,6 +109,10 @@ class Rows(OrganizationRows):
         return sorted(queries.of_departments(None, self.today, SYSTEM), key=lambda one: one.rule.code)
 
     @cached_property
+    def plans(self):
+        return [plan for one in self.versions for plan in timeline_of(one).plans([one], self.today)]
+
+    @cached_property
     def outdated(self):
         return waiting(self.today)
 
@@ -115,7 +125,9 @@ class Rows(OrganizationRows):
         return [item for item in self.items if item.pk not in self.outcome]
 
     def sheets(self, proposal):
-        return [one for one in self.records if one.proposal_id == proposal.pk and one.status != Status.WITHDRAWN]
+        """Without the merged copies, which replace a sheet of the same proposal."""
+        own = [one for one in self.records if one.proposal_id == proposal.pk and one.status != Status.WITHDRAWN]
+        return [one for one in own if not any(type(it) is type(one) and it.pk == one.replaces_id for it in own)]
 
     def waits(self, proposal, route):
         return any(one.status in WAITING and one.route == route for one in self.sheets(proposal))

@@ -24,7 +24,7 @@ from registry.misfits.rules import Misfit
 from registry.models import ActivityTransfer
 from registry.transfers.services import complete_due_transfers
 from tests.ending import end_transaction
-from tests.records.machine import invariants, lists, pages
+from tests.records.machine import invariants, lists, pages, plan_invariants
 from tests.records.machine.goals import KINDS_OF_STEP, WAYS, ended
 from tests.records.machine.open_cases import open_cases
 from tests.records.machine.owners import has_no_staff_yet
@@ -39,8 +39,8 @@ REST = 15  # steps for which a refused one is not chosen again
 TRIES = 12  # from the prepared start, for a goal that the walk has missed
 THEMES = [
     (),
-    ("activities", "transfers", "files", "personal_files"),
-    ("records", "uses", "proposals"),
+    ("activities", "transfers", "files", "personal_files", "plans"),
+    ("records", "uses", "proposals", "plans"),
     ("meetings", "items", "outcomes", "attendances", "minutes"),
 ]
 
@@ -264,6 +264,8 @@ class Walk:
             holds(ward, ward.rows)
         invariants.every_state_follows_from_the_last(before, ward.rows)
         invariants.a_paper_stays_as_it_left_its_department(before, ward.rows)
+        plan_invariants.a_plan_that_changes_leaves_the_past_as_it_was(before, ward.rows)
+        plan_invariants.after_two_changes_the_last_version_has_both(before, ward.rows)
         if self.counted != (periods := lists.periods(ward.rows)):
             self.counted = periods
             for year in range(fiscal_year.of(ward.first_day), fiscal_year.of(ward.day(45)) + 1):

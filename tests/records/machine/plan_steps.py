@@ -1,0 +1,96 @@
+"""Steps on what is accepted for a later day: its day moves, its end is called off, a change comes before it."""
+
+from functools import partial
+
+from django.db import transaction
+from django.utils import timezone
+
+from file_register import services as files
+from records.proposals.services import drafting
+from records.register.services import amending
+from registry import services as activities
+from registry.models import HANDED_ON
+from registry.plans import services
+from registry.procedure import filings
+from tests.records.machine.proposal_steps import WITHDRAW
+from tests.records.machine.steps import REASON, by, plain, result, step
+
+LATER = 40  # as a wish for `Ward.day`
+ASKING = {"action": services.SUBMIT, "asked": lambda plan: plan.version, "wishes": [LATER]}
+ASKING |= {"undo": by(services.withdraw_plan_change, result), "after": ["abolish_activity"]}
+
+
+@step("plans", weight=4, **ASKING)
+def move_day(ward, plan):
+    chosen = [one.key for one in ward.rows.plans if ward.chance(0.5)] if ward.chance(0.3) else None
+    on = ward.day(-1, 0, 1, 3, 7, 20, 45, 60)
+    return partial(services.submit_plan_change, plan, on=on, chosen=chosen, reason=REASON)
+
+
+@step("plans", when=lambda rows, plan: plan.is_end, weight=2, **ASKING)
+def call_off_end(ward, plan):
+    return partial(services.submit_plan_change, plan, on=None, reason=REASON)
+
+
+def move_back(change, accepted):
+    """Nothing leads back from a day that has come."""
+    is_today = accepted.on and accepted.on <= timezone.localdate()
+    return None if is_today else partial(services.undo_plan_change, change, reason=REASON)
+
+
+@step(
+    "records",
+    action=services.SUBMIT,
+    when=lambda rows, one: one.valid_from and one.valid_from > rows.today,
+    after=["accept_proposal"],
+    wishes=[LATER],
+)
+def move_sheet(ward, record):
+    """It needs the head's approval."""
+    plan = next((one for one in ward.rows.plans if one.version == record), None)
+    plan = plan or services.Plan(record, ward.today)
+    return partial(services.submit_plan_change, plan, on=ward.day(1, 3, 20, 45), reason=REASON)
+
+
+ASKED = {"after": ["move_day"], "wishes": [LATER]}
+plain(services.approve_plan_change, "plan_changes", reason=False, weight=6, after=["move_sheet"], wishes=[LATER])
+plain(services.accept_plan_change, "plan_changes", reason=False, weight=8, undo=move_back, **ASKED)
+plain(services.withdraw_plan_change, "plan_changes", when=lambda rows, one: one.status in HANDED_ON, **ASKED)
+plain(services.undo_plan_change, "plan_changes", weight=0.5, after=["accept_plan_change"], wishes=[LATER])
+
+
+def is_followed(rows, version):
+    """In force, and something is accepted for a later day."""
+    return version.in_force(rows.today) and version.valid_to is not None
+
+
+def change_before(table, revise, edit, abolish):
+    @transaction.atomic
+    def file_change(version, *, values, on, actor):
+        draft = revise(version, reason=REASON, starts_on=on, actor=actor)
+        return filings.submit(edit(draft, values=values, lock=draft.lock, actor=actor), actor=actor)
+
+    options = {"action": revise.__name__, "when": is_followed, "after": [abolish], "wishes": [LATER]}
+
+    @step(table, name=f"change_{table}_before", weight=3, undo=by(filings.withdraw, result), **options)
+    def call(ward, version):
+        values = {ward.one_of("name", "purpose"): ward.word("先の変更")}
+        return partial(file_change, version, values=values, on=ward.day(1, 3, 7))
+
+
+change_before("activities", activities.revise_activity, activities.edit_activity, "abolish_activity")
+change_before("files", files.revise_personal_file, files.edit_personal_file, "abolish_personal_file")
+
+
+@transaction.atomic
+def draft_before(record, *, values, on, token, actor):
+    proposal = amending.revise_record(record, title="変更", reason=REASON, token=token, actor=actor, starts_on=on)
+    (change,) = proposal.records()
+    drafting.edit_record(change, values=values, lock=change.lock, actor=actor)
+    return proposal
+
+
+@step("records", action="revise_record", when=is_followed, weight=3, undo=WITHDRAW, after=["accept_proposal"])
+def change_record_before(ward, record):
+    values = {"purpose": ward.word("先の変更")}
+    return partial(draft_before, record, values=values, on=ward.day(1, 3, 7), token=ward.token())

@@ -21,7 +21,7 @@ from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
-from registry.plans.menu import Menu, Option
+from registry.plans.menu import Menu, Option, actions_of
 from registry.presenting import Button, label_of
 from registry.procedure import menu
 from registry.schedule import Scheduled, scheduled_abolition, scheduled_changes
@@ -62,7 +62,9 @@ def open_actions(user: User, version: PersonalFileVersion) -> set[str]:
     """What the permission table allows now on `version` and on its file; one statement, none for other roles."""
     same_version = PersonalFileVersion.objects.filter(pk=OuterRef("pk"))
     same_file = PersonalFile.objects.filter(pk=OuterRef("file"))
-    rows = dict.fromkeys(_VERSION_BUTTONS, same_version) | dict.fromkeys(_FILE_ACTIONS, same_file)
+    rows = dict.fromkeys([*_VERSION_BUTTONS, *actions_of(FILES)], same_version) | dict.fromkeys(
+        _FILE_ACTIONS, same_file
+    )
     asked = {action: found for action, found in rows.items() if rules.may(user, action)}
     if not asked:
         return set()
@@ -153,10 +155,8 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
     entries = list(file.public_entries.order_by("-published_on", "-pk"))
     open_now = open_actions(user, undecided or next(iter(registered), version))
     held = next((row for row in registered if row.in_force(today)), None)
-    changes, public = (
-        menu.changes(FILES, user, registered, today),
-        public_buttons(file, entries, open_now, held=held, today=today),
-    )
+    changes = change_menu(user, registered, today, is_busy=version.under_way, allowed=open_now)
+    public = public_buttons(file, entries, open_now, held=held, today=today)
     if (
         public
         and public[-1].url == reverse("remove_file_entry", args=[file.pk])

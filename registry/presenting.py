@@ -16,7 +16,7 @@ from organization.models import User
 from registry import links
 from registry.corrections import ACTIVITIES
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion, FiledVersion
-from registry.plans.menu import Menu
+from registry.plans.menu import Menu, change_menu
 from registry.procedure import filings, menu
 from registry.reading import Line, differences, lines
 from registry.scans import SCANS
@@ -133,7 +133,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         deceased_article=regime.on(day).living_only if shown.has_deceased else "",
         links=links.counts([activity.pk], day)[activity.pk],
         buttons=_open_buttons(user, undecided, registered),
-        menu=menu.changes(ACTIVITIES, user, registered, today),
+        menu=change_menu(user, registered, today, is_busy=shown.under_way),
         scans=SCANS.panel(versions),
         corrections=corrections + menu.undo_of_withdrawal(ACTIVITIES, user, versions),
         may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,

@@ -28,7 +28,7 @@ from registry import impact_paper
 from registry.forms import ActivityForm, CreateActivityForm, EditActivityForm
 from registry.impact_subjects import of_activity
 from registry.models import ActivityStatus, ActivityVersion
-from registry.plans.menu import actions_of, menu
+from registry.plans.menu import change_menu
 from registry.procedure import filings
 from registry.procedure.forms import add_start
 from registry.services import create_activity
@@ -255,7 +255,5 @@ class ChangeView(QuestionsView):
         else:
             touched = of_file(version.file, version.name, self.today)
         closed = [label_of(one) for one, is_open in self.related.items() if not is_open]
-        its = filings.register_of(version)
-        allowed = rules.allowed(self.user, actions_of(its), version)
-        others = menu(self.user, its.line(version), allowed, self.today, is_busy=False).options
+        others = change_menu(self.user, filings.register_of(version).line(version), self.today, is_busy=False).options
         return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "others": others}

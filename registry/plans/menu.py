@@ -31,7 +31,7 @@ class Menu(NamedTuple):
 
 
 def actions_of(its: Timeline) -> list[str]:
-    """Those that `menu` needs the permission table's answer to."""
+    """Those that `change_menu` needs the permission table's answer to."""
     return [its.revise, *its.endings, services.SUBMIT]
 
 
@@ -41,12 +41,17 @@ def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
     return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
 
 
-def menu(user: User, versions: Sequence[Version], allowed: Collection[str], today: date, *, is_busy: bool) -> Menu:
-    """Of an entry's `versions`; `is_busy`: one is under way. One query, unless nothing was ever planned."""
+def change_menu(
+    user: User, versions: Sequence[Version], today: date, *, is_busy: bool, allowed: Collection[str] | None = None
+) -> Menu:
+    """Of an entry's `versions`; `is_busy`: one is under way. `allowed`: where the page has asked already."""
+    if not versions:
+        return Menu([])
     its = timeline_of(versions[0])
     plans = sorted(its.plans(versions, today), key=lambda one: one.day)
     by_day = {one.valid_from: one for one in sorted(versions, key=lambda one: one.pk) if one.valid_from}
     line = lasting([by_day[day] for day in sorted(by_day) if by_day[day].valid_to != day])
+    allowed = rules.allowed(user, actions_of(its), line[0]) if allowed is None else allowed
     goes_on = bool(line) and (line[-1].valid_to or date.max) > today and not is_busy
     options = list(_changes(its, line)) if goes_on and its.revise in allowed else []
     may_undo = rules.may(user, "undo_plan_change")

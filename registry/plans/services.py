@@ -71,7 +71,7 @@ def submit_plan_change(
 ) -> PlanChange:
     """予定の変更の申請: move `plan` to `on`, or with None call its end off; `chosen` are the keys of what goes with it.
 
-    Without `chosen`, all of `together` that `actor` may ask for. Raises whatever its acceptance would today.
+    Without `chosen`, an activity takes all of `together` along. Raises whatever its acceptance would today.
     """
     its, today = plan.timeline, timezone.localdate()
     locked(plan.version, actor, SUBMIT)
@@ -80,7 +80,7 @@ def submit_plan_change(
     if on == plan.day:
         raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
     _, *others = together(plan, calls_off=on is None)
-    plans = [plan, *(one for one in others if chosen is None or one.key in chosen)]
+    plans = [plan, *(one for one in others if (its.rank == 0 if chosen is None else one.key in chosen))]
     plans = [one for one in plans if rules.may_on(actor, SUBMIT, one.version)]
     members = [
         {"key": one.key, "version": one.version.pk, "title": one.title, "url": one.timeline.url(one.version)}

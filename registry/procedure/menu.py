@@ -1,7 +1,6 @@
-"""What 変更する offers on the page of a business or a file."""
+"""The links to corrections and undos on the page of a business or a file."""
 
 from collections.abc import Sequence
-from datetime import date
 from typing import Any
 
 from django.urls import reverse
@@ -9,18 +8,8 @@ from django.urls import reverse
 from common.wareki import format_date
 from organization import rules
 from organization.models import User
-from registry.coming import lasting
-from registry.plans import menu as plans
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status
-
-
-def changes(register: Register, user: User, registered: Sequence[Any], today: date) -> plans.Menu:
-    """`registered` is newest first; each knows whether a version is `under_way`, which `user` may not see."""
-    if not registered:
-        return plans.Menu([])
-    allowed = rules.allowed(user, plans.actions_of(register), lasting(registered[::-1])[0])
-    return plans.menu(user, registered, allowed, today, is_busy=registered[0].under_way)
 
 
 def corrections(register: Register, user: User, shown: Any, registered: Sequence[Any]) -> list[tuple[str, str]]:

@@ -78,8 +78,10 @@ def test_a_change_from_the_first_day_supersedes_a_record_that_has_not_begun(clie
     client.force_login(clerk)
     with nothing_written():
         assert reverse("revise_record", args=[OUTSOURCING, record.pk]) in client.get(record.get_absolute_url()).text
-    with refused(ChangeTooEarly, "以後の日"):
-        amending.revise_record(record, title="変更", reason="理由", token=token(), actor=clerk, starts_on=TODAY)
+    with refused(ChangeTooEarly, "より後の日"):
+        amending.revise_record(
+            record, title="変更", reason="理由", token=token(), actor=clerk, starts_on=first.valid_from
+        )
 
     proposal = accepted_under_the_act(change_of(record, partner_name="見本商事"), Route.NOTIFICATION)
     change = the_record(proposal)

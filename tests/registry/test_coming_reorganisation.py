@@ -15,10 +15,8 @@ from organization.reorganizing import NewDepartment, reorganize
 from registry.models import ActivityVersion, CollectingForm
 from registry.services import (
     AlreadyAbolished,
-    AlreadyChanged,
     abolish_activity,
     register_activity,
-    revise_activity,
     submit_activity,
 )
 from tests.organization.factories import DepartmentFactory, person
@@ -64,10 +62,8 @@ def test_a_change_before_the_day_holds_until_then_and_goes_on_under_the_new_depa
     moved = version.activity.versions.as_of(MOVE).get()
     assert (moved.moved, moved.replaces, moved.registered_on) == (True, change, SOON)
     written = moved.history.latest()
-    assert (written.action, written.history_change_reason) == (
-        "reorganize", f"{format_date(SOON)}の変更の内容を、組織改正の後に引き継ぐ",
-    )  # fmt: skip
-    assert list(moved.history.order_by("history_id").values_list("name", flat=True)) == ["旧", "新"]
+    assert written.action == "carry_change"
+    assert [moved.history.earliest().name, written.name] == ["旧", "新"]
 
 
 def test_the_clerk_of_the_old_department_begins_the_change_on_the_page(old, sign_in):
@@ -115,7 +111,7 @@ def test_an_abolition_after_the_day_ends_what_the_new_department_holds_by_then(o
     abolish_activity(version, on=LATER, reason="事業の終了", actor=SYSTEM)
     assert [row[1:] for row in states(version)] == [("収納課", STARTED, MOVE), ("納税課", MOVE, LATER)]
     with pytest.raises(AlreadyAbolished):
-        revise_activity(version, reason="内容の変更", actor=person(Role.OFFICE))
+        abolish_activity(version, on=SOON, reason="事業の終了", actor=SYSTEM)
 
 
 def test_a_change_on_the_day_itself_is_the_first_version_of_the_new_department(old):
@@ -161,12 +157,14 @@ def test_the_forms_of_a_change_go_over_and_the_earlier_ones_are_taken_out(old):
     assert moved.collecting_forms.get(is_removed=True).name == "旧申告書"
 
 
-def test_a_change_that_is_registered_for_a_later_day_still_comes_first(old):
+def test_a_change_is_carried_through_a_reorganisation_into_a_change_after_it(old):
     version = registered_activity(old, on=STARTED, name="旧")
     registered_change(version, LATER, name="新")
     rename(old)
-    with pytest.raises(AlreadyChanged):
-        revise_activity(version, reason="内容の変更", actor=person(Role.OFFICE))
+    registered_change(version, SOON, purpose="新しい目的")
+    found = [version.activity.versions.as_of(day).get() for day in (SOON, MOVE, LATER)]
+    assert [(one.name, one.department.name) for one in found] == [("旧", "収納課"), ("旧", "納税課"), ("新", "納税課")]
+    assert {one.purpose for one in found} == {"新しい目的"}
 
 
 def test_a_day_before_what_holds_today_is_refused_as_ever(old, sign_in):

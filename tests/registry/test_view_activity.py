@@ -165,7 +165,7 @@ def test_warns_of_a_missing_number_once_the_office_has_registered_it_without_one
     warning = "業務登録番号が未設定です。"
     assert warning in ward.client("担当").get(url(ward.versions["registered"])).content.decode()
     assert warning not in ward.client("担当").get(url(ward.versions["draft"])).content.decode()
-    numbered = registered_activity(ward.department, number_as_printed="1309-14")
+    numbered = registered_activity(ward.department, number_as_printed="1309-77")
     assert warning not in ward.client("担当").get(url(numbered)).content.decode()
 
 

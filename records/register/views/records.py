@@ -44,7 +44,7 @@ from records.sheets.stale import refuse
 from records.states import UNDECIDED
 from registry.coming import timeline_of
 from registry.misfits import queries as misfits
-from registry.plans.menu import Menu, Option, actions_of, menu
+from registry.plans.menu import Menu, Option, actions_of, change_menu
 from web.editing import ActionView
 
 
@@ -100,7 +100,7 @@ def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], un
     """That of the whole record, on the page of each of its versions."""
     its, last = timeline_of(record), max(versions, key=lambda one: (one.valid_from or date.min, one.pk))
     is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
-    found = menu(user, versions, allowed, today, is_busy=is_busy or last.consent_ends_on is not None)
+    found = change_menu(user, versions, today, is_busy=is_busy or last.consent_ends_on is not None, allowed=allowed)
     if "undo_ending_answer" in undos:
         found.options.append(
             Option("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))

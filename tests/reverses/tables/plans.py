@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from common.wareki import PartialDate
 from registry.coming import Plan
 from registry.plans import services
 from tests.records.factories import draft, the_record
@@ -10,7 +11,7 @@ from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
 
 SOON, LATER = DAY + timedelta(days=60), DAY + timedelta(days=120)
-GIVEN_UP = {"PlanChange* status*withdrawn*": "nothing is deleted: the request stays, without effect"}
+GIVEN_UP = {"PlanChange*status*withdrawn*": "nothing is deleted: the request stays, without effect"}
 CLOSED = GIVEN_UP | {"PlanChange.return_reason: *": "it says why", "task plan_changes_* lost *": "it is asked for anew"}
 
 
@@ -25,7 +26,7 @@ def withdraw(w):
 
 @start(on=DAY)
 def coming(w):
-    w.record = the_record(notified(draft(department=w.department, linked_on=str(SOON))))
+    w.record = the_record(notified(draft(department=w.department, linked_on=PartialDate.of(SOON))))
 
 
 @start(coming)

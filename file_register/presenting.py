@@ -21,7 +21,7 @@ from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from registry.models import ActivityStatus, ActivityVersion
-from registry.plans.menu import Menu, Option, actions_of
+from registry.plans.menu import Menu, Option, actions_of, change_menu
 from registry.presenting import Button, label_of
 from registry.procedure import menu
 from registry.schedule import Scheduled, scheduled_abolition, scheduled_changes

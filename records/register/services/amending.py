@@ -110,12 +110,17 @@ def require_latest(record: RecordVersion, *, revived: RecordVersion | None = Non
     `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
     """
     today, versions = timezone.localdate(), timeline_of(record).versions(record)
-    if record.is_superseded or record.replaced_by.filter(valid_from__lte=today).exists():
+    later, ends = record.replaced_by.filter(valid_from__lte=today), versions.filter(end_in_effect())
+    is_end = is_end or bool(revived and revived.is_end)
+    if revived and not is_end:  # it was drafted knowing what had been accepted by then
+        first = kind_of(record).period(revived)[0] or today
+        later = record.replaced_by.filter(valid_from__lte=max(first, today), pk__gt=revived.pk)
+        ends = ends.filter(pk__gt=revived.pk)
+    if record.is_superseded or later.exists():
         raise AlreadyChanged
     if record.consent_ends_on is not None and not (revived and _outlived_consent(revived, record)):
         raise Ended(record.consent_ends_on)
-    end = versions.filter(end_in_effect()).first()
-    if end and (end.ends_on < today or is_end or (revived and revived.is_end)):
+    if (end := ends.first()) and (end.ends_on < today or is_end):
         raise Ended(end.ends_on)
     if versions.filter(under_way()).exists():
         raise ChangeUnderWay

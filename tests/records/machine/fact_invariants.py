@@ -11,6 +11,7 @@ from registry.models import ActivityVersion
 from tests.file_register.factories import VALUES as FILE
 from tests.home.dashboards import tasks
 from tests.records.machine.contract_steps import CORRECTED, is_marked
+from tests.records.machine.plan_steps import OWN_WORDS
 from tests.records.machine.rows import identity, is_ending
 
 
@@ -29,7 +30,11 @@ def differences(rows, sheet, day):
         is_theirs = sheet.proposal.department_id in [one.department_id for one in course]
         if is_theirs and name_key(sheet.department_name) in others:
             yield "department"
-    if sheet.replaces and sheet.replaces.purpose.startswith(CORRECTED) and not sheet.purpose.startswith(CORRECTED):
+    if (
+        sheet.replaces
+        and sheet.replaces.purpose.startswith(CORRECTED)
+        and not sheet.purpose.startswith((CORRECTED, OWN_WORDS))
+    ):
         yield "original"
 
 

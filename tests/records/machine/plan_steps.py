@@ -15,6 +15,7 @@ from registry.procedure import filings
 from tests.records.machine.proposal_steps import WITHDRAW
 from tests.records.machine.steps import REASON, by, plain, result, step
 
+OWN_WORDS = "先の変更"
 LATER = 40  # as a wish for `Ward.day`
 ASKING = {"action": services.SUBMIT, "asked": lambda plan: plan.version, "wishes": [LATER]}
 ASKING |= {"undo": by(services.withdraw_plan_change, result), "after": ["abolish_activity"]}
@@ -74,7 +75,7 @@ def change_before(table, revise, edit, abolish):
 
     @step(table, name=f"change_{table}_before", weight=3, undo=by(filings.withdraw, result), **options)
     def call(ward, version):
-        values = {ward.one_of("name", "purpose"): ward.word("先の変更")}
+        values = {ward.one_of("name", "purpose"): ward.word(OWN_WORDS)}
         return partial(file_change, version, values=values, on=ward.day(1, 3, 7))
 
 
@@ -92,5 +93,5 @@ def draft_before(record, *, values, on, token, actor):
 
 @step("records", action="revise_record", when=is_followed, weight=3, undo=WITHDRAW, after=["accept_proposal"])
 def change_record_before(ward, record):
-    values = {"purpose": ward.word("先の変更")}
+    values = {"purpose": ward.word(OWN_WORDS)}
     return partial(draft_before, record, values=values, on=ward.day(1, 3, 7), token=ward.token())

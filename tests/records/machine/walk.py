@@ -41,6 +41,7 @@ THEMES = [
     (),
     ("activities", "transfers", "files", "personal_files", "plans"),
     ("records", "uses", "proposals", "plans"),
+    ("plans", "plan_changes", "records"),
     ("meetings", "items", "outcomes", "attendances", "minutes"),
 ]
 

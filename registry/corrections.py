@@ -14,7 +14,7 @@ from history.writing import Actor, Write
 from organization.models import Department
 from registry import collecting, departments, reading, services
 from registry.collecting import FormEntry
-from registry.coming import Content, Plan, version_on
+from registry.coming import CARRY, Content, Plan, version_on
 from registry.misfits import leftovers
 from registry.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.moving import retitled
@@ -131,7 +131,7 @@ class Activities(Register):
 
     def hand_back(self, change: Any, write: Write) -> None:
         """The one that submitted it, unless the business has left that since."""
-        rows = change.history.filter(status=change.status).exclude(action=write.action)
+        rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
         lasting = list(departments.lasting(change.activity_id, timezone.localdate()))
         owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, F, Q, QuerySet
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 
 from common import fiscal_year
 from file_register.models import PersonalFileVersion
@@ -81,7 +81,11 @@ def holdings(year: int, day: date) -> list[Holding | None]:
 def _held(register: Register, year: int, day: date, departments: Mapping[int, Department]) -> Holding | None:
     begun = Q(valid_from__gte=fiscal_year.first_day(year))
     # A version that takes the place of another on its last day is a 変更, neither an end nor a beginning.
-    follows = begun & Q(replaces__valid_to=F("valid_from"))
+    follows, versions = begun & Q(replaces__valid_to=F("valid_from")), register.versions(day)
+    if identity := getattr(versions.model, "IDENTITY", ""):  # a record's superseded version was never in force
+        before = Q((identity, OuterRef(identity)), valid_to=OuterRef("valid_from"), is_superseded=False)
+        follows &= Q(replaces__is_superseded=False) | Q(Exists(versions.model.objects.filter(before)))
+        versions = versions.filter(is_superseded=False)
     conditions = {
         "standing": in_force_on(day),
         "begun": begun,
@@ -89,7 +93,7 @@ def _held(register: Register, year: int, day: date, departments: Mapping[int, De
         "follows": follows,
         "moved": follows & register.moved,
     }
-    rows = register.versions(day).filter(valid_from__lte=day).order_by().values("holder")
+    rows = versions.filter(valid_from__lte=day).order_by().values("holder")
     counts: Any = {name: Count("pk", filter=condition) for name, condition in conditions.items()}
     found: Sequence[Mapping[str, Any]] = rows.annotate(**counts)
     divisions: Counter[Department] = Counter()

@@ -99,8 +99,8 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     status = _last_status(proposal, UNDECIDED) or Status.DRAFT
     _require_same_side(proposal, status, actor)
     for record in proposal.records():
-        _require_revivable(record)
         record.status = status
+        _require_revivable(record)
         if status in WAITING and record.route == Route.REPORT:
             put_into_force(record, actor=actor, action=action, reason=reason)
         else:

@@ -122,7 +122,7 @@ def require_latest(record: RecordVersion, *, revived: RecordVersion | None = Non
         raise Ended(record.consent_ends_on)
     if (end := ends.first()) and (end.ends_on < today or is_end):
         raise Ended(end.ends_on)
-    if versions.filter(under_way()).exists():
+    if not (revived and revived.is_end and revived.has_effect) and versions.filter(under_way()).exists():
         raise ChangeUnderWay
 
 

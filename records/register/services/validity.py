@@ -179,6 +179,8 @@ def ended_on(record: RecordVersion) -> date | None:
 
 def _end_what_it_replaces(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
     """終了: the version before ends after `ends_on`; raises RecordContradictory when it does not hold on that day."""
+    if other := timeline_of(record).versions(record).filter(end_in_effect()).exclude(pk=record.pk).first():
+        raise Ended(other.ends_on)
     if problems := end_problems(record):
         raise RecordContradictory([f"{record}：{problem}" for problem in problems])
     record.store_as(actor, action=action, reason=reason)

@@ -69,9 +69,18 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
 
     def unregister(row, result):
-        return None if row.ends_on else partial(undo_registration, row, reason=REASON)
+        """A change that was registered after another than it was drafted from keeps what it took from that."""
+        is_rebased = any(
+            getattr(row, name, "") != getattr(result, name, "") for name in ("name", "purpose", "section_name")
+        )
+        return None if row.ends_on or is_rebased else partial(undo_registration, row, reason=REASON)
 
-    plain(submit, table, reason=False, weight=6, undo=by(send_back), after=[create])
+    def give_back(row, result):
+        """A return also takes back the parts of its filing that were submitted before."""
+        earlier = {one.history.latest().request_id for one in filings.parts_of(result)}
+        return partial(send_back, row, reason=REASON) if len(earlier) == 1 else None
+
+    plain(submit, table, reason=False, weight=6, undo=give_back, after=[create])
     plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row), after=submitted)
     plain(withdraw, table, weight=0.5, after=[create])
     declare(register, day, weight=6, undo=unregister, after=submitted)

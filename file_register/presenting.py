@@ -163,7 +163,7 @@ def file_page(user: User, file: PersonalFile, day: date, today: date) -> FilePag
         and not (duty and duty.kind == duties.DutyKind.REMOVE)
     ):
         removal = public.pop()
-        changes.options.append(Option("公表をやめた", removal.label, removal.url))
+        changes.options.append(Option("公表を終了した", removal.label, removal.url))
     return FilePage(
         menu=changes,
         file=file,

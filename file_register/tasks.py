@@ -27,10 +27,11 @@ class Files(TaskSource):
     name, page, case_field = "{row.name}", "view_personalfile", "file"
     related = ["file", "department__parent"]
     ordering: Sequence[Any] = [RETURNED_FIRST[0], "pk"]
-    queryset = PersonalFileVersion.objects.all()
+    queryset, end_verb = PersonalFileVersion.objects.all(), ""
 
     def task(self, row: Any) -> Task:
-        return self.line(row, detail=f"{row.filing_kind}　{row.department.full_name}")
+        verb = self.end_verb if row.ends_on else ""
+        return self.line(row, detail=f"{row.filing_kind}　{row.department.full_name}", verb=verb)
 
 
 @register
@@ -127,7 +128,7 @@ class FiledFiles(Files):
 class FilesToApprove(FiledFiles):
     code, title, order = "files_to_approve", "承認待ちの個人情報ファイル", 92
     verb, button, form, assumed_days = "ファイルを承認する", "確認", "approve_personal_file", 7
-    actions, can_return = ("approve_personal_file",), True
+    actions, can_return, end_verb = ("approve_personal_file",), True, "ファイルの廃止を承認する"
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.AWAITING_HEAD})
 
 
@@ -135,7 +136,7 @@ class FilesToApprove(FiledFiles):
 class FilesToRegister(FiledFiles):
     code, title, order = "files_to_register", "審査待ちの個人情報ファイル", 92
     verb, button, form, assumed_days = "ファイルを審査する", "審査", "register_personal_file", 14
-    actions, can_return = ("register_personal_file",), True
+    actions, can_return, end_verb = ("register_personal_file",), True, "ファイルの廃止を審査する"
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.SUBMITTED})
 
 

@@ -45,9 +45,12 @@ def dependants(own: Rows, among: Rows | None = None) -> Rows:
     """The other rows that refer to one of `own`, or to one of `among`. History rows do not count."""
     targets = own if among is None else among
     found: Rows = {}
+    referring: dict[type[Model], list[QuerySet]] = {}
     for relation in _relations(targets):
-        if keys := set(relation.to(targets).values_list("pk", flat=True)) - own.get(relation.model, set()):
-            found.setdefault(relation.model, set()).update(keys)
+        referring.setdefault(relation.model, []).append(relation.to(targets).order_by().values_list("pk", flat=True))
+    for model, (first, *rest) in referring.items():
+        if keys := set(first.union(*rest) if rest else first) - own.get(model, set()):
+            found[model] = keys
     return found
 
 

@@ -54,6 +54,11 @@ class FiledVersion(VersionModel):
         abstract = True
 
     @property
+    def matter(self) -> str:
+        """What follows its name in a notice or a task; nothing for a new entry."""
+        return "の廃止" if self.ends_on else "" if self.is_first else "の変更"
+
+    @property
     def is_first(self) -> bool:
         """Whether its entry begins with it."""
         return not (self.replaces_id or self.supersedes_id)

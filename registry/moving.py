@@ -46,9 +46,7 @@ def register_shares() -> None:
             with_activity=WithActivity(_drafts_of, _move_draft),
         ),
     )
-    reassignment.register(
-        PlanChange, Share("department", "手続中の予定の変更", Way.FOLLOWS, _requests, "view_planchange", str)
-    )
+    reassignment.exempt(PlanChange, "department", "申請した課の記録であり、手続中のものは承継先が続ける")
     for side in ("source", "target"):
         reassignment.exempt(ActivityTransfer, side, "移管そのものの記録であり、改正の後も変わらない")
 
@@ -128,10 +126,6 @@ def _registered(departments: Collection[int], on: date) -> QuerySet:
 
 def _undecided(departments: Collection[int], on: date) -> QuerySet:
     return _in_order(ActivityVersion.objects.filter(status__in=UNDECIDED, department__in=departments))
-
-
-def _requests(departments: Collection[int], on: date) -> QuerySet:
-    return PlanChange.objects.filter(status__in=UNDECIDED, department__in=departments).order_by("pk")
 
 
 def _in_order(rows: QuerySet) -> QuerySet:

@@ -249,7 +249,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     version.store_as(actor, action="abolish_activity", reason=reason)
     text = (
         f"業務「{version.name}」の廃止が登録されました（廃止の日：{format_date(on)}）。"
-        "この業務に関係する記録票などがある場合は、終了または変更が必要です。"
+        "併せて終了しなかった記録票などがある場合は、終了または変更が必要です。"
     )
     url = reverse("view_activity", args=[version.activity_id])
     notify_departments(leftovers.concerned(version, on), text, url, actor)

@@ -6,25 +6,27 @@ from django.urls import reverse_lazy
 
 from registry.copies.tasks import OutdatedCopies
 from registry.misfits.tasks import Misfits, WatchedMisfits
-from registry.models import ActivityStatus, ActivityVersion, PlanChange
+from registry.models import ActivityStatus, ActivityVersion
+from registry.plans.tasks import PlanChangesToAccept, PlanChangesToApprove
 from web.tasks import Drafts, Task, TaskSource, register
 
 
 class Activities(TaskSource):
     counted_in, name, page, case_field = "activity_list", "{row.name}", "view_activity", "activity"
     related, can_return = ["department__parent", "activity"], True
-    queryset = ActivityVersion.objects.all()
+    queryset, end_verb = ActivityVersion.objects.all(), ""
 
     def task(self, row: Any) -> Task:
         number = row.activity.number or row.number_as_printed
-        return self.line(row, detail="　".join(filter(None, (row.filing_kind, row.department.full_name, number))))
+        detail = "　".join(filter(None, (row.filing_kind, row.department.full_name, number)))
+        return self.line(row, detail=detail, verb=self.end_verb if row.ends_on else "")
 
 
 @register
 class ActivitiesToApprove(Activities):
     code, title, order = "activities_to_approve", "承認待ちの業務登録", 65
     verb, button, form, assumed_days = "業務登録を承認する", "確認", "approve_activity", 7
-    actions = ("approve_activity",)
+    actions, end_verb = ("approve_activity",), "業務の廃止を承認する"
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.AWAITING_HEAD})
 
 
@@ -32,7 +34,7 @@ class ActivitiesToApprove(Activities):
 class ActivitiesToRegister(Activities):
     code, title, order = "to_register", "審査待ちの業務登録", 66
     verb, button, form, assumed_days = "業務登録を審査する", "審査", "register_activity", 14
-    actions = ("register_activity",)
+    actions, end_verb = ("register_activity",), "業務の廃止を審査する"
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.SUBMITTED})
 
 
@@ -44,20 +46,8 @@ class ActivityDrafts(Activities, Drafts):
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
 
 
-@register
-class PlanChangesToApprove(TaskSource):
-    code, title, order = "plan_changes_to_approve", "承認待ちの予定の変更", 64
-    verb, button, form, actions = "予定の変更を承認する", "確認", "approve_plan_change", ("approve_plan_change",)
-    counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
-    queryset = PlanChange.objects.all()
-
-
-@register
-class PlanChangesToAccept(PlanChangesToApprove):
-    code, title = "plan_changes_to_accept", "審査待ちの予定の変更"
-    verb, button, form, actions = "予定の変更を審査する", "審査", "accept_plan_change", ("accept_plan_change",)
-
-
+register(PlanChangesToApprove)
+register(PlanChangesToAccept)
 register(Misfits)
 register(WatchedMisfits)
 register(OutdatedCopies)

@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.http import QueryDict
+from django.utils import timezone
 
 from common import persons
 from common.forms import WardForm, WardModelForm
@@ -64,6 +65,8 @@ def text_of(version: Version, question: Question) -> str:
 def applies(question: Question, version: Version) -> bool:
     if question.key == "business":
         return modules.is_on("activities")
+    if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
+        return version.valid_from <= timezone.localdate()
     return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
 
 

@@ -44,9 +44,12 @@ class Outcome:
 
 
 _ACTIVITY = Subject(
-    "registry.ActivityVersion", "業務「{row.name}」", page=("view_activity", "activity_id"), request="submit_activity"
+    "registry.ActivityVersion",
+    "業務「{row.name}」{row.matter}",
+    page=("view_activity", "activity_id"),
+    request="submit_activity",
 )
-_FILE_NAME, _FILE_PAGE = "個人情報ファイル「{row.name}」", ("view_personalfile", "file_id")
+_FILE_NAME, _FILE_PAGE = "個人情報ファイル「{row.name}」{row.matter}", ("view_personalfile", "file_id")
 _LEAD = ("filed_with", _ACTIVITY)
 _FILE = Subject(
     "file_register.PersonalFileVersion", _FILE_NAME, page=_FILE_PAGE, request="submit_personal_file", lead=_LEAD
@@ -83,8 +86,8 @@ _PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="publishe
 _DAY = {"予定日": "planned_on"}
 
 OUTCOMES: dict[str, Outcome] = {
-    "approve_activity": Outcome(_ACTIVITY, "の業務登録を課長が承認し、情報公開課に提出しました。"),
-    "return_activity": Outcome(_ACTIVITY, "の業務登録が差し戻されました。", task="activity_drafts"),
+    "approve_activity": Outcome(_ACTIVITY, "を課長が承認し、情報公開課に提出しました。"),
+    "return_activity": Outcome(_ACTIVITY, "が差し戻されました。", task="activity_drafts"),
     "register_activity": Outcome(
         _ACTIVITY,
         "が登録されました。",

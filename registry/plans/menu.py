@@ -69,7 +69,7 @@ def change_menu(
     ending = next((one for one in its.endings if one in allowed), None)
     if goes_on and ending and not any(one.is_end for one in plans):
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
-        options.append(Option("終わる・やめる", its.steps[ending], its.url(last, ending)))
+        options.append(Option("終了する", its.steps[ending], its.url(last, ending)))
     if may_undo and changes and not waiting:
         options.append(
             Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))

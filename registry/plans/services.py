@@ -101,7 +101,7 @@ def submit_plan_change(
     to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
     is_own = to_head and not rules.may(actor, "accept_plan_change")
     change.department = heir_for(actor, its.department(plan.version), today)
-    store(change, Write(actor, SUBMIT, reason), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED)
+    store(change, Write(actor, SUBMIT, ""), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED)
     return approve_plan_change(change, actor=actor) if rules.may_on(actor, "approve_plan_change", change) else change
 
 

@@ -23,8 +23,6 @@ from web.editing import ServiceFormView
 from web.forms import StepForm, text_box
 from web.menu import in_menu
 
-TEMPLATE = "registry/plan_change.html"
-
 
 class PlanChangeForm(StepForm):
     """The new day, unless the end is called off, and which of the `others` go with it."""
@@ -122,7 +120,7 @@ def view_planchange(request: SignedInRequest, pk: int) -> HttpResponse:
 class StepView(ServiceFormView):
     """A step of a request, under what it asks for."""
 
-    queryset, template_name = PlanChange.objects.all(), TEMPLATE
+    queryset, template_name = PlanChange.objects.all(), "registry/plan_change.html"
 
     def page_context(self, form: StepForm) -> dict[str, Any]:
         return _context(self.object)
@@ -130,12 +128,12 @@ class StepView(ServiceFormView):
 
 class ApproveView(StepView):
     service, heading, submit_label = services.approve_plan_change, "予定の変更の承認", "承認"
-    success_message = "承認し、提出しました。"
+    explanation, success_message = "承認すると、情報公開課に提出されます。", "承認し、提出しました。"
 
 
 class AcceptView(StepView):
     service, heading, submit_label = services.accept_plan_change, "予定の変更の受理", "受理"
-    success_message = "受理しました。予定を変更しました。"
+    explanation, success_message = "受理すると、上記の予定がすべて変わります。", "受理し、予定を変更しました。"
 
 
 class WithdrawView(StepView):

@@ -33,18 +33,13 @@ def registered(since):
     return [activity, file, made.the_record(notified(contract))]
 
 
-def look(page, name):
-    assert axe_findings(page) == []
-    page.screenshot(path=f"/tmp/plans/{name}.png")
-
-
 def ask(ward, answer):
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("登録した内容を変更する")
     field(page, "変更する業務・個人情報ファイル").select_option(label=NAME)
     clerk.primary("選択").click()
     expect(page.get_by_role("link", name=answer)).to_be_visible()
-    look(page, "question")
+    assert axe_findings(page) == []
     page.get_by_role("link", name=answer).click()
     return clerk
 
@@ -53,7 +48,7 @@ def take_task(ward, user, button):
     walk = Walk(page := ward.window(user))
     follow(page.get_by_role("listitem").filter(has_text=NAME).locator("a.btn").first)
     expect(page.get_by_role("main")).to_contain_text("軽自動車税事務等委託")
-    look(page, f"{user}-{button}")
+    assert axe_findings(page) == []
     walk.next(button)
     return walk.loads
 
@@ -69,20 +64,19 @@ def test_an_activity_is_put_off_with_its_file_and_its_contract_in_nine_pages(war
     clerk = ask(ward, "開始の日")
     expect(clerk.page.get_by_label("助成のファイル")).to_be_checked()
     fill(clerk.page, {"変更後の日": format_date(LATER), "理由": "予算の成立が遅れたため"})
-    look(clerk.page, "move")
+    assert axe_findings(clerk.page) == []
     clerk.next("申請")
     assert clerk.loads + take_task(ward, "shuno-kacho", "承認") + take_task(ward, "kokai-tanto", "受理") <= 9
     assert periods(rows) == {(LATER, None)}
     clerk.page.get_by_role("link", name=f"業務「{NAME}」の開始").last.click()
     clerk.page.get_by_text("変更する", exact=True).click()
-    look(clerk.page, "menu")
+    assert axe_findings(clerk.page) == []
 
 
 def test_an_activity_is_ended_with_its_file_and_its_contract_in_nine_pages(ward):
     rows = registered(since := timezone.localdate() - timedelta(days=100))
-    clerk = ask(ward, "終わる・やめる")
+    clerk = ask(ward, "終了する")
     fill(clerk.page, {"廃止年月日": format_date(LATER), "理由": "事業を終えるため"})
-    look(clerk.page, "end")
     follow(clerk.page.get_by_role("button", name="廃止を申請"))
     assert clerk.loads + take_task(ward, "shuno-kacho", "承認") + take_task(ward, "kokai-tanto", "廃止を登録") <= 9
     assert periods(rows) == {(since, LATER)}

@@ -75,7 +75,7 @@ def test_a_return_and_a_registration_reach_the_department_and_whoever_submitted_
     register_activity(version, on=date(2025, 4, 1), number="0301-12", actor=officer)
     assert heard(clerk) == heard(asker)
     assert heard(clerk) == [
-        "業務「収納」の業務登録が差し戻されました。",
+        "業務「収納」が差し戻されました。",
         "業務「収納」が登録されました。業務登録番号：0301-12　効力発生日：令和7年4月1日",
     ]
     assert heard(officer) == heard(stranger) == []

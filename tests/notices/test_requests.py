@@ -60,9 +60,7 @@ def test_a_return_is_read_once_it_is_handed_in_again_and_so_is_a_reminder_of_sev
     assert (read_done(today), len(unread(clerk)), unread(officer)) == (1, 2, [])
     submit_activity(first, actor=clerk)
     reminders.send_hourly(today)
-    assert [text for text in unread(clerk) if "差し戻" in text] == [
-        f"業務「{second.name}」の業務登録が差し戻されました。"
-    ]
+    assert [text for text in unread(clerk) if "差し戻" in text] == [f"業務「{second.name}」が差し戻されました。"]
 
 
 def test_every_task_that_a_notice_names_has_a_source():

@@ -12,6 +12,7 @@ from common.wareki import format_date
 from file_register import services as file_services
 from history.errors import DomainError
 from history.writing import SYSTEM
+from notices.models import Notice
 from organization.models import Role
 from organization.reorganizing import reorganize
 from records.misfits import MissingCertificates
@@ -443,12 +444,13 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     renewed = change(ward, contract, APRIL, purpose="四月の目的")
     common = files.registered_file(ward.department, BEGAN, activities=[ward.version.activity, ward.other.activity])
     rows, clerk = [ward.version, ward.file, contract, linkage], Visitor(ward.clerk)
-    page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "終わる")
-    pages = [page]
+    page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "終了する")
+    pages, last_notice = [page], Notice.objects.latest("pk").pk
     send(clerk, page, on=format_date(APRIL), reason=WHY)
     for user, code in [(ward.head, "activities_to_approve"), (ward.office, "to_register")]:
         visitor, page = take_task(user, code)
         pages.append(page)
+        assert "廃止を" in tasks(user, code)[0].verb
         send(visitor, page, route="report")
     for page in pages:
         assert [len(page.root.xpath("//main//a[@href=$url]", url=one.get_absolute_url())) for one in rows[2:]] == [1, 1]
@@ -456,6 +458,11 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     ends = linkage.linkage.versions.exclude(ends_on=None).get().proposal
     assert [(one.status, one.route) for one in ends.records()] == [("accepted", "report")] * 2
     assert not [one for one in queries.of_departments(None, APRIL, SYSTEM) if one.rule.code.startswith("abolished")]
+    told = [one.text for one in Notice.objects.filter(user=ward.clerk, pk__gt=last_notice).order_by("pk")]
+    assert [one.partition("。")[0].partition("（")[0] for one in told if "収納の業務" in one] == [
+        "業務「収納の業務」の廃止を課長が承認し、情報公開課に提出しました",
+        "業務「収納の業務」の廃止が登録されました",
+    ]
     going_on = [ward.version, ward.file, renewed, linkage]
     with rolled_back():
         undo_activity_abolition(ward.version, reason=WHY, actor=ward.office)
@@ -472,7 +479,7 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
 @pytest.mark.parametrize(("code", "ends"), [("activity", "廃止"), ("file", "廃止"), ("outsourcing", "終了")])
 def test_one_button_offers_what_is_possible_now(ward, code, ends):
     row = entry(ward, code)
-    assert answers(ward.clerk, row) == ["内容が変わる", "終わる・やめる"]
+    assert answers(ward.clerk, row) == ["内容が変わる", "終了する"]
     march = change(ward, row, MARCH, purpose="三月の目的")
     end(ward, march, MAY)
     assert answers(ward.clerk, row) == [*["内容が変わる"] * 2, "変更の日", f"{ends}の日", f"{ends}せずに続ける"]

@@ -17,7 +17,7 @@ from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect, under_way
 from records.proposals.services.notifications import notify
 from records.proposals.services.routes import offered_routes
-from records.proposals.services.settling import accept_proposal, bracket_of
+from records.proposals.services.settling import bracket_of
 from records.proposals.services.steps import move
 from records.register.services import validity
 from records.register.services.record_ends import add_end
@@ -202,20 +202,21 @@ class Sheets(Timeline):
         return {route: f"{route.label}　{words}" for route, words in offered.items() if route != Route.CONSULTATION}
 
     def end_with(self, request: Version, rows: Sequence[Version], on: date, route: str, actor: Actor) -> None:
-        """The request was approved with them, so their proposal is submitted and accepted in one step."""
+        """The request was approved with them, so their proposal is accepted as it is made."""
         action, reason = "end_activity_records", request.end_reason
         proposal = Proposal(title=f"{request.name}の廃止に伴う記録の終了"[:200], department=request.department)
         proposal.store_as(actor, action=action, reason=reason, token=uuid4(), source_note="業務の廃止と一括して手続")
         for position, row in enumerate(rows, start=1):
             add_end(row, proposal, position, on - _DAY, reason, actor, action)
-        submitted = request.history.filter(status=Status.SUBMITTED).latest("history_id").history_date
-        move(
-            proposal,
-            Status.SUBMITTED,
-            actor=actor,
-            action=action,
-            reason=reason,
-            form_date=timezone.localdate(submitted),
-        )
+        filed = request.history.filter(status=Status.SUBMITTED).latest("history_id").history_date
         chosen = Route(route or next(iter(self.routes_of_ends(rows))))
-        accept_proposal(proposal, actor=actor, routes=dict.fromkeys(proposal.records(), chosen))
+        status = Status.ACCEPTED if chosen == Route.REPORT else Status.NOTIFIED
+        write: dict[str, Any] = {
+            "actor": actor,
+            "action": "abolish_activity",
+            "reason": reason,
+        }  # whose notice stands for both
+        move(proposal, status, form_date=timezone.localdate(filed), records=[], **write)
+        for end in proposal.records():
+            end.status, end.route = status, chosen
+            validity.put_into_force(end, **write)

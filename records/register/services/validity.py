@@ -276,9 +276,9 @@ def require_room(start: date, replaced: RecordVersion) -> None:
         raise ChangeTooLate(f"{day}からの変更が先に効力を生じます。変更の開始日を、それより後の日に改めてください。")
 
 
-def earlier(*ends: date | None) -> date | None:
+def earlier(one: date | None, other: date | None, *more: date | None) -> date | None:
     """The earliest of these ends; None is no end."""
-    return min(filter(None, ends), default=None)
+    return min(filter(None, (one, other, *more)), default=None)
 
 
 def _end_on(record: RecordVersion, day: date | None, *, actor: Actor, action: str, reason: str) -> None:

@@ -69,7 +69,8 @@ def change_menu(
     ending = next((one for one in its.endings if one in allowed), None)
     if goes_on and ending and not any(one.is_end for one in plans):
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
-        options.append(Option("終了する", its.steps[ending], its.url(last, ending)))
+        after = "" if last == line[0] or its.names_last_day else f"（{format_date(last.valid_from)}より後）"
+        options.append(Option(f"終了する{after}", its.steps[ending], its.url(last, ending)))
     if may_undo and changes and not waiting:
         options.append(
             Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))

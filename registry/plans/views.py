@@ -5,7 +5,7 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, QueryDict
 from django.shortcuts import render
 from django.urls import path, reverse
 from django.views.decorators.http import require_safe
@@ -33,7 +33,7 @@ class PlanChangeForm(StepForm):
     )
     reason = text_box("理由", 2)
 
-    def __init__(self, data: Any = None, *, plan: Plan, others: list[Plan], calls_off: bool) -> None:
+    def __init__(self, data: QueryDict | None = None, *, plan: Plan, others: list[Plan], calls_off: bool) -> None:
         # What belongs to an activity goes with it; the activity follows one of its parts only where that is ticked.
         super().__init__(data, initial={"chosen": [one.key for one in others if plan.timeline.rank == 0]})
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]

@@ -47,7 +47,7 @@ def parts_of(version: FiledVersion) -> list[Any]:
     return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
 
 
-def ending_with(request: Any, on: date | None = None) -> list[Any]:
+def ending_with(request: FiledVersion, on: date | None = None) -> list[Any]:
     """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []

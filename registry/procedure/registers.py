@@ -139,7 +139,7 @@ class Register(Timeline):
             columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
             merged, values = (
                 self.model(**columns | {"id": None, "supersedes_id": version.pk}),
-                self.content(version) | values,
+                {**self.content(version), **values},
             )
             give_way(version, merged, write)
             version = merged

@@ -35,6 +35,7 @@ from tests.councils.factories import internal_meeting
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
+from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as made
 from tests.registry.factories import registered_activity, submitted_activity, submitted_change_of
 from tests.registry.test_misfits import notified
@@ -445,7 +446,7 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     common = files.registered_file(ward.department, BEGAN, activities=[ward.version.activity, ward.other.activity])
     rows, clerk = [ward.version, ward.file, contract, linkage], Visitor(ward.clerk)
     page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "終了する")
-    pages, last_notice = [page], Notice.objects.latest("pk").pk
+    pages = [page]
     send(clerk, page, on=format_date(APRIL), reason=WHY)
     for user, code in [(ward.head, "activities_to_approve"), (ward.office, "to_register")]:
         visitor, page = take_task(user, code)
@@ -458,8 +459,10 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     ends = linkage.linkage.versions.exclude(ends_on=None).get().proposal
     assert [(one.status, one.route) for one in ends.records()] == [("accepted", "report")] * 2
     assert not [one for one in queries.of_departments(None, APRIL, SYSTEM) if one.rule.code.startswith("abolished")]
-    told = [one.text for one in Notice.objects.filter(user=ward.clerk, pk__gt=last_notice).order_by("pk")]
-    assert [one.partition("。")[0].partition("（")[0] for one in told if "収納の業務" in one] == [
+    told = [one.text for one in Notice.objects.filter(user=ward.clerk).order_by("pk")]
+    assert [
+        one.partition("。")[0].partition("（")[0] for one in told if "業務「収納の業務」" in one or "廃止に伴う" in one
+    ] == [
         "業務「収納の業務」の廃止を課長が承認し、情報公開課に提出しました",
         "業務「収納の業務」の廃止が登録されました",
     ]
@@ -474,6 +477,18 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     replan(ward, ward.version, APRIL, MAY)
     assert [(on(MAY - DAY, row), on(MAY, row)) for row in rows] == [(row, None) for row in going_on]
     assert [len(on(day, common).activities) for day in (MAY - DAY, MAY)] == [2, 1]
+
+
+def test_the_only_officer_names_the_approval_on_paper_and_accepts_at_once(ward):
+    coming = registered_activity(ward.department, FEBRUARY)
+    choose_one_officer()
+    officer = Visitor(ward.office)
+    page = press(officer, officer.open(timeline_of(coming).url(coming)), "開始の日")
+    page = send(officer, page, on=format_date(APRIL), reason=WHY)
+    page = officer.press(page, page.primary()[-1])
+    assert ("決裁日" in text(page), on(FEBRUARY, coming)) == (True, coming)
+    officer.fill_and_press(page, page.primary()[-1])
+    assert (on(FEBRUARY, coming), on(APRIL, coming)) == (None, coming)
 
 
 @pytest.mark.parametrize(("code", "ends"), [("activity", "廃止"), ("file", "廃止"), ("outsourcing", "終了")])

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 from types import SimpleNamespace
+from uuid import uuid4
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -85,7 +86,7 @@ def on(day, row):
 
 
 def draft_change(ward, record, day, **values):
-    proposal = revise_record(record, title="変更", reason=WHY, token=made.token(), actor=ward.clerk, starts_on=day)
+    proposal = revise_record(record, title="変更", reason=WHY, token=uuid4(), actor=ward.clerk, starts_on=day)
     return made.edited(made.the_record(proposal), **values)
 
 

@@ -7,7 +7,7 @@ from django.db import models
 
 from assessments.accidents import Accident
 from assessments.models import STEPS, AssessedWork, Assessment, AssessmentPolicy, Occasion, YearlyLook
-from assessments.procedure import HEARING, next_step
+from assessments.procedure import HEARING, last_days, misfit, next_step
 from assessments.thresholds import Threshold
 from common.protection import Level
 from common.wareki import format_date
@@ -45,6 +45,7 @@ class Point:
     last: date | None = None
     # Of a step: by when its round must be published.
     publish_by: date | None = None
+    warning: str = ""  # why that cannot be done
 
     def urgency(self, day: date) -> tuple[int, date]:
         """What sorts the points of a day: overdue, due without a day, due later."""
@@ -53,8 +54,8 @@ class Point:
         return (0 if self.last < day else 2), self.last
 
     def is_pressing(self, day: date) -> bool:
-        """Whether it is overdue, due soon, or due without a day."""
-        return self.last is None or (self.last - day).days <= SOON
+        """Whether it is overdue, due soon, due without a day, or a step of a round that has begun."""
+        return self.kind == PointKind.STEP or self.last is None or (self.last - day).days <= SOON
 
 
 @dataclass(frozen=True)
@@ -94,7 +95,7 @@ def points_of(facts: Facts, day: date) -> list[Point]:
     else:
         rounds = _assessment(facts, day)
         # A round that runs or is about to be due looks at the whole 評価書 anyway.
-        is_looked_at = any(point.is_pressing(day) or point.kind == PointKind.STEP for point in rounds)
+        is_looked_at = any(point.is_pressing(day) for point in rounds)
         found = [*_figures(facts), *rounds, *_after_accident(facts, day), *([] if is_looked_at else _look(facts))]
         found += _possible_accidents(facts)
     return sorted(found, key=lambda point: point.urgency(day))
@@ -152,8 +153,9 @@ def _running(facts: Facts, running: Assessment, day: date) -> list[Point]:
     days = [f"{format_date(heard_until)}まで"] if heard_until else []
     days += [f"公表の期限は{format_date(publish_by)}"] if publish_by else []
     words = f"{running.kind_words}：{step.label}" + (f"（{'、'.join(days)}）" if days else "")
-    last = min(filter(None, [heard_until, publish_by]), default=None)
-    return [Point(PointKind.STEP, words, step.citation, step.action, last, publish_by)]
+    last = min(last_days(running, facts.policy, publish_by).values(), default=heard_until)
+    warning = misfit(running, facts.policy, publish_by, day)
+    return [Point(PointKind.STEP, words, step.citation, step.action, last, publish_by, warning)]
 
 
 def last_day_of(facts: Facts, running: Assessment) -> date | None:

@@ -1,8 +1,9 @@
 """事務の状況: what a list, a page and the first page show of each 事務 on a day, in a constant number of statements."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
 from django.db.models import Exists, OuterRef, Prefetch, QuerySet, Subquery
 
@@ -20,10 +21,14 @@ from assessments.models import (
     WorkFile,
     YearlyLook,
 )
-from assessments.points import Facts, Point, known_day, points_of
+from assessments.points import Facts, Point, PointKind, known_day, points_of
 from assessments.thresholds import Count, Threshold, judge
+from common.protection import Level
 from file_register.models import FileCount, PersonalFileVersion
 from incidents.duties.holders import organ_key
+
+# The council's app annotates a round with `review_day`, of the meeting that has it, and `has_meeting`, any ahead.
+REVIEW_MEETINGS: list[Callable[[], dict[str, Any]]] = []
 
 
 @dataclass(frozen=True)
@@ -50,6 +55,16 @@ class Standing:
     def newest(self) -> Assessment | None:
         """The assessment that stands."""
         return self.done[0] if self.done else None
+
+    @property
+    def step(self) -> Point | None:
+        """That of the round that runs."""
+        return next((one for one in self.points if one.kind == PointKind.STEP), None)
+
+    @property
+    def turn(self) -> str:
+        """With each step its task arrives anew (`web.tasks.alerts`)."""
+        return self.step.action if self.step else ""
 
 
 @dataclass(frozen=True)
@@ -89,11 +104,16 @@ def standings(works: QuerySet[AssessedWork], day: date) -> list[Standing]:
     One alone where there are none.
     """
     shares = WorkDepartment.objects.standing().select_related("department__parent__parent__parent")
-    sheets = AssessmentSheet.objects.standing().filter(assessment=OuterRef("pk"), level=OuterRef("level"))
+    sheets = AssessmentSheet.objects.standing().filter(assessment=OuterRef("pk"))
+    rounds = Assessment.objects.standing().annotate(
+        has_sheet=Exists(sheets.filter(level=OuterRef("level"))),
+        has_basic_sheet=Exists(sheets.filter(level=Level.BASIC)),
+        **{name: value for read in REVIEW_MEETINGS for name, value in read().items()},
+    )
     rows = _with_last_counts(works, day).prefetch_related(
         Prefetch("departments", shares, to_attr="shares"),
         Prefetch("files", counted_files(day), to_attr="links"),
-        Prefetch("assessments", Assessment.objects.standing().annotate(has_sheet=Exists(sheets)), to_attr="rounds"),
+        Prefetch("assessments", rounds, to_attr="rounds"),
     )
     if not rows:
         return []

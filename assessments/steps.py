@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Any
 
 from django.urls import reverse
 
@@ -30,7 +31,9 @@ _OCCASIONS = {
     PointKind.RENEW: Occasion.RENEWAL,
     PointKind.CORRECT: Occasion.CORRECTION,
 }
-_JUDGEMENT = "しきい値判断"
+_JUDGEMENT, _TO_AGENDA = "しきい値判断", "会議の次第に追加"
+SHEET = "attach_assessment_sheet"
+GO_ON = "go_on"  # in a form's URL: after saving, open the form of the next step
 
 
 @dataclass(frozen=True)
@@ -88,36 +91,59 @@ class Progress:
         else:
             return []
         later = [Step(one.label, note=str(one.citation)) for one in procedure.steps_of(row, self.standing.policy)]
-        return [Step(_sheet_title(row), note="評価の開始後に添付できます。"), *later]
+        sheets = [f"{procedure.sheet_name(one)}の添付" for one in procedure.sheet_levels(row)]
+        return [*(Step(title, note="評価の開始後に添付できます。") for title in sheets), *later]
 
     def _past(self, row: Assessment) -> Iterator[Step]:
         for one in procedure.steps_of(row, self.standing.policy):
             day = getattr(row, one.field)
             yield Step(one.label, done=True, note=format_date(day) if day else "日付の記録なし")
 
-    def _running(self, row: Assessment) -> Iterator[Step]:
-        has_sheet = row.has_sheet  # type: ignore[attr-defined]  # annotated by `standings`
-        following = procedure.next_step(row, self.standing.policy, self.today)
-        attach = None if has_sheet else self._button("attach_assessment_sheet", "評価書を添付", row.pk)
-        yield Step(_sheet_title(row), done=has_sheet, note="委員会に提出する評価書のファイル", button=attach)
-        point = next((one for one in self.standing.points if one.kind == PointKind.STEP), None)
-        for one in procedure.steps_of(row, self.standing.policy):
-            step = self._step(row, one, is_next=one == following, has_sheet=has_sheet)
-            if point and one == following:
-                limit = f"。公表の期限は{format_date(point.publish_by)}です。" if point.publish_by else ""
-                step = replace(
-                    step, note=f"{step.note.removesuffix('。')}{limit}" if limit else step.note, due=point.last
-                )
-            yield step
+    def _running(self, row: Any) -> Iterator[Step]:
+        """`row` is annotated by `standings`."""
+        for level in procedure.sheet_levels(row):
+            is_there = row.has_sheet if level == row.level else row.has_basic_sheet
+            attach = None if is_there else self._button(SHEET, "評価書を添付", row.pk, query={"level": level, GO_ON: 1})
+            title = f"{procedure.sheet_name(level)}の添付"
+            yield Step(title, done=is_there, note="委員会に提出する評価書のファイル", button=attach, code=SHEET)
+        point, policy = self.standing.step, self.standing.policy
+        following = procedure.next_step(row, policy, self.today)
+        days = procedure.last_days(row, policy, point.publish_by if point else None)
+        for one in procedure.steps_of(row, policy):
+            step = self._step(row, one, is_next=one == following)
+            if point and point.publish_by and one == following:
+                limit = point.warning or f"公表の期限は{format_date(point.publish_by)}です。"
+                step = replace(step, note=f"{step.note.removesuffix('。')}。{limit}")
+            yield replace(step, due=days.get(one.field), code=one.action)
 
-    def _step(self, row: Assessment, one: procedure.Step, *, is_next: bool, has_sheet: bool) -> Step:
+    def _step(self, row: Any, one: procedure.Step, *, is_next: bool) -> Step:
         if (day := getattr(row, one.field)) is not None:
-            note = f"{format_date(day)}まで実施中" if is_next else format_date(day)
+            note = format_date(day)
+            if is_next and row.heard_from:
+                is_ahead = row.heard_from > self.today
+                note = f"{format_date(row.heard_from)}から{note}まで実施予定" if is_ahead else f"{note}まで実施中"
             return Step(one.label, done=not is_next, note=note, links=self._link(one.action, "編集"))
-        if missing := procedure.missing_before(row, one.field, self.standing.policy, self.today, has_sheet=has_sheet):
+        missing = procedure.missing_before(row, one.field, self.standing.policy, self.today)
+        if one.field == "reviewed_on" and (row.heard_until or not missing):
+            return self._review(row, one, can_enter=not missing)
+        if missing:
             return Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}")
         note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
         return Step(one.label, note=note, button=self._button(one.action))
+
+    def _review(self, row: Any, one: procedure.Step, *, can_enter: bool) -> Step:
+        """A meeting is arranged while the hearing runs. The result of one that is kept elsewhere is typed."""
+        typed = self._link(one.action, _BUTTONS[one.action]) if can_enter else []
+        if row.review_day:
+            return Step(one.label, note=f"{format_date(row.review_day)}の会議の結果を待っています。", links=typed)
+        if one.action not in self.may:
+            return Step(one.label, note=localize("情報公開課が手続を行います。"))
+        if "bring_matter" not in self.may:
+            return Step(one.label, note=str(one.citation), button=self._button(one.action) if can_enter else None)
+        url = reverse("bring_matter", query={"matter": f"assessment-{row.pk}"})
+        if row.has_meeting or not can_enter:
+            return Step(one.label, note=str(one.citation), links=typed, button=Button(_TO_AGENDA, url))
+        return Step(one.label, note=str(one.citation), links=[Link(_TO_AGENDA, url)], button=self._button(one.action))
 
     def _point(self, point: Point, title: str = "") -> Step:
         """A point that does not press yet never takes the primary button."""
@@ -142,10 +168,10 @@ class Progress:
             return None
         return Button(button.label, f"{button.url}?occasion={_OCCASIONS[point.kind]}")
 
-    def _button(self, action: str, label: str = "", *more: int) -> Button | None:
+    def _button(self, action: str, label: str = "", *more: int, query: Any = None) -> Button | None:
         if action not in self.may:
             return None
-        return Button(label or _BUTTONS[action], reverse(action, args=[self.standing.work.pk, *more]))
+        return Button(label or _BUTTONS[action], reverse(action, args=[self.standing.work.pk, *more], query=query))
 
     def _link(self, action: str, label: str) -> list[Link]:
         return [Link(label, reverse(action, args=[self.standing.work.pk]))] if action in self.may else []
@@ -155,7 +181,3 @@ def _judged(row: Assessment) -> Step:
     day = f"{format_date(row.judged_on)}　" if row.judged_on else ""
     title = "評価書の修正の開始" if row.occasion == Occasion.CORRECTION else _JUDGEMENT
     return Step(title, done=True, note=f"{day}{row.kind_words}")
-
-
-def _sheet_title(row: Assessment) -> str:
-    return f"{row.get_level_display()}評価書の添付"

@@ -3,23 +3,28 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse_lazy
 
 from assessments.listing import by_urgency
-from assessments.models import AssessedWork
+from assessments.models import AssessedWork, WorkDepartment
 from assessments.points import PointKind
 from assessments.standing import Standing, standings
 from assessments.steps import Progress
+from organization.charge_holders import staffed
 from organization.models import Role
 from organization.permissions.assessments import ASSESSMENTS
-from web.steps import awaited, current
+from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.sources import WEEK
+from web.tasks.unattended import IN_ITS_PLACE
+
+_OF_THE_OFFICE = {"review_assessment", "submit_assessment", "publish_assessment"}
 
 
 @register
 class Assessments(TaskSource):
-    """What is overdue, due soon or to be done now; the calendar has every day."""
+    """What is under way, overdue, due soon or to be done now; the calendar has every day."""
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
     verb, button = "評価の手続を進める", "確認"
@@ -33,20 +38,38 @@ class Assessments(TaskSource):
         return AssessedWork.objects.as_of(self.day)
 
     def read(self, rows: QuerySet) -> list[Standing]:
+        shares = WorkDepartment.objects.standing().filter(department__in=staffed([Role.CLERK, Role.HEAD], self.day))
+        rows = rows.annotate(is_unattended=~Exists(shares.filter(work=OuterRef("pk"))))
         return by_urgency(standings(rows, self.day), self.day)
 
     def is_pressing(self, item: Standing) -> bool:
         return any(point.is_pressing(self.day) for point in item.points)
 
     def task(self, row: Standing) -> Task:
-        point = row.points[0]
-        steps = Progress(row, {action for action in ASSESSMENTS if self.may([action])}, self.day).steps()
-        step = current(steps) or awaited(steps)
+        point, may = row.points[0], {action for action in (*ASSESSMENTS, "bring_matter") if self.may([action])}
+        steps = Progress(row, may, self.day).steps()
+        step = current(one for one in steps if one.code in _OF_THE_OFFICE) or current(steps) or awaited(steps)
         # The words of a running round may name a later step.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
-        detail = "　".join(filter(None, [row.departments, duty, f"つぎの処理：{step.title}" if step else ""]))
-        task = self.line(row.work, detail=detail, state=("accepted", str(point.kind.label)), day=point.last)
-        return replace(task, step_url=step.button.url, button=step.button.label) if step and step.button else task
+        words = [row.departments, duty, f"つぎの処理：{step.title}" if step else "", point.warning]
+        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last)
+        if step and step.button:
+            task = replace(task, step_url=step.button.url, button=step.button.label)
+        if step and point.kind == PointKind.STEP and step.code:
+            why, waits = self._waiting(row, step, task)
+            task, words = replace(task, is_awaited=waits and not point.warning), [*words, why]
+        return replace(task, detail="　".join(filter(None, words)))
+
+    def _waiting(self, row: Standing, step: Step, task: Task) -> tuple[str, bool]:
+        """A word on whose step it is, and whether the user only waits for it."""
+        if step.button is None:
+            return step.note.removesuffix(row.points[0].warning), True
+        sharing = {share.department_id for share in row.work.shares}  # type: ignore[attr-defined]
+        if step.code in _OF_THE_OFFICE or sharing & self.user.department_ids_today:
+            return "", False
+        if row.work.is_unattended:  # type: ignore[attr-defined]
+            return IN_ITS_PLACE, False
+        return "所管課が行います。", not (task.countdown and task.countdown.days <= WEEK)
 
     def dates(self, row: Standing) -> Iterator[Due]:
         shares = row.work.shares  # type: ignore[attr-defined]  # prefetched by `standings`

@@ -65,6 +65,12 @@ class Fault:
     title: str
     words: str
     url: str
+    outside_title: str = ""  # for a 指摘事項, which the council reads, where the title may tell of a person
+
+    @property
+    def finding(self) -> str:
+        """As the text of a 指摘事項."""
+        return f"{self.outside_title or self.title}：{self.words}"
 
 
 @dataclass(frozen=True)
@@ -240,7 +246,8 @@ def _leak_reports(about: About) -> Iterator[Fault | str]:
         if case in owing and owed.open_points:
             words += f"未了：{'、'.join(owed.open_points)}"
         if words:
-            yield Fault(case.title if case.pk in urls else "事故", words, urls.get(case.pk, ""))
+            title = case.title if case.pk in urls else "事故"
+            yield Fault(title, words, urls.get(case.pk, ""), f"事故{case.receipt_number}" * (case.pk in urls))
 
 
 # A text says what was read. A higher app adds its own.

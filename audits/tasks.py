@@ -1,11 +1,14 @@
 """What waits of audits."""
 
 from collections.abc import Iterator
+from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse, reverse_lazy
 
-from audits.models import Audit, AuditFinding, AuditStatus, FindingStatus, TrailCheck
+from audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus, FindingStatus, PaperStatus, TrailCheck
+from dispatches.models import Dispatch
+from organization.charge_holders import SECTION_STAFF, staffed
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 
@@ -47,13 +50,22 @@ class PlannedAudits(TaskSource):
     queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        own = Audit.objects.filter(pk=OuterRef("pk"), auditors__department__in=self.user.department_ids_today)
-        return super().read(rows.annotate(is_by_own_people=Exists(own)))
+        team = Auditor.objects.in_use().filter(audit=OuterRef("pk"))
+        own, able = (
+            team.filter(department__in=one)
+            for one in (self.user.department_ids_today, staffed(SECTION_STAFF, self.day))
+        )
+        return super().read(rows.annotate(is_by_own_people=Exists(own), has_team=Exists(team), has_users=Exists(able)))
 
-    def task(self, row: Audit) -> Task:
+    def task(self, row: Any) -> Task:
         is_late, roles = not row.held_on and (row.planned_on or self.day) < self.day, self.user.roles_today
-        is_own = row.is_by_own_people or Role.AUDITOR in roles
-        verb = "監査を実施する" if is_own else self.late_verb if is_late and Role.OFFICE in roles else ""
+        # The office enters the result of auditors without an account, and settles that of the others.
+        is_offices = Role.OFFICE in roles and (row.held_on or not row.has_users)
+        step = "監査の結果を確定する" if row.held_on else "監査を実施する" if row.has_team else "監査員を指名する"
+        if is_offices or Role.AUDITOR in roles:
+            verb = step
+        else:
+            verb = "監査を実施する" if row.is_by_own_people else self.late_verb * (is_late and Role.OFFICE in roles)
         countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
         detail = "予定日を過ぎています" if is_late else ""
         if row.department_id in self.user.department_ids_today and not (is_late or row.held_on or verb):
@@ -63,6 +75,22 @@ class PlannedAudits(TaskSource):
     def dates(self, row: Audit) -> Iterator[Due]:
         if not row.held_on:
             yield from self.entry(row, is_event=True)
+
+
+@register
+class PaperDrafts(TaskSource):
+    """From the 決裁依頼 on, it is the task of its dispatch."""
+
+    code, title, order = "audit_papers", "作成中の監査の資料", 112
+    verb, button = "監査の資料を仕上げて発出する", "確認"
+    actions, counted_in = ("edit_audit_paper",), "audit_list"
+
+    def rows(self) -> QuerySet:
+        asked = Dispatch.objects.filter(kind=AuditPaper.PAPER_KIND).exclude(approval="", digest="")
+        return AuditPaper.objects.filter(status=PaperStatus.DRAFT).exclude(pk__in=asked.values("row"))
+
+    def task(self, row: AuditPaper) -> Task:
+        return self.line(row, state=("draft", row.get_status_display()))
 
 
 @register

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from audits.rotation import views as rotation
-from audits.views import changes, findings, papers, plans, results, trail_checks, trainings
+from audits.views import changes, findings, papers, plans, printouts, results, roles, trail_checks, trainings
 from web.menu import in_menu
 
 urlpatterns = [
@@ -12,6 +12,7 @@ urlpatterns = [
         path("", plans.AuditListView.as_view(), name="audit_list"),
         path("plan/", plans.PlanAuditView.as_view(), name="plan_audit"),
         path("<int:pk>/", results.view_audit, name="view_audit"),
+        path("<int:pk>/print/", printouts.print_audit, name="print_audit"),
         path("<int:pk>/edit/", plans.EditAuditView.as_view(), name="edit_audit"),
         path("<int:pk>/auditors/", plans.NameAuditorView.as_view(), name="name_auditor"),
         path("<int:pk>/auditors/<int:row>/remove/", plans.RemoveAuditorView.as_view(), name="remove_auditor"),
@@ -29,6 +30,7 @@ urlpatterns = [
         path("rotation/<int:pk>/restore/", rotation.RestoreRotationView.as_view(), name="restore_rotation"),
         path("findings/", findings.FindingListView.as_view(), name="finding_list"),
         path("findings/<int:pk>/", findings.view_auditfinding, name="view_auditfinding"),
+        path("findings/<int:pk>/print/", printouts.print_improvement, name="print_improvement"),
         path("findings/<int:pk>/edit/", findings.EditFindingView.as_view(), name="edit_finding"),
         path("findings/<int:pk>/due/", findings.MoveFindingDueView.as_view(), name="move_finding_due"),
         path("findings/<int:pk>/withdraw/", findings.WithdrawFindingView.as_view(), name="withdraw_finding"),
@@ -55,6 +57,7 @@ urlpatterns = [
         path("changes/<str:register>/<int:pk>/", changes.recorded_changes, name="recorded_changes"),
         path("changes/<str:register>/<int:pk>/evidence/", changes.record_evidence, name="record_evidence"),
     ),
+    path("roles/", roles.RoleListView.as_view(), name="role_list"),
     *in_menu(
         "training_list",
         path("trainings/", trainings.TrainingListView.as_view(), name="training_list"),

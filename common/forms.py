@@ -65,7 +65,13 @@ class WardBoundField(BoundField):
     @property
     def need(self) -> str:
         """「必須」 when the field is needed, now or (`needed` of the form) before the paper can be submitted."""
-        return "必須" if self.field.required or self.name in getattr(self.form, "needed", ()) else ""
+        is_needed = self.is_missing or self.field.required or self.name in getattr(self.form, "needed", ())
+        return "必須" if is_needed else ""
+
+    @property
+    def is_missing(self) -> bool:
+        """Whether the form was refused for its being empty, because other answers call for it."""
+        return self.form.is_bound and not self.data and bool(self.errors)
 
     @property
     def optional_note(self) -> str:

@@ -16,9 +16,8 @@ from history.casekeys import WardKeyMissing
 from history.errors import StaleEdit
 from incidents.cases.forms.case import ReportIncidentForm
 from organization import rules
-from organization.charge_holders import holders
+from organization.charge_holders import SECTION_STAFF, holders
 from organization.http import SignedInRequest
-from organization.models import Role
 from web.columns import DATE, Column, Kind, extra_column, state_column
 from web.editing import ServiceFormView
 from web.filters import ChipFilter
@@ -231,7 +230,7 @@ class ReferComplaintView(ComplaintFormView):
     shows_texts = True
 
     def get_success_message(self, result: ComplaintReferral) -> str:
-        if holders([Role.CLERK, Role.HEAD], self.today, result.department):
+        if holders(SECTION_STAFF, self.today, result.department):
             return f"{result.department.name}に照会しました。"
         return f"{result.department.name}には担当も課長もいません。直接連絡し、回答を代わりに入力してください。"
 

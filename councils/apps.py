@@ -10,8 +10,10 @@ class CouncilsConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
+        from assessments.standing import REVIEW_MEETINGS
         from councils import search
         from councils.agenda.lawful import is_asked_under_the_act
+        from councils.agenda.matters import review_meetings
         from councils.agenda.mentions import register_mentions
         from councils.agenda.sheets import register_agenda
         from councils.amendments.sheets import register_amendment
@@ -53,6 +55,7 @@ class CouncilsConfig(AppConfig):
         register_part(load_council)
         register_meetings(is_asked_under_the_act)
         register_schedule(planned_meetings)
+        REVIEW_MEETINGS.append(review_meetings)
         register_shares()
         register_work()
         post_migrate.connect(after_migrate, sender=self)

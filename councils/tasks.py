@@ -1,14 +1,17 @@
 """What waits of the 審議会."""
 
-from collections.abc import Iterator
-from datetime import timedelta
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from common.wareki import format_date
+from councils.agenda import matters
 from councils.agenda.candidates import candidates
 from councils.meetings.discrepancies import discrepancies
 from councils.minutes.changes import outdated_headings
@@ -17,6 +20,7 @@ from councils.models import (
     Amendment,
     Attendance,
     BlockKind,
+    BodyKind,
     FollowUp,
     FollowUpStatus,
     Meeting,
@@ -31,7 +35,8 @@ from councils.models.votes import NO_DECISION
 from councils.papers import readiness
 from dispatches.models import Dispatch
 from dispatches.models import Status as DispatchStatus
-from organization.models import Role
+from organization.charge_holders import SECTION_STAFF
+from organization.models import Assignment, Role
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
 from records.tasks import Proposals, proposals_in
@@ -47,13 +52,31 @@ _NEXT = {
 }
 
 
+def _keepers(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
+    return Assignment.objects.as_of(day).filter(role__in=roles, user__is_active=True)
+
+
+class Secretariats(TaskSource):
+    """The office only helps out, but has these while the secretariat has no account."""
+
+    roles: Collection[str] = [Role.SECRETARIAT, Role.OFFICE]
+
+    def own_rows(self) -> QuerySet:
+        rows = super().own_rows()
+        return rows if Role.SECRETARIAT in self.user.roles_today else rows.filter(~Exists(self.staff()))
+
+    def staff(self) -> QuerySet:
+        """The assignments of those who could take a row's next step."""
+        return _keepers(self.day)
+
+
 @register
-class MeetingsAhead(TaskSource):
+class MeetingsAhead(Secretariats):
     """Also those that should have been opened, closed or cancelled."""
 
     code, title, order = "meetings", "開催予定の会議", 50
     verb, button = "会議を準備する", "準備"
-    actions, roles, counted_in = ("arrange_agenda",), [Role.SECRETARIAT], "meeting_list"
+    actions, counted_in = ("arrange_agenda",), "meeting_list"
     due = "held_on"
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
     related = ["body"]
@@ -92,12 +115,12 @@ class MeetingsAhead(TaskSource):
 
 
 @register
-class Candidates(Proposals):
+class Candidates(Secretariats, Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
     verb, button = "案件を会議に付議する", "付議"
-    actions, roles, counted_in = ("decide_proposal",), [Role.SECRETARIAT], "meeting_list"
+    actions, counted_in = ("decide_proposal",), "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
 
     def task(self, row: Any) -> Task:
@@ -107,17 +130,35 @@ class Candidates(Proposals):
 
 
 @register
-class MinutesToWrite(TaskSource):
+class PapersToReport(Secretariats):
+    """Those issued since the council last met, once a meeting is ahead. The agenda offers older ones too."""
+
+    code, title, order = "papers_to_report", "審議会に未報告の書類", 51
+    verb, button = "報告を会議の次第に追加する", "追加"
+    actions, counted_in, is_computed = ("add_agenda_item",), "meeting_list", True
+    queryset = Meeting.objects.filter(status__in=matters.AHEAD, body__kind=BodyKind.COUNCIL)
+
+    def read(self, rows: QuerySet) -> list[matters.Matter]:
+        last = Meeting.objects.held().filter(body__kind=BodyKind.COUNCIL).aggregate(day=Max("held_on"))["day"]
+        return [one for one in matters.waiting(self.day) if one.is_paper and one.row.issued_on >= (last or date.min)]
+
+    def task(self, row: matters.Matter) -> Task:
+        url = reverse("bring_matter", query={"matter": row.key})
+        return Task(str(row), url, state=("waiting", "未報告"), since=row.row.issued_on)
+
+
+@register
+class MinutesToWrite(Secretariats):
     """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
 
     code, title, order = "minutes", "会議要録", 52
     verb, button = "会議要録を作成する", "編集"
-    actions, roles, counted_in = ("begin_minutes",), [Role.SECRETARIAT], "meeting_list"
+    actions, counted_in = ("begin_minutes",), "meeting_list"
     due = "held_on"
     related, page = ["body", "minutes"], "meeting_minutes"
 
     def rows(self) -> QuerySet:
-        unsettled = Q(minutes=None) | Q(minutes__status__in=[MinutesStatus.DRAFT, MinutesStatus.CHECKING])
+        unsettled = Q(minutes=None) | Q(minutes__status=MinutesStatus.DRAFT)
         # From the 決裁依頼 on, the publication is the task of its dispatch.
         asked = Dispatch.objects.filter(kind=PAPER_KIND, status=DispatchStatus.DRAFT).exclude(approval="", digest="")
         unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True) & ~Q(minutes__in=asked.values("row"))
@@ -125,12 +166,36 @@ class MinutesToWrite(TaskSource):
         is_void = Q(lacked_quorum=True, minutes=None) & ~Q(pk__in=settled)
         return Meeting.objects.filter(unsettled | unpublished, ~is_void, status=MeetingStatus.CLOSED)
 
-    def task(self, row: Meeting) -> Task:
+    def task(self, row: Any) -> Task:
         minutes = getattr(row, "minutes", None)
         look = "scheduled" if minutes and minutes.status == MinutesStatus.SETTLED else "draft"
         state = look, minutes.status_words if minutes else "未作成"
         verb, button, detail = _NEXT[minutes.status if minutes else ""]
         return self.line(row, verb=verb, button=button, detail=detail, state=state, countdown=None)
+
+
+@register
+class MinutesToReview(MinutesToWrite):
+    """The task of the rest of the secretariat, else of the office. Whoever asked waits, unless there is nobody else."""
+
+    code = "minutes_to_review"
+
+    def rows(self) -> QuerySet:
+        return Meeting.objects.filter(minutes__status=MinutesStatus.CHECKING)
+
+    def staff(self, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
+        """Not whoever asked for the review."""
+        sent = Minutes.history.filter(meeting=OuterRef(OuterRef("pk")), action="send_minutes").order_by("-history_id")
+        sender = Coalesce(Subquery(sent.values("history_user_id")[:1]), 0, output_field=IntegerField())
+        return _keepers(self.day, roles).exclude(user=sender)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        able = self.staff([Role.SECRETARIAT, Role.OFFICE])
+        return super().read(rows.annotate(is_with_reviewer=Exists(able) & ~Exists(able.filter(user=self.user))))
+
+    def task(self, row: Any) -> Task:
+        task = super().task(row)
+        return replace(task, detail="確認を依頼しています。", is_awaited=True) if row.is_with_reviewer else task
 
 
 @register
@@ -207,7 +272,7 @@ class FollowUps(TaskSource):
 
     code, title, order = "follow_ups", "審議会の要対応事項", 53
     verb, button, form = "審議会の要対応事項に回答する", "回答", "answer_followup"
-    actions, roles, counted_in = ("answer_followup",), [Role.CLERK, Role.HEAD, Role.SECRETARIAT], "followup_list"
+    actions, roles, counted_in = ("answer_followup",), [*SECTION_STAFF, Role.SECRETARIAT], "followup_list"
     name, due, related = "{row.task}", "due_on", ["department__parent"]
     list_url = reverse_lazy("followup_list")
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
@@ -231,21 +296,27 @@ class WatchedFollowUps(TaskSource):
 
 
 @register
-class FollowUpsToReport(TaskSource):
-    """Once there is a later meeting, at which the council can be told."""
+class FollowUpsToReport(Secretariats):
+    """They wait until there is a later meeting, at which the council can be told."""
 
     code, title, order = "follow_ups_to_report", "審議会に未報告の要対応事項", 55
     verb, button, form = "回答を審議会に報告する", "報告", "report_followup"
-    actions, roles, counted_in = ("report_followup",), [Role.SECRETARIAT], "followup_list"
+    actions, counted_in = ("report_followup",), "followup_list"
     name = "{row.task}"
+    queryset = FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
 
-    def rows(self) -> QuerySet:
+    def read(self, rows: QuerySet) -> QuerySet:
         later = Meeting.objects.standing().filter(
             body=OuterRef("meeting__body"),
             held_on__gt=OuterRef("meeting__held_on"),
             held_on__gte=OuterRef("answered_on"),
         )
-        return FollowUp.objects.filter(Exists(later), status=FollowUpStatus.ANSWERED)
+        return super().read(rows.annotate(has_meeting=Exists(later)))
+
+    def task(self, row: Any) -> Task:
+        return (
+            self.line(row) if row.has_meeting else self.line(row, detail="つぎの会議を待っています。", is_awaited=True)
+        )
 
 
 @register
@@ -266,6 +337,16 @@ class EndingTerms(TaskSource):
 
     def task(self, row: Term) -> Task:
         return self.line(row, state=("waiting", "未登録"))
+
+
+@register
+class AmendmentsUnderWay(Secretariats):
+    code, title, order = "amendments", "公布を待つ条例改正", 57
+    actions, counted_in, detail = ("enact_amendment",), None, "議決と公布の後に、公布日を登録します。"
+    queryset = Amendment.objects.filter(enacted_on=None)
+
+    def task(self, row: Amendment) -> Task:
+        return self.line(row, state=("draft", row.get_stage_display()))
 
 
 @register

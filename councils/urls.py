@@ -21,6 +21,7 @@ urlpatterns = [
         "meeting_list",
         path("meetings/", meetings.MeetingListView.as_view(), name="meeting_list"),
         path("meetings/create/", meetings.CreateMeetingView.as_view(), name="create_meeting"),
+        path("matters/", agenda.BringMatterView.as_view(), name="bring_matter"),
         path("meetings/<int:pk>/", meetings.view_meeting, name="view_meeting"),
         path("meetings/<int:pk>/edit/", meetings.EditMeetingView.as_view(), name="edit_meeting"),
         path("meetings/<int:pk>/convene/", meetings.ConveneMeetingView.as_view(), name="convene_meeting"),

@@ -5,7 +5,8 @@ from django.urls import reverse
 
 from common import fiscal_year
 from disposal.models import Disposal, DisposalItem, DisposalStatus, KindRetention
-from organization.models import Role, Ward
+from organization.charge_holders import SECTION_STAFF
+from organization.models import Ward
 from web.tasks import Calendar, Task, TaskSource, register
 
 _CALENDAR = Calendar("disposal", "廃棄予定の文書の確認", 150)
@@ -37,7 +38,7 @@ class PartsToConfirm(TaskSource):
 
     code, title, order = "disposal_parts", "廃棄予定の文書の確認", 161
     verb, button, form = "廃棄予定の文書を確認する", "確認", "confirm_disposal"
-    actions, roles, counted_in = ("confirm_disposal",), [Role.CLERK, Role.HEAD], "disposal_list"
+    actions, roles, counted_in = ("confirm_disposal",), SECTION_STAFF, "disposal_list"
     name, detail = "{row.disposal}", "{row.department.name}{late}"
     due, calendar, related = "disposal__due_on", _CALENDAR, ["disposal", "department__parent"]
     queryset = DisposalItem.objects.unconfirmed().first_of_each_part()

@@ -65,7 +65,7 @@ def starts(user: User) -> list[Shortcut]:
     return [
         *filings,
         *(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label) for code, words in intentions()),
-        Shortcut("必要な手続を調べる", guide, "info", "複数に該当する場合、分からない場合"),
+        Shortcut("必要な手続を調べる", guide, "info", "マイナンバーを扱う場合、分からない場合"),
     ]
 
 

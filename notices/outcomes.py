@@ -17,8 +17,8 @@ from history.models import TrackedModel
 from history.writing import current_request_id, current_write
 from notices.services import tell
 from organization import rules
-from organization.charge_holders import holders
-from organization.models import Department, Role, User
+from organization.charge_holders import holders, roles_for
+from organization.models import Department, User
 from organization.permissions.outcomes import OUTCOMES, Outcome, Subject
 
 
@@ -35,7 +35,7 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
     news: dict[User, list[TrackedModel]] = defaultdict(list)
 
     def members(subject: Subject, row: TrackedModel) -> list[User]:
-        return [user for one in _departments(subject, row) for user in staff((Role.CLERK, Role.HEAD), today, one)]
+        return [user for one in _departments(subject, row) for user in staff(roles_for(row), today, one)]
 
     def concerned(subject: Subject, row: TrackedModel) -> list[User]:
         return list(dict.fromkeys([*members(subject, row), *_asker(subject, row)]))

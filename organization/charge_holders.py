@@ -3,8 +3,14 @@
 from collections.abc import Iterable
 from datetime import date
 
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet
+
 from organization.models import Assignment, Department, Role, User
 from organization.models.departments import successors_on
+from organization.permissions.given import OF_ITS_STAFF
+
+SECTION_STAFF = (Role.CLERK, Role.HEAD, Role.IT)  # who do what is given to their 課
+_SUCCESSIONS = 3  # that an open case is followed through
 
 
 def holders(roles: Iterable[Role], day: date, department: Department | None = None) -> list[User]:
@@ -13,3 +19,27 @@ def holders(roles: Iterable[Role], day: date, department: Department | None = No
     if department is not None:
         charges = charges.filter(department__in=successors_on(department, day))
     return list(User.objects.filter(pk__in=charges.values("user")).order_by("pk"))
+
+
+def roles_for(row: Model) -> tuple[Role, ...]:
+    """Who of its department hear of `row`: the IT section's staff too, where it is given to a 課."""
+    return SECTION_STAFF if f"view_{row._meta.model_name}" in OF_ITS_STAFF else (Role.CLERK, Role.HEAD)
+
+
+def staffed(roles: Iterable[str], day: date) -> QuerySet:
+    """A subquery: the departments in which an active account has one of `roles`, and those whose work they do."""
+    return Department.objects.filter(_has_account(roles, day)).values("pk")
+
+
+def unstaffed(roles: Iterable[str], day: date) -> QuerySet:
+    """A subquery: all others."""
+    return Department.objects.filter(~_has_account(roles, day)).values("pk")
+
+
+def _has_account(roles: Iterable[str], day: date) -> Exists:
+    """By joins: SQLite refuses subqueries that are nested a few levels deeper."""
+    reaches, path = Q(department=OuterRef("pk")), "department"
+    for _ in range(_SUCCESSIONS):
+        reaches |= Q((f"{path}__predecessions__before", OuterRef("pk")), (f"{path}__predecessions__on__lte", day))
+        path += "__predecessions__before"
+    return Exists(Assignment.objects.as_of(day).filter(reaches, role__in=list(roles), user__is_active=True).order_by())

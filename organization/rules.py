@@ -10,11 +10,14 @@ from typing import TypeVar
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from django.shortcuts import get_object_or_404
+from django.utils import timezone
 
 from common.municipality import localize
 from history.errors import DomainError
-from history.writing import Actor, SystemActor
+from history.writing import SYSTEM, Actor, SystemActor
 from organization import modules
+from organization.charge_holders import SECTION_STAFF, staffed, unstaffed
+from organization.models.departments import Department
 from organization.models.users import Assignment, Role, User
 from organization.permissions import ANY, RULES, Grant, Rule, Scope
 
@@ -38,6 +41,7 @@ __all__ = [
     "reach",
     "require",
     "require_action",
+    "unattended",
 ]
 
 Row = TypeVar("Row", bound=Model)
@@ -82,6 +86,20 @@ def permitted(rows: Rows, actor: Actor, action: str) -> Rows:
         grant = RULES[action].grants.get(Role.SYSTEM)
         return rows.filter(_condition(grant, actor, set(), rows.model)) if grant else rows.none()
     return rows.filter(_union(actor, action, charges(actor, action), rows.model))
+
+
+def unattended(model: type[Model], actions: Iterable[str]) -> Q:
+    """The rows on which a 課's staff could do one of `actions` today, but which no active account reaches."""
+    by_grant: dict[Grant, set[str]] = {}
+    for action in actions:
+        for role, grant in RULES[action].grants.items():
+            if role in SECTION_STAFF and grant.scope is not Scope.TECHNICAL:
+                by_grant.setdefault(grant, set()).add(role)
+    given = reached = Q(pk__in=[])
+    for grant, roles in by_grant.items():
+        given |= _condition(grant, SYSTEM, Department.objects.values("pk"), model)
+        reached |= _condition(grant, SYSTEM, staffed(roles, timezone.localdate()), model)
+    return given & ~Q(pk__in=model._base_manager.filter(reached).values("pk"))
 
 
 def reach(user: User) -> Hashable:
@@ -201,18 +219,20 @@ def _union(actor: Actor, action: str, able: list[Assignment], model: type[Model]
     return condition
 
 
-def _condition(grant: Grant, actor: Actor, departments: set[int], model: type[Model]) -> Q:
+def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: type[Model]) -> Q:
     path = getattr(model, "STATUS_PATH", "status")  # of what belongs to a file, the file's state
     states = Q() if grant.states is ANY else Q(**{f"{path}__in": grant.states})
     if grant.scope in _DESKS:
         return model.of_desk(_DESKS[grant.scope]) & states
+    if grant.scope is Scope.UNSTAFFED:
+        departments = unstaffed(SECTION_STAFF, timezone.localdate())
     rows = model.belonging_to(actor) if grant.scope is Scope.MINE else _scope(grant.scope, departments, model)
     if grant.besides:
         return (rows & states) | _condition(grant.besides, actor, departments, model)
     return rows & states
 
 
-def _scope(scope: Scope, departments: set[int], model: type[Model]) -> Q:
+def _scope(scope: Scope, departments: Iterable[int], model: type[Model]) -> Q:
     if scope is Scope.WARD:
         return ~Q(pk__in=[])  # an empty Q would vanish from the union
     if scope is Scope.ONCE_SUBMITTED:

@@ -1,9 +1,11 @@
 """What waits of the correspondence with the Commission, and of a published 正誤表."""
 
-from django.db.models import F, QuerySet
+from django.db.models import Exists, F, Q, QuerySet
 from django.urls import reverse_lazy
 
+from common import fiscal_year
 from history.memo import CONSTANT_TABLES
+from organization.models import Ward
 from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
@@ -57,3 +59,22 @@ class OutdatedErrata(TaskSource):
 
     def task(self, row: Erratum) -> Task:
         return self.line(row, state=("submitted", "要訂正"))
+
+
+@register
+class ReportToIssue(TaskSource):
+    """Last year's, once somebody has begun it, or the municipality has worked with the application in that year."""
+
+    code, title, order = "report_to_issue", "未発行の運用状況", 122
+    verb, button, assumed_days = "運用状況を発行する", "確認", 90
+    actions, counted_in = ("issue_annual_report",), "annual_report"
+
+    def rows(self) -> QuerySet:
+        year = fiscal_year.of(self.day)
+        last = AnnualReport.objects.filter(fiscal_year=year - 1)
+        in_use = Q(Exists(last)) | Q(started_on__lt=fiscal_year.first_day(year))
+        return Ward.objects.filter(in_use, ~Exists(last.exclude(issued_on=None)))
+
+    def task(self, row: Ward) -> Task:
+        report = AnnualReport(fiscal_year=fiscal_year.of(self.day) - 1)
+        return Task(str(report), report.get_absolute_url(), state=("draft", "発行前"))

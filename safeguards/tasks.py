@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
 from audits.models import FindingStatus
+from organization.charge_holders import SECTION_STAFF
 from organization.models import Role
 from safeguards.board import evidence
 from safeguards.board.scopes import Scope
@@ -16,7 +17,7 @@ from safeguards.models import CheckStatus, LogReview, SafeguardPlan, SelfCheck, 
 from web.figures import DONE, OPEN, OVERDUE
 from web.tasks import Calendar, Due, Task, TaskSource, register
 
-_BOARD, _DEPARTMENT = "safeguard_board", (Role.CLERK, Role.HEAD)
+_BOARD = "safeguard_board"
 _CALENDAR = Calendar("safeguards", "安全管理措置", 105)
 _VERBS = {"指定": "担当者を指定する", "登録": "研修の受講を登録する", "記録": "ログを点検する"}
 
@@ -94,7 +95,7 @@ class OwedDuties(TaskSource):
     """Handlers to designate, absentees and logs to review, of the user's own 課."""
 
     code, title, order = "safeguards", "安全管理措置", 105
-    actions, roles, counted_in = ("safeguard_department",), _DEPARTMENT, _BOARD
+    actions, roles, counted_in = ("safeguard_department",), SECTION_STAFF, _BOARD
     list_url, calendar = reverse_lazy(_BOARD), _CALENDAR
     is_computed, memo = True, "safeguards"
     queryset = SafeguardPlan.objects.filter(closed_on=None)
@@ -103,7 +104,7 @@ class OwedDuties(TaskSource):
         return self.rows()
 
     def read(self, rows: QuerySet) -> list[_Owed]:
-        own = self.user.departments_of(one for one in self.user.assignments_today if one.role in _DEPARTMENT)
+        own = self.user.departments_of(one for one in self.user.assignments_today if one.role in SECTION_STAFF)
         scopes = [Scope(year, self.day, own) for year in rows.values_list("fiscal_year", flat=True)]
         found = [one for scope in scopes for read in (_handlers, _absentees, _logs) for one in read(scope)]
         return sorted(found, key=lambda one: (one.due_on, one.pk))

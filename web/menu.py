@@ -102,6 +102,7 @@ PAGES = {
     "department_list": Page("組織"),
     "people_list": Page("担当と異動"),
     "access_change_list": Page("権限の変更"),
+    "role_list": Page("役割の一覧"),
     "layout_list": Page("様式"),
     "import_list": Page("取込み"),
     "system_state": Page("稼働状況"),
@@ -138,7 +139,7 @@ MENU = (
         "点検",
         "shield",
         (*_CHECKS, "annual_report", "survey_list", "survey_sheet_list", "change_list"),
-        ("site_status", "matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list"),
+        ("site_status", "matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list", "role_list"),
     ),
     Entry(
         "設定",

@@ -1,13 +1,15 @@
 """評価の入力らん: one form for each step, and one for what old papers say."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 
 from assessments.keeping import SHEET
-from assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occasion
+from assessments.models import Assessment, AssessmentPolicy, Occasion
 from assessments.models.assessments import LEVEL_CHOICES
-from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
+from assessments.procedure import sheet_name
+from assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS, printed_names
 from assessments.services.past import PAST_FIELDS
 from common.municipality import localize_lazy
 from disclosures.cases.forms.parts import DayForm
@@ -38,6 +40,7 @@ class StartAssessmentForm(CaseForm):
     )
     is_emergency = forms.BooleanField(label="災害等の緊急時のため、事後に評価する（規則第9条第2項）", required=False)
     occasion_note = text_box("実施理由の詳細", required=False, help_text="例：変更の内容")
+    optional_notes = {"change_on": "重要な変更のときは必須", "level": "評価の義務がないときは必須"}
 
     def __init__(self, *args: Any, is_assessed: bool, **kwargs: Any) -> None:
         """Only the occasions that fit are offered; the service explains why another one does not."""
@@ -53,6 +56,7 @@ class HearingForm(LockedForm):
     """公示と意見聴取."""
 
     VALUES = HEARING_FIELDS
+    optional_notes = {"short_hearing_reason": "短縮するときは必須"}
 
     heard_from = day_box("公示日（意見聴取の初日）")
     heard_until = day_box("意見聴取の末日")
@@ -91,14 +95,17 @@ class ReviewForm(LockedForm):
         return shown
 
 
-def printed_names(work: AssessedWork) -> dict[str, str]:
-    """How the table of the 運用状況 would name a 事務 today."""
-    departments = work.departments.standing().values_list("name", flat=True)
-    return {"printed_name": work.name, "printed_departments": "／".join(departments)}
-
-
 class StepDayForm(DayForm, LockedForm):
     """提出, 公表: of which only the day is asked, under the name that its service takes."""
+
+
+class SubmissionForm(StepDayForm):
+    """With a field for each 評価書 that is still missing."""
+
+    def __init__(self, *args: Any, missing: Sequence[int], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for level in missing:
+            self.fields[f"sheet_{level}"] = CheckedFileField(label=sheet_name(level), purpose=SHEET)
 
 
 class PastForm(CaseForm):

@@ -15,7 +15,8 @@ from assessments.models import (
     AssessmentStatus,
     Occasion,
 )
-from assessments.procedure import has_sheet, missing_before
+from assessments.procedure import missing_before, missing_sheets, sheet_name
+from assessments.services.hand_overs import handing_on
 from assessments.services.rows import locked, locked_assessment, require_past, set_values
 from assessments.standing import standings
 from common.protection import Level
@@ -103,7 +104,8 @@ def hear_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on
     set_values(row, values)
     policy = AssessmentPolicy.objects.as_of(on).first()
     _require_long_hearing(row, policy.hearing_days if policy else LEAST_HEARING)
-    return row.store_as(actor, action="hear_assessment")
+    with handing_on(row, on, actor):
+        return row.store_as(actor, action="hear_assessment")
 
 
 @transaction.atomic
@@ -113,17 +115,46 @@ def review_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, 
     _require_steps(row, "reviewed_on", on)
     set_values(row, values)
     require_past(row, {"reviewed_on": row.reviewed_on}, on)
-    return row.store_as(actor, action="review_assessment")
+    with handing_on(row, on, actor):
+        return row.store_as(actor, action="review_assessment")
+
+
+def take_review(row: Assessment, *, on: date, body: str, said: str, actor: Actor) -> None:
+    """A meeting's result, as part of the step that records it. A review during the hearing does not count."""
+    row = Assessment.objects.select_for_update().get(pk=row.pk)
+    is_early = any(day and day > on for day in (row.judged_on, row.heard_until))
+    if row.status == AssessmentStatus.RUNNING and not (row.reviewed_on or is_early):
+        values = {"reviewed_on": on, "review_body": body[:100], "review_opinions": said, "lock": row.lock + 1}
+        with handing_on(row, on, actor):
+            row.store_as(actor, action="review_assessment", **values, **printed_names(row.work))
+
+
+def take_back_review(row: Assessment, *, reason: str, actor: Actor) -> None:
+    """As part of the undo of that result. Raises DomainError once the 評価書 is submitted."""
+    row = Assessment.objects.select_for_update().get(pk=row.pk)
+    if row.submitted_on:
+        raise DomainError(
+            "この結果に基づく評価書は、提出済みです。先に評価の「記録を訂正」で、点検の記録を直してください。"
+        )
+    values = {"reviewed_on": None, "review_body": "", "review_opinions": "", "lock": row.lock + 1}
+    row.store_as(actor, action="correct_assessment", reason=reason, **values)
+
+
+def printed_names(work: AssessedWork) -> dict[str, str]:
+    """How the table of the 運用状況 would name a 事務 today."""
+    departments = work.departments.standing().values_list("name", flat=True)
+    return {"printed_name": work.name, "printed_departments": "／".join(departments)}
 
 
 @transaction.atomic
 def submit_assessment(row: Assessment, *, submitted_on: date, lock: int, on: date, actor: Actor) -> Assessment:
-    """個人情報保護委員会への提出. Raises StepsMissing without the steps before it and the 評価書 itself."""
+    """個人情報保護委員会への提出. Raises StepsMissing without the steps before it and each 評価書."""
     row = locked_assessment(row, actor, "submit_assessment", lock)
     _require_steps(row, "submitted_on", on)
     row.submitted_on = submitted_on
     require_past(row, {"submitted_on": submitted_on}, on)
-    return row.store_as(actor, action="submit_assessment")
+    with handing_on(row, on, actor):
+        return row.store_as(actor, action="submit_assessment")
 
 
 @transaction.atomic
@@ -178,5 +209,6 @@ def _require_long_hearing(row: Assessment, least: int) -> None:
 def _require_steps(row: Assessment, field: str, on: date) -> None:
     """Raise StepsMissing unless every step before that of `field` is over by `on`."""
     policy = AssessmentPolicy.objects.as_of(on).first()
-    if missing := missing_before(row, field, policy, on, has_sheet=has_sheet(row)):
+    sheets = [f"{sheet_name(level)}の添付" for level in missing_sheets(row)] if field == "submitted_on" else []
+    if missing := [*missing_before(row, field, policy, on), *sheets]:
         raise StepsMissing(missing)

@@ -6,6 +6,7 @@ from django.db import transaction
 
 from assessments.keeping import SHEET
 from assessments.models import Assessment, AssessmentSheet, AssessmentStatus
+from assessments.services.hand_overs import handing_on
 from assessments.services.rows import RowGone, locked, require_past, take_back
 from files.forms import Upload
 from files.services import store
@@ -35,7 +36,8 @@ def attach_assessment_sheet(
     stored = store(file.name, file.content, actor=actor, purpose=SHEET)
     row = AssessmentSheet(assessment=assessment, level=level, dated_on=dated_on, note=note, file=stored)
     require_past(row, {"dated_on": dated_on}, on)
-    return row.store_as(actor, action="attach_assessment_sheet")
+    with handing_on(assessment, on, actor):
+        return row.store_as(actor, action="attach_assessment_sheet")
 
 
 @transaction.atomic

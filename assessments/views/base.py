@@ -2,18 +2,26 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
 from assessments.models import AssessedWork
 from assessments.services.rows import NotRunning
+from assessments.standing import standings
+from assessments.steps import GO_ON, SHEET, Progress
+from organization import rules
 from web.editing import ServiceFormView
+from web.steps import awaited
+
+_IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment"]
 
 
 class WorkFormView(ServiceFormView):
     """A form about the 事務 of the URL, or about a row of it."""
 
     list_page = ("特定個人情報保護評価", "assessed_work_list")
+    goes_on = True
 
     @cached_property
     def subject(self) -> Any:
@@ -23,6 +31,18 @@ class WorkFormView(ServiceFormView):
     def get_object(self) -> Any:
         """The 事務 itself unless told."""
         return self.subject
+
+    def get_next_url(self, result: Any) -> Any:
+        """A plan that cannot fit is warned of. With `GO_ON`, the department's next form follows at once."""
+        work = self.subject or result
+        for standing in standings(AssessedWork.objects.standing().filter(pk=work.pk), self.today):
+            if standing.step and standing.step.warning:
+                messages.warning(self.request, standing.step.warning)
+            may = rules.allowed(self.user, _IN_A_ROW, work) if self.goes_on and GO_ON in self.request.GET else ()
+            if (step := awaited(Progress(standing, may, self.today).steps())) and step.button:
+                url = step.button.url
+                return url if GO_ON in url or standing.running else f"{url}{'&' if '?' in url else '?'}{GO_ON}=1"
+        return super().get_next_url(result)
 
     def part_of_work(self, rows: Any) -> Any:
         """The URL's `row` among `rows`, without those taken back."""

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db import transaction
 from django.utils.functional import cached_property
 
 from assessments.forms.rounds import (
@@ -10,11 +11,14 @@ from assessments.forms.rounds import (
     ReviewForm,
     StartAssessmentForm,
     StepDayForm,
+    SubmissionForm,
     TakeOverForm,
 )
 from assessments.models import AssessedWork, Occasion
+from assessments.procedure import missing_sheets
 from assessments.services import assessing as services
 from assessments.services import past
+from assessments.services.sheets import attach_assessment_sheet
 from assessments.standing import standings
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm
@@ -26,6 +30,7 @@ class StartAssessmentView(WorkFormView):
     service = services.start_assessment
     heading = "しきい値判断と評価の開始"
     submit_label = "評価を開始"
+    goes_on = False  # the 評価書 is still to be written
 
     def get_initial(self) -> dict[str, Any]:
         occasion = self.request.GET.get("occasion") if self.is_assessed else Occasion.FIRST
@@ -50,12 +55,21 @@ class ReviewAssessmentView(AssessmentFormView):
 
 
 class SubmitAssessmentView(AssessmentFormView):
-    form_class = StepDayForm
+    form_class = SubmissionForm
     service = services.submit_assessment
     heading = "評価書の提出"
 
     def form_options(self) -> dict[str, Any]:
-        return {"name": "submitted_on", "label": "委員会へ提出した日", "on": self.today}
+        day = {"name": "submitted_on", "label": "委員会へ提出した日", "on": self.today}
+        return day | {"missing": missing_sheets(self.object)}
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        given = form.arguments()
+        for level in missing_sheets(self.object):
+            sheet = {"level": level, "dated_on": self.today, "note": "提出版", "file": given[f"sheet_{level}"]}
+            attach_assessment_sheet(self.object, on=self.today, actor=self.user, **sheet)
+        return self.call_service(submitted_on=given["submitted_on"], lock=given["lock"])
 
 
 class PublishAssessmentView(AssessmentFormView):

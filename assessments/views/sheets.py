@@ -16,7 +16,7 @@ class AttachAssessmentSheetView(AssessmentFormView):
     submit_label = "添付"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"level": self.object.level, "dated_on": self.today}
+        return {"level": self.request.GET.get("level", self.object.level), "dated_on": self.today}
 
 
 class RemoveAssessmentSheetView(WorkFormView):

@@ -43,8 +43,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         may.discard("start_assessment")
     if now.running or now.done:  # it was assessed: it ends, and is not taken back
         may.discard("remove_assessed_work")
-    if rules.may(request.user, "settle_severity"):
-        may.add("settle_severity")
+    may |= {action for action in ("settle_severity", "bring_matter") if rules.may(request.user, action)}
     context = {
         "work": standing.work,
         "misfits": marks(request.user, work, today),
@@ -72,7 +71,8 @@ class RegisterAssessedWorkView(WorkFormView):
     submit_label = "登録"
 
     def get_initial(self) -> dict[str, Any]:
-        return {name: self.request.GET[name] for name in ("name", "activity", "department") if name in self.request.GET}
+        asked = self.request.GET
+        return {name: asked[name] for name in ("name", "activity", "department", "held_from") if name in asked}
 
 
 class EditAssessedWorkView(WorkFormView):

@@ -1,6 +1,6 @@
 """監査の入力らん: the plan, who audits, and what was found for each item."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from django import forms
@@ -9,6 +9,7 @@ from django.utils import timezone
 from audits.forms.boxes import sections_today
 from audits.keeping import EVIDENCE
 from audits.models import Audit, AuditItem, AuditKind, Reply
+from audits.precheck import Checked
 from audits.services.results import Said
 from common import fiscal_year
 from common.municipality import localize_lazy
@@ -71,6 +72,8 @@ class NameAuditorForm(CaseForm):
         empty_label=localize_lazy("区の外部（専門家など）"),
     )
 
+    optional_notes = dict.fromkeys(["user", "name"], "どちらか一方は必須")
+
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["user"].queryset = User.objects.filter(is_active=True).order_by("name", "pk")
@@ -84,10 +87,20 @@ class NameAuditorForm(CaseForm):
         return given
 
 
+class _Ticks(forms.MultipleChoiceField):
+    def to_python(self, value: Any) -> Any:
+        """A program may send an empty value for no tick."""
+        return [one for one in super().to_python(value) or () if one]
+
+
 class AnswerAuditForm(LockedForm):
-    """監査の結果の記入: day, an answer with its evidence for each item, 所見."""
+    """監査の結果の記入: day, an answer with its evidence for each item, 所見; and what of the 事前点検 is a finding."""
 
     held_on = day_box("監査実施日", required=False)
+    evidence = text_box(
+        "共通の確認資料", 2, required=False, help_text="確認資料が空欄の項目に転記します。例：課長への聞き取り、台帳"
+    )
+    due_on = day_box("事前点検から追加する指摘事項の改善の期限", required=False)
     remarks = text_box(
         "所見",
         6,
@@ -96,10 +109,24 @@ class AnswerAuditForm(LockedForm):
         help_text="指導した事項、良好な取組など。審議会への資料の下書きに転記します。",
     )
 
-    def __init__(self, *args: Any, items: Sequence[AuditItem], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, checked: Sequence[Checked], found: Collection[str], **kwargs: Any) -> None:
+        """`found`: the texts of the audit's findings."""
         super().__init__(*args, **kwargs)
-        self.items = items
-        for item in items:
+        self.checked, self.items = checked, [one.item for one in checked]
+        self.optional_notes = {"held_on": "確定までに必須", "evidence": "項目の確認資料が空欄のときは必須"}
+        for one in checked:
+            item, texts = one.item, dict.fromkeys(fault.finding for fault in one.faults if fault.finding not in found)
+            self.optional_notes |= {
+                f"reply_{item.pk}": "確定までに必須",
+                f"evidence_{item.pk}": "空欄のときは共通の資料",
+            }
+            self.fields[f"faults_{item.pk}"] = _Ticks(
+                label=f"{item.mark}の事前点検の結果のうち、指摘事項にするもの",
+                choices=[(text, text) for text in texts],
+                required=False,
+                widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
+                error_messages={"invalid_choice": "事前点検の結果が変わりました。選択し直してください。"},
+            )
             self.fields[f"reply_{item.pk}"] = forms.ChoiceField(
                 label=f"{item.mark}の結果", choices=[("", "（未入力）"), *Reply.choices], required=False
             )
@@ -114,16 +141,25 @@ class AnswerAuditForm(LockedForm):
         return shown
 
     @property
-    def rows(self) -> list[tuple[AuditItem, Any, Any]]:
-        """(item, the box of its result, the box of its evidence)."""
-        return [(item, self[f"reply_{item.pk}"], self[f"evidence_{item.pk}"]) for item in self.items]
+    def rows(self) -> list[tuple[Any, ...]]:
+        """Each item's 事前点検, with the fields of its faults, its result and its evidence."""
+        names = ("faults", "reply", "evidence")
+        return [(one, *(self[f"{name}_{one.item.pk}"] for name in names)) for one in self.checked]
 
     def clean(self) -> dict[str, Any]:
         """What is said to be done, or not, was seen somewhere."""
         given = super().clean() or {}
+        bare = []
         for item in self.items:
-            if given.get(f"reply_{item.pk}") in (Reply.MET, Reply.UNMET) and not given.get(f"evidence_{item.pk}"):
-                self.add_error(f"evidence_{item.pk}", f"{item.mark}の確認資料を入力してください。")
+            reply, evidence = f"reply_{item.pk}", f"evidence_{item.pk}"
+            if given.get(f"faults_{item.pk}"):
+                given[reply] = given.get(reply) or Reply.UNMET.value
+                given[evidence] = given.get(evidence) or f"事前点検（{item.get_register_display()}の台帳）"
+            if given.get(reply) in (Reply.MET, Reply.UNMET) and given.get(evidence) == "":
+                given[evidence] = given.get("evidence", "")
+                bare += [] if given[evidence] else [item.mark]
+        if bare and "evidence" in given:
+            self.add_error("evidence", f"{'、'.join(bare)}の確認資料を、この欄か各項目の欄に入力してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:

@@ -60,8 +60,6 @@ class AuditQuerySet(TrackedQuerySet):
 class Audit(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """個人情報保護に関する監査: planned for a year, held on a day, settled with its findings."""
 
-    is_by_own_people: bool  # annotated for the task
-
     fiscal_year = models.PositiveSmallIntegerField("年度")
     # Never changed: whoever audits was measured against it. Another department is another audit.
     department = models.ForeignKey(Department, models.PROTECT, related_name="audits", verbose_name="監査対象")

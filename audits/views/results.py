@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+from django.db import transaction
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -14,6 +15,7 @@ from audits.independence import is_own_audit
 from audits.models import Audit, AuditItem
 from audits.precheck import precheck
 from audits.services import results as services
+from audits.services.findings import add_finding
 from audits.steps import Progress
 from audits.views.base import AuditFormView, audits_with_parts
 from common.views import as_of
@@ -59,6 +61,9 @@ def audit_precheck(request: HttpRequest, pk: int) -> HttpResponse:
         "audit": audit,
         "as_of": asked,
         "checked": checked,
+        "found": {one.text for one in audit.found},
+        "may_find": rules.may_on(request.user, "add_finding", audit)
+        and not is_own_audit(request.user, audit.department, timezone.localdate()),
         "total": sum(len(one.faults) for one in checked),
     }
     return render(request, "audits/precheck.html", context)
@@ -71,7 +76,22 @@ class AnswerAuditView(AuditFormView):
     template_name = "audits/answer_audit.html"
 
     def form_options(self) -> dict[str, Any]:
-        return {"items": list(items_of(self.object))}
+        audit, items = self.object, list(items_of(self.object))
+        checked = precheck(audit.department, audit.held_on or self.today, self.user, items) if items else []
+        return {"checked": checked, "found": {one.text for one in audit.found}}
+
+    def get_initial(self) -> dict[str, Any]:
+        planned_on = self.object.planned_on
+        day = self.object.held_on or (planned_on if planned_on and planned_on <= self.today else None)
+        return super().get_initial() | {"held_on": day}
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        audit, given = super().perform(form), form.cleaned_data
+        for item in form.items:
+            for text in given[f"faults_{item.pk}"]:
+                add_finding(audit, item=item, text=text, due_on=given["due_on"], actor=self.user, on=self.today)
+        return audit
 
 
 class AttachAuditEvidenceView(AuditFormView):

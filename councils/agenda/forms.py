@@ -4,10 +4,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
 from common import fiscal_year
 from common.forms import WardForm
 from common.validators import reason_text
+from common.wareki import format_date
+from councils.agenda import matters
 from councils.agenda.agenda import Part
 from councils.agenda.lawful import ground_of, grounds_of
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
@@ -46,7 +49,8 @@ class ItemForm(WardForm):
         label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・介護保険課"
     )
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False, help_text="非公開の場合は必須です。")
+    closed_ground = text_box("非公開の理由", required=False)
+    optional_notes = {"closed_ground": "非公開のときは必須"}
 
     def clean(self) -> dict[str, Any]:
         """A closed item needs its ground."""
@@ -87,6 +91,33 @@ class IncidentField(forms.ModelChoiceField):
         )
 
 
+def offer_matters(form: forms.BaseForm, name: str, offered: Sequence[matters.Matter], first: str) -> None:
+    """Make the field `name` a choice of them, which cleans to the matter or to None."""
+    by_key = {one.key: one for one in offered}
+    field: Any = form.fields[name]
+    field.choices, field.coerce = [("", first), *((key, str(one)) for key, one in by_key.items())], by_key.get
+
+
+class BringForm(WardForm):
+    """Which matter goes to which meeting."""
+
+    matter = forms.TypedChoiceField(
+        label="点検または報告するもの", error_messages={"invalid_choice": "既に次第にあるか、会議を待っていません。"}
+    )
+    meeting = forms.ModelChoiceField(label="会議", queryset=None, empty_label=None)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        offered = matters.waiting(timezone.localdate(), also_listed=self.is_bound)  # it may be sent twice
+        offer_matters(self, "matter", offered, "選択してください")
+        field: Any = self.fields["meeting"]
+        rows = Meeting.objects.filter(status__in=matters.AHEAD).select_related("body").order_by("held_on", "pk")
+        field.queryset, field.label_from_instance = rows, lambda row: f"{row}（{format_date(row.held_on)}）"
+        chosen = next((one for one in offered if one.key == self.initial.get("matter")), None)
+        if chosen and (last := getattr(chosen.row, "heard_until", None)):
+            field.queryset = rows.filter(held_on__gt=last)
+
+
 class AddItemForm(ItemForm):
     """議題の追加: what is no file."""
 
@@ -101,13 +132,19 @@ class AddItemForm(ItemForm):
     incident = IncidentField(
         label="報告する事故", queryset=Incident.objects.none(), required=False, empty_label="選択しない"
     )
+    matter = forms.TypedChoiceField(
+        label="点検または報告を待っているもの", required=False, empty_value=None, help_text="資料も追加します。"
+    )
     title = forms.CharField(label="議題", max_length=300, required=False)
     token = token_field()
-    field_order = ("block", "subject", "amendment", "incident", "title")
-    optional_notes = {"title": "事故や条例改正を選択しないときは必須"}
+    field_order = ("matter", "block", "subject", "amendment", "incident", "title")
+    optional_notes = ItemForm.optional_notes | {"title": "上で対象を選択しないときは必須"}
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        offer_matters(self, "matter", offered := matters.waiting(timezone.localdate()), "選択しない")
+        if not offered:
+            del self.fields["matter"]
         amendments = Amendment.objects.filter(body=meeting.body_id)
         self.fields["amendment"].queryset = amendments  # type: ignore[attr-defined]
         if not amendments.exists():
@@ -127,7 +164,10 @@ class AddItemForm(ItemForm):
     def clean(self) -> dict[str, Any]:
         """An amendment belongs to an item of that kind. It or an incident gives the words that were not typed."""
         given = super().clean()
-        if incident := given.get("incident"):
+        if given.get("matter"):
+            if given.get("incident") or given.get("amendment"):
+                self.add_error("matter", "一つの議題に選択できる対象は、一つです。")
+        elif incident := given.get("incident"):
             given["subject"] = Subject.INCIDENT
             given["title"] = given.get("title") or f"個人情報に係る事故（{incident.kind}）について"
             given["presenter"] = given.get("presenter") or (incident.department.name if incident.department else "")

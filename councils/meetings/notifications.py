@@ -10,7 +10,7 @@ from councils.models import AgendaItem, FollowUp, Meeting, Minutes
 from history.writing import Actor, SystemActor
 from notices.services import tell
 from organization import rules
-from organization.charge_holders import holders
+from organization.charge_holders import SECTION_STAFF, holders
 from organization.models import Department, Role, User
 
 _TASK_LENGTH = 60
@@ -24,8 +24,9 @@ def reviewers(actor: Actor) -> list[User]:
 
 def request_review(minutes: Minutes, actor: Actor) -> None:
     """Notify the reviewers of a 確認依頼."""
+    asked = [("minutes_to_review", minutes.meeting)]
     for user in reviewers(actor):
-        tell(user, f"{minutes.meeting}の会議要録の確認依頼があります。", minutes.get_absolute_url())
+        tell(user, f"{minutes.meeting}の会議要録の確認依頼があります。", minutes.get_absolute_url(), asked)
 
 
 def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
@@ -54,8 +55,9 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
     task = " ".join(row.task.split())
     task = task if len(task) <= _TASK_LENGTH else f"{task[:_TASK_LENGTH]}…"
     until = f"{format_date(row.due_on)}までに" if row.due_on else ""
-    for user in _others(holders([Role.CLERK, Role.HEAD], timezone.localdate(), row.department), actor):
-        tell(user, f"審議会の要対応事項「{task}」に、{until}回答してください。", row.get_absolute_url())
+    for user in _others(holders(SECTION_STAFF, timezone.localdate(), row.department), actor):
+        text = f"審議会の要対応事項「{task}」に、{until}回答してください。"
+        tell(user, text, row.get_absolute_url(), [("follow_ups", row)])
 
 
 def tell_departments(
@@ -66,7 +68,7 @@ def tell_departments(
     names = [name for item in items if item.proposal is None for name in item.presenter_names]
     departments = {item.proposal.owner for item in items if item.proposal is not None}
     departments |= set(Department.objects.filter(name__in=names))
-    people = {user for one in departments for user in holders([Role.CLERK, Role.HEAD], timezone.localdate(), one)}
+    people = {user for one in departments for user in holders(SECTION_STAFF, timezone.localdate(), one)}
     for user in _others(people, actor):
         tell(user, f"{meeting}{words}", reverse(page, args=[meeting.pk]))
 

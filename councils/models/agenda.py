@@ -110,6 +110,9 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     incident = models.ForeignKey(
         "incidents.Incident", models.PROTECT, null=True, blank=True, related_name="agenda_items", verbose_name="事故"
     )
+    # The row of another kind that it is about (councils.agenda.matters).
+    matter_kind = models.CharField("対象の種類", max_length=20, blank=True, default="", editable=False)
+    matter_row = models.PositiveBigIntegerField("対象の番号", null=True, blank=True, editable=False)
     # Of an item without a proposal: the same matter at the meeting that put it off.
     carried_from = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="carried_to", verbose_name="持越し元の議題"

@@ -9,6 +9,8 @@ from audits.models import AuditPaper
 from common.forms import WardForm
 from common.text import row_number
 from common.validators import text_up_to
+from councils.agenda import matters
+from councils.agenda.forms import offer_matters
 from councils.keeping import MOST
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
@@ -74,7 +76,7 @@ class PaperForm(WardForm):
 
 
 class AddPaperForm(WardForm):
-    """会議資料の追加: a text of its own, a PDF, or a report on an incident or on audits as it was issued."""
+    """会議資料の追加: a text of its own, a PDF, or a paper that the application holds."""
 
     item = forms.ModelChoiceField(label="議題", queryset=AgendaItem.objects.none(), empty_label="選択してください")
     number = count_field("資料番号", least=1, help_text="空欄の場合は、つぎの番号を付番します。")
@@ -89,6 +91,7 @@ class AddPaperForm(WardForm):
     audit_paper = forms.ModelChoiceField(
         label="監査の資料", queryset=AuditPaper.objects.none(), required=False, empty_label="選択しない"
     )
+    matter = forms.TypedChoiceField(label="運用状況・評価書", required=False, empty_value=None)
     title = forms.CharField(label="標題", required=False, max_length=300)
     file = forms.FileField(
         label="PDF",
@@ -110,6 +113,8 @@ class AddPaperForm(WardForm):
         self.fields["report"].queryset = (
             reports.filter(file__isnull=False).select_related("file").order_by("-issued_on")
         )
+        held = [one for one in matters.waiting(today, also_listed=True) if one.code in ("annual-report", "assessment")]
+        offer_matters(self, "matter", held, "選択しない")
         if item := row_number(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
 
@@ -119,6 +124,12 @@ class AddPaperForm(WardForm):
         issued = [one for one in (given.get("report"), given.get("audit_paper")) if one]
         if issued and given.get("file"):
             self.add_error("file", "事故の報告書か監査の資料を選択したときは、PDFを選択しないでください。")
+        if matter := given.get("matter"):
+            given["content"] = matter.pdf(timezone.localdate())
+            if issued or given.get("file"):
+                self.add_error("matter", "運用状況か評価書を選択したときは、他の書類やPDFを選択しないでください。")
+            elif given["content"] is None:
+                self.add_error("matter", "PDFの評価書がありません。先に事務のページで、PDFを添付してください。")
         if len(issued) > 1:
             self.add_error("audit_paper", "事故の報告書と監査の資料は、どちらか一つを選択してください。")
         return given
@@ -127,6 +138,8 @@ class AddPaperForm(WardForm):
         """The service's arguments."""
         given = dict(self.cleaned_data)
         file, report, audit_paper = given.pop("file"), given.pop("report"), given.pop("audit_paper")
+        if matter := given.pop("matter"):
+            given |= {"title": given["title"] or str(matter), "file_name": f"{str(matter)[:80]}.pdf", "is_ready": True}
         given["title"] = given["title"] or (report or audit_paper or given["item"]).title
         if issued := report or audit_paper:
             given |= {"content": content_of(issued.file), "file_name": issued.file.name, "is_ready": True}

@@ -8,6 +8,7 @@ from organization.permissions.disclosures import DISCLOSURES
 from organization.permissions.dispatches import DISPATCHES, with_office_head
 from organization.permissions.disposal import DISPOSALS
 from organization.permissions.exchange import EXCHANGE
+from organization.permissions.given import with_whoever_is_given_it
 from organization.permissions.grants import ANY, Grant, Rule, Scope
 from organization.permissions.home import PAGES
 from organization.permissions.incidents import INCIDENTS
@@ -47,5 +48,8 @@ PARTS: dict[str, dict[str, Rule]] = {
     "organization": ORGANIZATION | REFERENCE,
     "exchange": EXCHANGE,
 }
-PARTS = {app: {action: with_office_head(action, rule) for action, rule in part.items()} for app, part in PARTS.items()}
+PARTS = {
+    app: {action: with_whoever_is_given_it(action, with_office_head(action, rule)) for action, rule in part.items()}
+    for app, part in PARTS.items()
+}
 RULES: dict[str, Rule] = {action: rule for part in PARTS.values() for action, rule in part.items()}

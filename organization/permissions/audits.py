@@ -27,6 +27,7 @@ def _team(state: str) -> dict[Role, Grant]:
 AUDITS: dict[str, Rule] = {
     "audit_list": page("監査の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_audit": Rule("監査の閲覧", _SEE),
+    "print_audit": Rule("監査結果の印刷", _SEE),
     "audit_precheck": Rule("監査の事前点検", _SEE),
     "plan_audit": Rule("監査の計画", _desk(), reverse="drop_audit"),
     "edit_audit": Rule("監査の計画の編集", _desk(PLANNED), only=EDITS),
@@ -42,6 +43,7 @@ AUDITS: dict[str, Rule] = {
     ),
     "finding_list": page("指摘事項の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_auditfinding": Rule("指摘事項の閲覧", _SEE),
+    "print_improvement": Rule("改善報告の印刷", _SEE),
     "edit_finding": Rule("指摘事項の編集", _team(OPEN), only=EDITS),
     "withdraw_finding": Rule(
         "指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True, reverse="add_finding", caution=finals.REMOVED
@@ -101,6 +103,7 @@ AUDITS |= {
     "check_trail": Rule("履歴の検証", _TRAIL, only=READS),
     # 変更の記録: the whole trail, for whoever audits and for nobody else.
     "change_list": page("変更履歴", Role.AUDITOR),
+    "role_list": page("役割の一覧", Role.AUDITOR),
     "trail_state": page("ホームの履歴の状況", Role.AUDITOR),
     "recorded_changes": page("記録別の変更履歴の閲覧", Role.AUDITOR),
     "unusual_changes": page("要確認操作", Role.AUDITOR),

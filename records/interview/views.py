@@ -50,7 +50,7 @@ _WITH_EXAMPLES = ("purpose", "work", "items", "provided_items", "ground_reason")
 @require_http_methods(["GET", "HEAD", "POST"])
 def find_procedures(request: SignedInRequest) -> HttpResponse:
     """何をしますか, then 業務と目的. The questionnaire for those who cannot tell has the same address."""
-    is_started = STARTED in request.GET
+    is_started = STARTED in request.GET and "uses_numbers" not in request.GET  # a 評価 takes the questionnaire
     if not is_started and (request.method == "POST" or request.GET.keys() - {"kind", "ticked"}):
         return procedures.find_procedures(request)
     if "kind" in request.GET and not is_started:  # the link that was followed has answered the first page
@@ -60,6 +60,7 @@ def find_procedures(request: SignedInRequest) -> HttpResponse:
         kinds = [KINDS[code] for code in INTENTIONS if code in form.cleaned_data["kind"]]
         return _ask_business(request, kinds) if kinds else go_to(request, "create_activity")
     context = {"form": form, "options": options(), "ticked": request.GET.getlist("ticked"), "token": uuid4()}
+    context["asks_numbers"] = rules.may(request.user, "register_assessed_work")
     context["earlier"] = files_to_copy(request.user).exclude(form_date=None).order_by("-form_date")[:_EARLIER]
     return answer_form(request, "records/interview_start.html", context, invalid=is_started)
 

@@ -102,7 +102,6 @@ class Inquiry(AboutPart, OfProposal, TrackedModel, HasPage):
     @classmethod
     def addressed_to(cls, departments: Iterable[int]) -> Q:
         """Those that wait for one of `departments`: as the department of the file, or as a providing one in sight."""
-        departments = list(departments)
         seen = Proposal.objects.filter(Proposal.shared_with(departments))
         own = Q(waits_for=Party.DEPARTMENT) & Proposal.owned_by(departments, "proposal__")
         return own | Q(waits_for=Party.PROVIDER, provider__in=departments, proposal__in=seen)

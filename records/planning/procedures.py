@@ -12,7 +12,7 @@ from django.utils import timezone
 from common import protection
 from common.municipality import localize
 from common.values.counts import band_of
-from common.wareki import BLANK, PartialDate
+from common.wareki import BLANK, PartialDate, format_date
 from file_register import publication
 from file_register.models import FilePolicy
 from organization import modules
@@ -102,7 +102,9 @@ def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
     return Procedure(code, name, is_needed, reason, link, reverse(route))
 
 
-def _prefilled(one: Procedure, department_id: int, name: str, activity: Activity | None) -> Procedure:
+def _prefilled(
+    one: Procedure, department_id: int, name: str, activity: Activity | None, first_day: date | None = None
+) -> Procedure:
     """Its link with what the first page can be told: the department, and the business once that is registered."""
     if one.is_needed is False:
         return one
@@ -110,7 +112,12 @@ def _prefilled(one: Procedure, department_id: int, name: str, activity: Activity
     known = {
         "activity": {"name": name},
         "file": {"activities": registered},
-        "assessment": {"name": name, "activity": registered},
+        "assessment": {
+            "name": name,
+            "activity": registered,
+            "go_on": "1",
+            "held_from": format_date(first_day) if first_day else "",
+        },
     }[one.code]
     return replace(one, url=f"{one.url}?{urlencode(known | {'department': department_id})}")
 
@@ -133,7 +140,7 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
     activity = plan.activity.activity if plan.activity else None
     found = [_registration(plan), _file(plan, day), _assessment(plan)]
-    return [_prefilled(one, plan.department.pk, plan.activity_name, activity) for one in found]
+    return [_prefilled(one, plan.department.pk, plan.activity_name, activity, plan.start.start) for one in found]
 
 
 def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day: date) -> list[Procedure]:

@@ -34,7 +34,7 @@ def _fragment(title: str, facts: Iterable[tuple[str, str]], tables: Iterable[Tab
         (one.title, [(text.rstrip("*"), text.endswith("*")) for text in one.headings], list(one.rows)) for one in tables
     ]
     context = {"title": title, "facts": facts, "tables": shown, "lead": lead}
-    return render_to_string("safeguards/_sheet.html", context)
+    return render_to_string("audits/_sheet_tables.html", context)
 
 
 def _holders(rows: Iterable[Designation], kind: str) -> str:

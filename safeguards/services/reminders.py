@@ -11,8 +11,7 @@ from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from notices.services import tell
 from organization import modules
-from organization.charge_holders import holders
-from organization.models import Role
+from organization.charge_holders import SECTION_STAFF, holders
 from records.surveys.services.campaigns import Reminded
 from safeguards.board.rows import Row, board_of
 from safeguards.models import Duty, SafeguardPlan, SafeguardReminder
@@ -59,7 +58,7 @@ def _follow_up(plan: SafeguardPlan, day: date) -> None:
 def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, on: date) -> Reminded:
     told, without = 0, []
     for row in rows:
-        people, text = holders([Role.CLERK, Role.HEAD], on, row.department), reminder_text(plan, row, note)
+        people, text = holders(SECTION_STAFF, on, row.department), reminder_text(plan, row, note)
         if not people:
             without.append(row.department.full_name)
             continue

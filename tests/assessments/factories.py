@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occasion
+from assessments.procedure import sheet_levels
 from assessments.services.assessing import (
     hear_assessment,
     publish_assessment,
@@ -85,9 +86,10 @@ def reviewed(row: Assessment, on: date) -> Assessment:
 
 
 def with_sheet(row: Assessment, on: date = TODAY) -> Assessment:
-    """With the 評価書 of its level attached."""
+    """With the 評価書 of each level that it needs attached."""
     upload = Upload("評価書.pdf", pdf())
-    attach_assessment_sheet(row, level=row.level, dated_on=on, note="", file=upload, on=on, actor=SYSTEM)
+    for level in sheet_levels(row):
+        attach_assessment_sheet(row, level=level, dated_on=on, note="", file=upload, on=on, actor=SYSTEM)
     return row
 
 

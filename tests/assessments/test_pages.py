@@ -89,7 +89,7 @@ def test_the_office_takes_an_assessment_through_its_steps():
     assert (running.review_body, running.printed_departments) == ("実施委員会", "健康推進課")
     sheet = SimpleUploadedFile("評価書.pdf", pdf())
     assert sent("attach_assessment_sheet", running.pk, file=sheet).status_code == 303
-    assert sent("submit_assessment").status_code == 303
+    assert sent("submit_assessment", sheet_1=SimpleUploadedFile("基礎.pdf", pdf())).status_code == 303
     assert sent("publish_assessment").status_code == 303
     running.refresh_from_db()
     assert (running.status, running.published_on) == (AssessmentStatus.DONE, today)

@@ -72,11 +72,11 @@ def test_the_next_step_of_an_assessment_is_due_before_the_change():
     running = started(row, occasion=Occasion.CHANGE, change_on=date(2024, 10, 1))
     (found,) = standings(AssessedWork.objects.all(), TODAY)
     assert found.points[0].words == "全項目再評価：公示と住民等の意見聴取（公表の期限は令和6年9月30日）"
-    assert points()[0] == ("step", date(2024, 9, 30))
+    assert points()[0] == ("step", date(2024, 7, 20))
     heard(running)
     (found,) = standings(AssessedWork.objects.all(), TODAY)
     assert found.points[0].words.endswith("（令和6年7月2日まで、公表の期限は令和6年9月30日）")
-    assert found.points[0].last == date(2024, 7, 2)
+    assert found.points[0].last == date(2024, 9, 9)  # of the 第三者点検, which is arranged meanwhile
     (found,) = standings(AssessedWork.objects.all(), date(2024, 7, 3))
     assert found.points[0].words == "全項目再評価：第三者点検（公表の期限は令和6年9月30日）"
 

@@ -23,7 +23,7 @@ def next_button(client, row):
     if step:
         (group,) = groups(page.context["user"], only="assessments")
         (task,) = (task for task in group.rows if task.url == row.get_absolute_url())
-        assert task.detail.endswith(f"つぎの処理：{step.title}")
+        assert f"つぎの処理：{step.title}" in task.detail
     return step and step.button
 
 
@@ -41,7 +41,7 @@ def test_the_steps_lead_from_the_figures_to_the_submission():
     with_sheet(running)
     assert next_button(clerk, row).label == "意見聴取を登録"
     running = heard(running, today - timedelta(days=5))
-    assert next_button(office, row) is None
+    assert (next_button(clerk, row), next_button(office, row).label) == (None, "会議の次第に追加")
     running = heard(running, today - timedelta(days=40))
     assert (next_button(clerk, row), next_button(office, row).label) == (None, "点検結果を登録")
     reviewed(running, today)

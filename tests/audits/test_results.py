@@ -81,7 +81,7 @@ def test_what_is_said_needs_evidence(office):
     audit = planned(fiscal_year=fiscal_year.of(today), planned_on=today)
     page = reverse("answer_audit", args=[audit.pk])
     refused = office.post(page, boxes(office, page) | {f"reply_{item.pk}": "met"})
-    assert (refused.status_code, "アの確認資料を入力してください" in refused.content.decode()) == (422, True)
+    assert (refused.status_code, "アの確認資料を、この欄か" in refused.content.decode()) == (422, True)
 
 
 def test_an_old_page_does_not_overwrite_what_was_written_since(office):

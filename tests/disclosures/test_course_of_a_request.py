@@ -30,6 +30,7 @@ from tests.disclosures.steps import ON, correction, executed
 from tests.dispatches import desk as papers
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
+from tests.tasks.ownership import of_apps, ownerless
 from tests.wards import shared
 from tests.writes import refused
 
@@ -141,6 +142,7 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
     def check(self):
         case = self.case
         assert self.who != "auditor"
+        assert ownerless(of_apps("disclosures", "dispatches")) == []
         self.the_state_follows_from_the_results(case)
         self.nothing_hangs_on_what_was_taken_back(case)
         self.whatever_left_is_on_record(case)

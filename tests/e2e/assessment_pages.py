@@ -36,10 +36,11 @@ def assessments():
         Page("view_assessedwork", "kansa", [row.pk], query="?as_of=R2.4.1"),
         Page("remove_work_figure", office, [row.pk, figure.pk]),
         Page("remove_look", office, [row.pk, look.pk]),
+        Page("bring_matter", office),
         Page("drop_assessment", office, [row.pk, running.pk]),
         Page("correct_assessment", office, [row.pk, past.pk]),
         Page("attach_assessment_sheet", clerk, [row.pk, running.pk]),
-        Page("remove_assessment_sheet", office, [row.pk, running.sheets.get().pk]),
+        Page("remove_assessment_sheet", office, [row.pk, running.sheets.first().pk]),
     ]
 
 

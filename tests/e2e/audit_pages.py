@@ -41,6 +41,7 @@ def audits():
     return [
         Page("audit_list", "kokai-tanto"),
         Page("audit_list", "kansa", query="?year=2012"),
+        Page("role_list", "kansa"),
         Page("plan_audit", "kokai-tanto"),
         *[Page(name, "kokai-tanto", [written.pk]) for name in (*steps, "drop_audit")],
         Page("view_audit", "shuno-tanto", [settled.pk]),

@@ -266,6 +266,8 @@ EXCUSED = {
     "remove_auditor": "answers a POST and leads to the audit",
     "settle_audit": "answers a POST and leads to the audit",
     "confirm_improvement": "answers a POST and leads to the finding",
+    "print_audit": "a PDF",
+    "print_improvement": "a PDF",
     "print_audit_paper": "a PDF",
     "check_trail": "answers a POST and leads to the list",
 }

@@ -41,6 +41,7 @@ def waiting(user):
 def test_of_the_office_shows_submitted_files_but_not_the_drafts_of_departments(department):
     file_draft(department, name="下書き")
     submitted_file(department, name="提出済")
+    person(Role.CLERK, department)
     assert waiting(person(Role.OFFICE)) == {
         "files_to_register": (1, ["提出済"], "/personal-files/?state=submitted"),
     }

@@ -78,6 +78,7 @@ def test_of_the_office_shows_submitted_files_oldest_first_and_those_without_a_de
     files.accepted()
     files.decided()
     titled("承認待ち", Status.AWAITING_HEAD, department)
+    person(Role.SECRETARIAT)
     page = opened(person(Role.OFFICE))
     assert (list(listed(page)), list(listed(page, "awaited"))) == (["to_accept"], ["to_decide"])
     assert [(row.title, row.day) for row in listed(page)["to_accept"]] == [
@@ -91,6 +92,7 @@ def test_of_the_office_shows_submitted_businesses_but_not_the_drafts_of_departme
     submitted_activity(department, name="提出した業務")
     activity_draft(department, name="下書きの業務")
     registered_activity(department)
+    person(Role.CLERK, department)
     assert waiting(person(Role.OFFICE)) == {"to_register": ["提出した業務"]}
 
 
@@ -203,6 +205,7 @@ MOST = {Role.CLERK: 27, Role.HEAD: 23, Role.OFFICE: 33 + SOURCES, Role.AUDITOR: 
 
 def test_asks_the_same_few_statements_with_three_and_with_twelve_rows(department):
     people = {role: person(role, department) for role in MOST}
+    person(Role.SECRETARIAT)  # or its tasks would be the office's
     figures = []
     for more in (3, 9):
         for _ in range(more):

@@ -92,9 +92,10 @@ def test_a_promise_to_the_council_waits_for_its_department_and_then_for_the_repo
     watched = [tasks(secretary, "watched_follow_ups", day)[0] for day in (today, due_on + timedelta(days=1))]
     assert [task.is_awaited for task in watched] == [True, False]
     answer_followup(row, answer="対応した。", lock=row.lock, actor=clerk)
-    assert tasks(clerk, "follow_ups") == tasks(secretary, "follow_ups_to_report") == []
+    assert tasks(clerk, "follow_ups") == []
+    assert [task.is_awaited for task in tasks(secretary, "follow_ups_to_report")] == [True]
     later = meeting_of(meeting.term, today + timedelta(days=30))
-    assert [task.title for task in tasks(secretary, "follow_ups_to_report")] == ["課の約束"]
+    assert [task.is_awaited for task in tasks(secretary, "follow_ups_to_report")] == [False]
     report_followup(row, meeting=later, actor=secretary)
     assert tasks(secretary, "follow_ups_to_report") == []
 

@@ -38,7 +38,7 @@ def test_a_department_sees_what_it_has_not_answered_the_nearest_day_first():
     clerk = person(Role.CLERK, department)
     assert waiting(clerk) == {"spreads": [("さき", False), ("あと", False)]}
     assert waiting(clerk, today + timedelta(days=2)) == {"spreads": [("さき", True), ("あと", False)]}
-    assert [waiting(person(role, department)) for role in (Role.IT, Role.AUDITOR, Role.SECRETARIAT)] == [{}] * 3
+    assert [waiting(person(role, department)) for role in (Role.AUDITOR, Role.SECRETARIAT)] == [{}] * 2
 
 
 def test_the_office_sees_its_open_inquiries_with_what_is_late_and_how_many_have_not_answered():
@@ -46,6 +46,8 @@ def test_the_office_sees_its_open_inquiries_with_what_is_late_and_how_many_have_
     made = spread(title="照会")
     close_spread(spread(made.incident, title="締切ずみ"), actor=SYSTEM, on=today)
     office = person(Role.OFFICE)
+    for asked in made.answers.all():
+        person(Role.CLERK, asked.department)
     assert waiting(office) == {"spreads_under_way": [("照会", False)]}
     assert waiting(office, today + timedelta(days=8)) == {"spreads_under_way": [("照会", True)]}
     (group,) = groups(office, today)

@@ -131,6 +131,7 @@ def test_the_menu_counts_what_the_dashboard_lists_and_a_case_that_waits_in_two_w
         make(department=department, activity=business)
     submitted_activity(department)
     reported(department)
+    person(Role.SECRETARIAT)
     both = {"proposal_list": 1, "incident_list": 1}
     for role, counts in ((Role.OFFICE, both | {"activity_list": 1}), (Role.CLERK, both)):
         client = signed_in(person(role, department))

@@ -151,7 +151,7 @@ COUNCILS = [
     Case("councils.Candidates", councils.term, "secretary", press=["次第に追加"], presses=4),
     Case("councils.MeetingsAhead", councils.all_present, "secretary", presses=4),
     Case("councils.MinutesToWrite", councils.minutes_drafted, "secretary"),
-    Case("councils.MinutesToWrite", councils.sent, "secretary"),
+    Case("councils.MinutesToReview", councils.sent, "office"),
     Case("councils.MinutesToWrite", councils.settled, "secretary"),
     Case("councils.MeetingsToCorrect", result_undone, "secretary"),
 ]

@@ -28,6 +28,10 @@ from tests.reverses.ward import DAY
 from tests.tasks.driving import Case
 
 NOT_DRIVEN = {
+    "councils.AmendmentsUnderWay": "it waits for the assembly, so it has no verb and no button",
+    "councils.PapersToReport": "tests/councils/test_matters.py follows it into the packet",
+    "audits.PaperDrafts": "its texts are typed over several pages; tests/audits/test_audit_papers.py issues it",
+    "reports.ReportToIssue": "tests/councils/test_matters.py issues the report, and the task is gone",
     "councils.WatchedFollowUps": "the secretariat can only remind; the department's own task is driven",
     "disposal.ListsUnderWay": "the office can only remind; the department's own task is driven",
 }

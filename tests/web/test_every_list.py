@@ -52,6 +52,7 @@ HERE = {
     "partner_list": Role.OFFICE,
     "provision_list": Role.OFFICE,
     "public_minutes_list": Role.OFFICE,
+    "role_list": Role.AUDITOR,
     "trail_check_list": Role.AUDITOR,
     "training_list": Role.OFFICE,
     "visit_finding_list": Role.OFFICE,

@@ -13,6 +13,7 @@ from organization.models import User
 from organization.permissions import RULES
 from web.menu import PAGES
 from web.tasks.sources import TaskSource
+from web.tasks.unattended import with_fallback
 
 Source = TypeVar("Source", bound=type[TaskSource])
 _SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
@@ -30,7 +31,7 @@ def register(source: Source, **options: Any) -> Source:
     actions = {*declared.actions, *(declared.calendar.actions if declared.calendar else ())}
     if unknown := (actions - RULES.keys()) | ({declared.counted_in} - {None, *PAGES}):
         raise ImproperlyConfigured(f"{source.__name__} names what is no action or no list of the menu: {unknown}")
-    _SOURCES.append((source, options))
+    _SOURCES.append((with_fallback(source, declared.actions), options))
     return source
 
 

@@ -112,6 +112,7 @@ class TaskSource:
     # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
     # Only where the bench shows that the home needs it.
     memo = ""
+    is_standing_in = False  # of the copy that words the tasks of a 課 without an account (`web.tasks.unattended`)
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
@@ -215,7 +216,7 @@ class TaskSource:
     def owed_by(self, department: int | None, task: Task, late_verb: str) -> Task:
         """`task` for that department. Office and auditor only wait for it, and remind it once it is late."""
         oversees = self.user.roles_today & {Role.OFFICE, Role.AUDITOR}
-        if not oversees or department in {None, *self.user.department_ids_today}:
+        if not oversees or self.is_standing_in or department in {None, *self.user.department_ids_today}:
             return task
         is_late = task.countdown is not None and task.countdown.days < 0
         return replace(task, verb=late_verb, button="確認", step_url="", is_awaited=not is_late)

@@ -1,4 +1,4 @@
-"""持越し: the items without a proposal that the last meeting put off. A proposal waits among the candidates."""
+"""持越し: the items without a proposal that the last meeting put off. A proposal or a matter is offered again."""
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -17,7 +17,8 @@ def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
     last = Meeting.objects.held().filter(earlier, body=meeting.body_id).values("pk")[:1]
     taken = AgendaItem.objects.filter(carried_from=OuterRef("pk"), is_removed=False).order_by()
     put_off = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)
-    return AgendaItem.objects.filter(put_off, ~Exists(taken), meeting=last, proposal=None, is_removed=False)
+    typed = AgendaItem.objects.filter(proposal=None, matter_kind="", is_removed=False)
+    return typed.filter(put_off, ~Exists(taken), meeting=last)
 
 
 @transaction.atomic

@@ -15,13 +15,14 @@ from django.utils import timezone
 from common.paging import page_of
 from common.text import row_number
 from common.views import answer_form, go_to
-from councils.agenda import agenda, ordering
+from councils.agenda import agenda, matters, ordering
 from councils.agenda.candidates import ROUTES, asked_too_late, candidates
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
     AddItemForm,
     ArrangeForm,
     BlockForm,
+    BringForm,
     CorrectNumberForm,
     EditItemForm,
     HeadingForm,
@@ -32,12 +33,14 @@ from councils.agenda.lawful import WORDS, consults_on_files
 from councils.agenda.ordering import Order
 from councils.agenda.services import agenda as services
 from councils.agenda.services.carry_overs import add_carried_items, carried_over
+from councils.agenda.services.matters import bring_matter
 from councils.agenda.sheets import CODE
 from councils.meetings.sections import meeting_frame
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
     MeetingPartMixin,
+    StepView,
     find_meeting,
 )
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting, MeetingStatus
@@ -157,10 +160,35 @@ class AddAgendaItemView(AgendaFormView):
 
     def perform(self, form: Any) -> Any:
         given = form.arguments()
+        if matter := given.pop("matter", None):
+            typed = {name: given[name] for name in ("title", "presenter", "closed_ground") if given[name]}
+            typed["is_public"], block = given["is_public"], None if isinstance(given["block"], str) else given["block"]
+            return bring_matter(self.object, matter=matter, block=block, typed=typed, actor=self.user)
         with transaction.atomic():
             if isinstance(given["block"], str):
                 given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)
             return services.add_item(actor=self.user, **given)
+
+
+class BringMatterView(StepView):
+    """From a task, with `?matter=`; or with one press from an agenda."""
+
+    form_class, template_name = BringForm, "councils/bring_matter.html"
+    heading = submit_label = "次第に追加"
+    list_page = ("審議会の会議", "meeting_list")
+    success_message = "「{result}」を、{result.meeting}の次第に追加しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"matter": self.request.GET.get("matter")}
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"has_meetings": form.fields["meeting"].queryset.exists()}
+
+    def perform(self, form: Any) -> Any:
+        return bring_matter(actor=self.user, **form.cleaned_data)
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("view_agenda", args=[result.meeting_id])
 
 
 def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
@@ -301,7 +329,7 @@ def _board(
     request: HttpRequest, meeting: Meeting, *, stale: services.StaleAgenda | None = None, chosen: Order | None = None
 ) -> HttpResponse:
     parts = agenda.read(meeting)
-    order = ordering.order_of(parts)
+    order, may = ordering.order_of(parts), rules.allowed(request.user, _ACTIONS, meeting)
     wanted = ordering.brought_up_to_date(chosen, order) if chosen is not None else None
     context = {
         **meeting_frame(meeting, request.user, "view_agenda"),
@@ -311,7 +339,8 @@ def _board(
         "changes": agenda_changes(meeting, parts),
         "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
         "is_ahead": meeting.status in UNDER_WAY,
-        "may": rules.allowed(request.user, _ACTIONS, meeting),
+        "may": may,
+        "matters": matters.waiting(timezone.localdate()) if "add_agenda_item" in may else [],
         "stale": stale,
         "wanted": ordering.written(wanted) if wanted is not None else "",
         "wanted_parts": _named(wanted, parts) if wanted is not None else [],

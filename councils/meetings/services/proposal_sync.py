@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import Max, QuerySet
 
+from councils.agenda import matters
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
@@ -51,12 +52,15 @@ def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = 
     """The item's one row, with nothing left of an outcome that was undone."""
     outcome = Outcome.objects.filter(item=item).first() or Outcome(item=item)
     values = _BLANK | {"decided_on": item.meeting.held_on} | values
-    return outcome.store_as(actor, action=action, reason=reason, **values)
+    outcome.store_as(actor, action=action, reason=reason, **values)
+    matters.follow(outcome, actor)
+    return outcome
 
 
 def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """The item is open again; the vote goes with the last outcome that rests on it."""
     outcome.store_as(actor, action=action, reason=reason, is_undone=True, undone_reason=reason)
+    matters.follow(outcome, actor)
     vote = outcome.vote
     if vote is not None and not vote.outcomes.filter(is_undone=False).exists():
         vote.is_removed = True

@@ -118,6 +118,8 @@ class CreateMeetingView(ServiceFormView):
     success_message = "{result}を登録しました。"
 
     def get_next_url(self, result: Any) -> Any:
+        if matter := self.request.GET.get("matter"):
+            return reverse("bring_matter", query={"matter": matter})
         if proposal := row_number(self.request.GET.get("proposal", "")):
             return reverse("choose_meeting", args=[proposal])
         return reverse("put_on_agenda", args=[result.pk]) if self.request.POST.get("then") == "agenda" else result

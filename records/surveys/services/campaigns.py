@@ -14,8 +14,7 @@ from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
 from notices.services import tell
-from organization.charge_holders import holders
-from organization.models import Role
+from organization.charge_holders import holders, roles_for
 
 
 class NobodyToRemind(DomainError):
@@ -87,7 +86,7 @@ def tell_department(row: Any, words: str, on: date, actor: Actor | None = None, 
 
     Not to `actor`. `task`: the code of the row's task, if it asks for that. Answers how many people the department has.
     """
-    people = holders([Role.CLERK, Role.HEAD], on, row.department)
+    people = holders(roles_for(row), on, row.department)
     for user in (one for one in people if one != actor):
         tell(user, words, url or row.get_absolute_url(), [(task, row)])
     return len(people)

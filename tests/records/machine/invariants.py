@@ -18,6 +18,7 @@ from tests.records.machine.fact_invariants import (
 )
 from tests.records.machine.plan_invariants import nothing_is_in_force_before_its_activity_without_a_task
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
+from tests.tasks.ownership import of_apps, ownerless
 
 DAY = timedelta(days=1)
 SETTLED_BY = {
@@ -251,7 +252,13 @@ def no_file_takes_effect_before_the_activity_that_it_was_filed_with(ward, rows):
         assert lead.replaces_id or is_superseded or (lead.valid_from and lead.valid_from <= file.valid_from), file.pk
 
 
+def whatever_is_open_is_somebodys(ward, rows):
+    waiting = ownerless(of_apps("registry", "file_register", "records", "councils"))
+    assert [row for row in waiting if not owners.has_no_staff_yet(getattr(row, "proposal", row), rows.today)] == []
+
+
 INVARIANTS = [
+    whatever_is_open_is_somebodys,
     an_activitys_sheet_says_what_is_in_force,
     no_file_takes_effect_before_the_activity_that_it_was_filed_with,
     no_two_versions_overlap,

@@ -2,11 +2,13 @@
 
 from datetime import time, timedelta
 
+from councils.agenda import matters
 from councils.agenda.services import agenda, carry_overs
+from councils.agenda.services.matters import bring_matter
 from councils.follow_ups import services as follow_ups
 from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
 from councils.minutes.services import minutes, minutes_corrections, utterances
-from councils.models import BlockKind, FollowUpKind, Method, Result
+from councils.models import BlockKind, FollowUpKind, Meeting, Method, Result
 from tests.councils.factories import AppointmentFactory, TermFactory
 from tests.councils.minutes import reworded
 from tests.records.factories import token
@@ -246,7 +248,20 @@ def followup_answered(w):
     follow_ups.answer_followup(w.followup, answer="12件です。", lock=w.followup.lock, actor=w.clerk)
 
 
+def bring_answer(w):
+    (matter,) = matters.waiting(DAY)
+    return bring_matter(Meeting.objects.get(held_on=NEXT_DAY), matter=matter, actor=w.secretary)
+
+
 FOLLOW_UPS = [
+    Pair(
+        "bring_matter",
+        followup_answered,
+        bring_answer,
+        remove_item,
+        stays={"AgendaBlock gained *": "the block that was added for it stays, empty"},
+        logged_as={"bring_matter": "add_agenda_item"},
+    ),
     Pair(
         "create_followup",
         next_meeting,

@@ -1,0 +1,75 @@
+"""An audit's result and a finding's 改善報告 as PDFs. They print the data as it stands."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django.http import HttpResponse
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_GET
+
+from audits.models import Audit, AuditFinding, AuditStatus
+from audits.views.base import audits_with_parts
+from audits.views.results import items_of
+from common.wareki import format_date
+from organization import rules
+from organization.http import SignedInRequest
+from printing import output, pdf
+from printing.answering import answer_pdf
+
+Table = tuple[str, list[tuple[str, bool]], list[list[Any]]]  # heading, columns (label, is narrow), rows
+
+
+@require_GET
+def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
+    """監査結果."""
+    audit = rules.find(audits_with_parts(), request.user, "print_audit", pk=pk)
+    answers = {row.item_id: [row.get_reply_display(), row.evidence] for row in audit.answers.all()}
+    items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
+    findings = [[one.text, _day(one.due_on), one.get_status_display()] for one in audit.findings.standing()]
+    tables = [
+        ("指摘事項", [("内容", False), ("改善の期限", True), ("状態", True)], findings),
+        ("監査項目", [("項目", False), ("結果", True), ("確認資料", False)], items),
+        _text("所見", audit.remarks),
+    ]
+    title = "監査結果" if audit.status == AuditStatus.SETTLED else f"監査結果（未確定・{audit.shown_state.label}）"
+    team = "、".join(map(str, audit.auditors.in_use()))
+    return _printed(request, audit, title, [*_facts(audit), ("監査員", team)], tables)
+
+
+@require_GET
+def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
+    """改善報告."""
+    row = rules.find(AuditFinding.objects.select_related("audit", "item"), request.user, "print_improvement", pk=pk)
+    facts = [
+        ("監査項目", str(row.item or "")),
+        ("改善の期限", _day(row.due_on)),
+        ("改善した日", _day(row.improved_on)),
+        ("改善を示す資料", row.proof.name if row.proof else ""),
+        ("状態", row.shown_state.label),
+    ]
+    tables = [_text("指摘事項", row.text), _text("改善の内容", row.improvement)]
+    return _printed(request, row, "改善報告", [*_facts(row.audit), *facts], tables)
+
+
+def _day(day: date | None) -> str:
+    return format_date(day) if day else ""
+
+
+def _facts(audit: Audit) -> list[tuple[str, str]]:
+    return [("監査対象", audit.name), ("年度", audit.year_label), ("監査実施日", _day(audit.held_on))]
+
+
+def _text(heading: str, text: str) -> Table:
+    """A row for each paragraph, because a row is not broken across pages."""
+    return heading, [("内容", False)], [[line] for line in text.splitlines() if line.strip()]
+
+
+def _printed(request: SignedInRequest, row: Any, title: str, facts: Sequence[Any], tables: list[Table]) -> HttpResponse:
+    fragment = render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
+
+    def printed(allow_missing: bool) -> bytes:
+        return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
+
+    name = f"{row._meta.model_name}-{row.pk}"
+    return answer_pdf(request, printed, name=name, record=title, back=row.get_absolute_url())

@@ -1,0 +1,216 @@
+"""What the application holds for a meeting besides proposals: an assessment to review, and papers to report.
+
+An app above this one declares a `Matter` in its `agenda_matters.py`.
+"""
+
+from datetime import date, timedelta
+from functools import cache
+from typing import Any, ClassVar
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.utils.module_loading import autodiscover_modules
+from django.utils.text import Truncator
+
+from assessments import procedure
+from assessments.services.assessing import take_back_review, take_review
+from audits.models import AuditPaper
+from common.municipality import localize
+from common.wareki import format_date
+from councils.follow_ups.services import ToldTooEarly, reopen_followup, report_followup
+from councils.models import AgendaItem, BlockKind, FollowUp, FollowUpStatus, Meeting, MeetingStatus, Outcome, Subject
+from councils.models.votes import APPROVALS, Result
+from files.kinds import FileType
+from files.services import content_of
+from history.errors import DomainError
+from history.writing import Actor
+from incidents.models import Statement, StatementKind
+from organization import modules
+
+OFFERED = timedelta(days=550)  # for so long after its issue: a council may meet once a year
+AHEAD = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
+_ON_AGENDA = AgendaItem.objects.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED).order_by()
+
+
+class Matter:
+    """One row of its kind. As declared here it is an issued paper, which is reported once."""
+
+    code: ClassVar[str]
+    page: ClassVar[str]  # a route of its module
+    subject, block = Subject.FREE, BlockKind.REPORT
+    is_paper = True  # else its own state says whether it still waits
+    text = ""  # of its 資料, where it has no PDF
+
+    def __init__(self, row: Any) -> None:
+        self.row, self.key = row, f"{self.code}-{row.pk}"
+
+    def __str__(self) -> str:
+        return str(self.row)
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet:
+        """Those that a meeting can take, on an agenda or not."""
+        raise NotImplementedError
+
+    def item(self) -> dict[str, Any]:
+        """The values of its 議題."""
+        return {"title": f"{self}について", "presenter": localize("情報公開課")}
+
+    def pdf(self, day: date) -> bytes | None:
+        """Its 資料."""
+        return content_of(self.row.file)
+
+    def require_fitting(self, meeting: Meeting) -> None:
+        """Raise DomainError for a meeting that comes too early."""
+
+    def settle(self, outcome: Outcome, actor: Actor) -> None:
+        """The meeting has approved it, or heard it."""
+
+    def unsettle(self, outcome: Outcome, actor: Actor) -> None:
+        """That outcome is undone."""
+
+
+KINDS: dict[str, type[Matter]] = {}
+
+
+def register(kind: type[Matter]) -> type[Matter]:
+    """A class decorator."""
+    KINDS[kind.code] = kind
+    return kind
+
+
+@register
+class Review(Matter):
+    code, page, is_paper = "assessment", "assessed_work_list", False
+    subject, block = Subject.ASSESSMENT, BlockKind.CONSULTATION
+
+    def __str__(self) -> str:
+        return f"{self.row.work}の{self.row.get_level_display()}評価書"
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet:
+        return procedure.to_review(day).select_related("work")
+
+    def item(self) -> dict[str, Any]:
+        names = self.row.work.departments.standing().values_list("name", flat=True)
+        return {"title": f"{self}の第三者点検について", "presenter": "・".join(names)[:200]}
+
+    def pdf(self, day: date) -> bytes | None:
+        sheet = self.row.sheets.standing().filter(level=self.row.level, file__type=FileType.PDF).last()
+        return content_of(sheet.file) if sheet else None
+
+    def require_fitting(self, meeting: Meeting) -> None:
+        if (last := self.row.heard_until) and meeting.held_on <= last:
+            raise DomainError(f"第三者点検は、意見聴取の末日（{format_date(last)}）より後の会議を選択してください。")
+
+    def settle(self, outcome: Outcome, actor: Actor) -> None:
+        opinions = "\n".join(filter(None, [outcome.phrase, outcome.conditions]))
+        take_review(self.row, on=outcome.decided_on, body=outcome.item.meeting.body.name, said=opinions, actor=actor)
+
+    def unsettle(self, outcome: Outcome, actor: Actor) -> None:
+        if (self.row.reviewed_on, self.row.review_body) == (outcome.decided_on, outcome.item.meeting.body.name):
+            take_back_review(self.row, reason=outcome.undone_reason, actor=actor)
+
+
+@register
+class AuditReport(Matter):
+    code, page, subject = "audit", "audit_list", Subject.AUDIT
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet:
+        return AuditPaper.objects.as_of(day).filter(file__isnull=False, issued_on__gte=day - OFFERED)
+
+    def item(self) -> dict[str, Any]:
+        return super().item() | {"title": str(self)}
+
+
+@register
+class IncidentReport(Matter):
+    code, page, subject = "incident", "incident_list", Subject.INCIDENT
+
+    def __str__(self) -> str:
+        return f"事故{self.row.incident.receipt_number}の報告書"
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet:
+        """Not one whose incident was put on an agenda by itself."""
+        rows = Statement.objects.as_of(day).filter(kind=StatementKind.COUNCIL_REPORT, issued_on__gte=day - OFFERED)
+        listed = _ON_AGENDA.filter(incident=OuterRef("incident"), matter_kind="")
+        return rows.filter(~Exists(listed), file__isnull=False).select_related("incident")
+
+    def item(self) -> dict[str, Any]:
+        case = self.row.incident
+        presenter = case.department.name if case.department else ""
+        return {"title": f"個人情報に係る事故（{case.kind}）について", "presenter": presenter, "incident": case}
+
+
+@register
+class Answer(Matter):
+    code, page, subject, is_paper = "follow-up", "followup_list", Subject.FOLLOW_UP, False
+
+    def __str__(self) -> str:
+        return f"要対応事項「{Truncator(' '.join(self.row.task.split())).chars(60)}」への回答"
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet:
+        return FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
+
+    @property
+    def text(self) -> str:  # type: ignore[override]
+        return f"１　要対応事項\n{self.row.task}\n２　回答\n{self.row.answer}"
+
+    def item(self) -> dict[str, Any]:
+        return super().item() | ({"presenter": self.row.department.name} if self.row.department else {})
+
+    def pdf(self, day: date) -> None:
+        return None
+
+    def require_fitting(self, meeting: Meeting) -> None:
+        if meeting.held_on <= self.row.meeting.held_on:
+            raise ToldTooEarly(self.row)
+
+    def settle(self, outcome: Outcome, actor: Actor) -> None:
+        if self.row.status == FollowUpStatus.ANSWERED:
+            report_followup(self.row, meeting=outcome.item.meeting, actor=actor)
+
+    def unsettle(self, outcome: Outcome, actor: Actor) -> None:
+        if self.row.reported_at_id == outcome.item.meeting_id:
+            reopen_followup(self.row, reason=outcome.undone_reason, actor=actor)
+
+
+@cache
+def _kinds() -> dict[str, type[Matter]]:
+    autodiscover_modules("agenda_matters")
+    return KINDS
+
+
+def open_items(code: str, row: object) -> QuerySet[AgendaItem]:
+    """Those of a matter that have no outcome yet."""
+    return _ON_AGENDA.filter(matter_kind=code, matter_row=row).exclude(outcome__is_undone=False)
+
+
+def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
+    """What is on no agenda yet, or was put off; one query for each kind."""
+    found = []
+    for kind in (one for one in _kinds().values() if modules.is_on(one.page)):
+        its = _ON_AGENDA.filter(matter_kind=kind.code, matter_row=OuterRef("pk"))
+        is_over = Q(outcome__is_undone=False) & (Q(outcome__result=Result.CONTINUED) if kind.is_paper else Q())
+        rows = kind.rows(day) if also_listed else kind.rows(day).filter(~Exists(its.exclude(is_over)))
+        found += map(kind, rows.order_by("pk"))
+    return found
+
+
+def follow(outcome: Outcome, actor: Actor) -> None:
+    """Take an outcome that was just written or undone back to its item's matter."""
+    item = outcome.item
+    if not item.matter_kind or outcome.result not in (*APPROVALS, Result.REPORTED):
+        return
+    kind = _kinds()[item.matter_kind]
+    if row := kind.rows(outcome.decided_on).model._default_manager.filter(pk=item.matter_row).first():
+        (kind(row).unsettle if outcome.is_undone else kind(row).settle)(outcome, actor)
+
+
+def review_meetings() -> dict[str, Any]:
+    """For `assessments.standing`: the day of the meeting that has a round, and whether any meeting could take it."""
+    later = Meeting.objects.filter(status__in=AHEAD)
+    days = open_items(Review.code, OuterRef("pk")).values("meeting__held_on")
+    return {"review_day": Subquery(days[:1]), "has_meeting": Exists(later)}

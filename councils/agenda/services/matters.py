@@ -1,0 +1,43 @@
+"""A matter goes onto an agenda with its paper."""
+
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from councils.agenda.matters import Matter, open_items
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.meetings.locks import locked_meeting
+from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting
+from councils.papers.services import add_paper
+from history.errors import DomainError
+from history.writing import Actor
+
+
+@transaction.atomic
+def bring_matter(
+    meeting: Meeting, *, matter: Matter, actor: Actor, block: AgendaBlock | None = None, typed: Any = None
+) -> AgendaItem:
+    """Into `block` if that is of the matter's kind; a 諮問 gets its number, or keeps that of an earlier meeting.
+
+    `typed`: values of the item in place of the matter's own. Raises DomainError: too early, or on another agenda.
+    """
+    meeting = locked_meeting(meeting, actor, "add_agenda_item")
+    if there := open_items(matter.code, matter.row.pk).first():
+        if there.meeting_id != meeting.pk:
+            raise DomainError(f"「{matter}」は、{there.meeting}の次第に既にあります。")
+        return there
+    matter.require_fitting(meeting)
+    if block is None or block.kind != matter.block:
+        block = meeting.blocks.filter(kind=matter.block, is_removed=False).last()
+        block = block or add_block(meeting, kind=matter.block, actor=actor)
+    item = add_item(block, actor=actor, subject=matter.subject, **matter.item() | (typed or {}))
+    link = {"matter_kind": matter.code, "matter_row": matter.row.pk}
+    earlier = Consultation.objects.filter(body=meeting.body, items__in=AgendaItem.objects.filter(**link)).first()
+    item.store_as(actor, action="add_agenda_item", consultation=earlier, **link)
+    if block.kind == BlockKind.CONSULTATION:
+        give_number(item, actor=actor)
+    if (content := matter.pdf(timezone.localdate())) or matter.text:
+        paper = {"text": matter.text, "content": content, "file_name": f"{str(matter)[:80]}.pdf", "is_ready": True}
+        add_paper(item, title=item.title, actor=actor, **paper)
+    return item

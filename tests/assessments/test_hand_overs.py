@@ -1,0 +1,158 @@
+"""A round is handed from the department to the office, the council and back, with days that leave time."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from django.utils import timezone
+
+from assessments.models import Assessment, AssessmentStatus, Occasion
+from assessments.procedure import last_days
+from assessments.services.assessing import StepsMissing
+from assessments.services.sheets import attach_assessment_sheet
+from common.protection import Level
+from councils.meetings.services.attendance import call_members
+from files.forms import Upload
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from tests.assessments.factories import assessed, counted, heard, reviewed, started, submitted, work
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
+from tests.files.conftest import pdf
+from tests.home.dashboards import tasks
+from tests.organization.factories import DepartmentFactory, person
+from tests.reverses.running import clock
+from tests.seeds import seed_layouts
+from tests.visiting import Visitor
+from tests.walking import Walk
+
+pytestmark = pytest.mark.django_db
+DAY = date(2026, 12, 31)
+
+
+@pytest.fixture
+def set_day(monkeypatch):
+    def set_day(day):
+        monkeypatch.setattr(timezone, "now", clock(day))
+
+    set_day(DAY)
+    return set_day
+
+
+@pytest.fixture
+def people(set_day):
+    department = DepartmentFactory(name="税務課")
+    return person(Role.CLERK, department), person(Role.OFFICE, DepartmentFactory(name="情報公開課")), department
+
+
+def hear(user, row, first, last):
+    values = {"heard_from": str(first), "heard_until": str(last), "lock": row.lock}
+    visitor = Visitor(user)
+    return visitor.open(visitor.client.post(reverse("hear_assessment", args=[row.work_id]), values)["Location"])
+
+
+def test_a_far_round_is_the_departments_and_after_the_hearing_is_set_the_offices(people):
+    """W9."""
+    clerk, office, department = people
+    row = started(work(department, persons=350_000, held_from=date(2027, 6, 1)), judged_on=DAY, on=DAY)
+    assert [[one.is_awaited for one in tasks(user, "assessments")] for user in (clerk, office)] == [[False], [True]]
+    hear(clerk, row, DAY, DAY + timedelta(days=30))
+    (task,) = tasks(office, "assessments")
+    assert (task.is_awaited, task.day, task.button) == (False, date(2027, 5, 10), "会議の次第に追加")
+    assert [one.text for one in Notice.objects.filter(user=office)] == [f"{row}のつぎの手順は、第三者点検です。"]
+
+
+def test_a_hearing_that_ends_after_the_day_of_publication_is_warned_of(people):
+    """W10."""
+    clerk, office, department = people
+    subject = work(department, persons=350_000)
+    assessed(subject, Level.ALL)
+    row = started(subject, occasion=Occasion.CHANGE, change_on=date(2027, 1, 20), judged_on=DAY, on=DAY)
+    assert "本日公示した場合" in tasks(clerk, "assessments")[0].detail
+    text = hear(clerk, row, date(2027, 1, 5), date(2027, 2, 5)).response.text
+    warning = "意見聴取の末日（令和9年2月5日）の後では、公表の期限（令和9年1月19日）に間に合いません。"
+    assert text.count(warning) == 2  # as the message, and at the step
+    assert "まで実施予定" in text
+    assert "まで実施中" not in text
+    assert warning in tasks(office, "assessments")[0].detail
+
+
+@pytest.mark.parametrize(("days", "expected"), [(200, [72, 21, 7, 0]), (44, [42, 6, 2, 0]), (10, [10, 0, 0, 0])])
+def test_the_steps_share_the_time_that_there_is(days, expected):
+    publish_by = DAY + timedelta(days=days)
+    found = last_days(Assessment(level=Level.ALL, judged_on=DAY), None, publish_by)
+    assert [(publish_by - day).days for day in reversed(found.values())] == expected
+
+
+def test_a_submission_asks_for_each_sheet_of_its_level(people):
+    _, office, department = people
+    row = started(counted(work(department), 350_000, 10))
+    row = reviewed(heard(row), DAY)
+    attach_assessment_sheet(
+        row, level=Level.ALL, dated_on=DAY, note="", file=Upload("全項目.pdf", pdf()), on=DAY, actor=SYSTEM
+    )
+    with pytest.raises(StepsMissing, match="基礎項目評価書の添付"):
+        submitted(row, DAY)
+    client, url = Visitor(office).client, reverse("submit_assessment", args=[row.work_id])
+    values = {"submitted_on": str(DAY), "lock": row.lock}
+    assert "基礎項目評価書を添付してください" in client.post(url, values).text
+    assert client.post(url, values | {"sheet_1": SimpleUploadedFile("基礎.pdf", pdf())}).status_code == 303
+    assert sorted(row.sheets.values_list("level", flat=True)) == [Level.BASIC, Level.ALL]
+
+
+def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set_day):
+    (clerk, office, _), walk, held_on = people, Walk(), DAY + timedelta(days=40)
+    seed_layouts(SYSTEM)
+    term = TermFactory(starts_on=DAY - timedelta(days=100), ends_on=DAY + timedelta(days=500))
+    for _ in range(3):
+        AppointmentFactory(term=term)
+    meeting = meeting_of(term, held_on=held_on)
+    call_members(meeting, actor=SYSTEM)
+
+    walk.home(clerk)
+    walk.press("必要な手続を調べる*")
+    walk.press("次へ", uses_numbers=True)
+    answers = {"makes_file": "no", "persons": "300000", "start": "R9.6.1"}
+    walk.press("必要な手続を確認", activity_name="地方税の賦課", **answers)
+    walk.press("評価対象の事務を登録")
+    walk.press("登録")
+    walk.press("登録", persons="350000", handlers="600")
+    walk.press("評価を開始")
+    walk.press("評価書を添付*")
+    walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf()))
+    walk.press("添付", file=SimpleUploadedFile("基礎.pdf", pdf()))
+    walk.press("保存", heard_from="R8.12.31", heard_until="R9.1.30")
+
+    walk.home(office)
+    walk.press("会議の次第に追加*")
+    walk.press("次第に追加")
+    set_day(held_on)
+    meeting.refresh_from_db()
+    (item,) = meeting.items.all()
+    assert (item.consultation.number, item.papers.get().is_ready) == (1, True)
+    # The meeting itself takes the same pages with or without this item.
+    client = Visitor(office).client
+    for step in ("open_meeting", "record_all_present"):
+        client.post(reverse(step, args=[meeting.pk]))
+    walk.home(office)
+    walk.page = walk.visitor.open(reverse("run_meeting", args=[meeting.pk]))
+    walk.loads.append(walk.page.url)
+    result = {"items": [item.pk], "method": "none", "result": "conditional", "conditions": "委託先を明記すること。"}
+    walk.press("*結果を記録*", **result)
+
+    walk.home(office)
+    walk.press("提出日を登録*")
+    walk.press("保存")
+    walk.press("公表日を登録*")
+    walk.press("保存")
+    row = Assessment.objects.get()
+    assert (row.status, row.work.held_from, row.reviewed_on) == (AssessmentStatus.DONE, date(2027, 6, 1), held_on)
+    assert (row.review_body, row.printed_departments) == (meeting.body.name, "税務課")
+    assert "委託先を明記すること。" in row.review_opinions
+    told = "".join(Notice.objects.filter(user=clerk).values_list("text", flat=True))
+    assert [
+        words for words in ("第三者点検が終わりました", "提出しました", "公表されました") if words not in told
+    ] == []
+    assert not Notice.objects.filter(user=office, text__contains="つぎの手順", read_at=None).exists()
+    walk.check(24)

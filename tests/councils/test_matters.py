@@ -1,0 +1,119 @@
+"""The agenda offers what the application holds, with its paper, and the meeting's result goes back."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from assessments.models import Assessment
+from common import fiscal_year
+from councils.agenda import matters
+from councils.agenda.services.matters import bring_matter
+from councils.follow_ups.services import answer_followup, create_followup
+from councils.meetings.services.outcomes import record_outcome, undo_outcome
+from councils.minutes.services.minutes import begin_minutes, send_minutes
+from councils.minutes.services.utterances import add_utterance
+from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
+from files.services import content_of
+from history.errors import DomainError
+from history.writing import SYSTEM
+from organization.models import Role
+from organization.services import name_ward
+from reports.models import AnnualReport
+from tests.assessments import factories as works
+from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import adjourned, sitting
+from tests.home.dashboards import tasks
+from tests.organization.factories import person
+from tests.records.factories import token
+from tests.reports import factories as reports
+from tests.visiting import Visitor
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def today():
+    return timezone.localdate()
+
+
+@pytest.fixture
+def term(today):
+    return TermFactory(starts_on=today - timedelta(days=400), ends_on=today + timedelta(days=300))
+
+
+def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
+    """C6."""
+    name_ward("見本区", actor=SYSTEM)
+    office, year = person(Role.OFFICE), fiscal_year.of(today) - 1
+    AnnualReport(fiscal_year=year).save_as(SYSTEM, action="edit_annual_report")
+    assert len(tasks(office, "report_to_issue")) == 1
+    reports.table_issued(year, today)
+    report, meeting = reports.issued(year, today), meeting_of(term, held_on=today + timedelta(days=9))
+    visitor, (task,) = Visitor(office), tasks(office, "papers_to_report")
+    for page in ("view_agenda", "add_agenda_item", "add_meeting_paper"):
+        assert str(report) in visitor.open(reverse(page, args=[meeting.pk])).response.text
+    page = visitor.open(task.url)
+    for _ in range(2):  # a double click
+        assert visitor.press(page, page.primary()[0]).url == reverse("view_agenda", args=[meeting.pk])
+    paper = meeting.papers.get()
+    assert (paper.item.title, paper.is_ready) == (f"{report}について", True)
+    assert content_of(paper.file) == visitor.client.get(reverse("print_annual_report", args=[year])).content
+    assert tasks(office, "papers_to_report") == tasks(office, "report_to_issue") == []
+    again = {"item": paper.item_id, "matter": f"annual-report-{report.pk}", "token": token()}
+    assert visitor.client.post(reverse("add_meeting_paper", args=[meeting.pk]), again).status_code == 303
+    assert meeting.papers.last().file.digest == paper.file.digest
+
+
+def test_a_review_waits_for_the_hearing_keeps_its_number_and_follows_the_outcome(term, today):
+    row = works.heard(works.with_sheet(works.started(works.work(persons=350_000))), today - timedelta(days=40))
+    (matter,) = matters.waiting(today)
+    early = meeting_of(term, held_on=row.heard_until)
+    with pytest.raises(DomainError, match="意見聴取の末日"):
+        bring_matter(early, matter=matter, actor=SYSTEM)
+    first = sitting(held_on=today - timedelta(days=2), term=term)
+    item = bring_matter(first, matter=matter, actor=SYSTEM)
+    second = sitting(members=0, held_on=today - timedelta(days=1), term=term)
+    assert matters.waiting(today) == []
+    with pytest.raises(DomainError, match="既にあります"):
+        bring_matter(second, matter=matter, actor=SYSTEM)
+    record_outcome(item, result=Result.CONTINUED, actor=SYSTEM)
+    again = bring_matter(second, matter=matters.waiting(today)[0], actor=SYSTEM)
+    assert again.consultation == item.consultation
+    outcome = record_outcome(again, result=Result.APPROVED, actor=SYSTEM)
+    assert Assessment.objects.get().reviewed_on == second.held_on
+    undo_outcome(outcome, reason="誤り", actor=SYSTEM)
+    assert Assessment.objects.get().reviewed_on is None
+    outcome = record_outcome(again, result=Result.APPROVED, actor=SYSTEM)
+    works.submitted(Assessment.objects.get(), today)
+    with pytest.raises(DomainError, match="提出済み"):
+        undo_outcome(outcome, reason="誤り", actor=SYSTEM)
+
+
+def test_an_answer_is_its_own_paper_and_is_reported_by_the_outcome(term, today):
+    first = adjourned(sitting(held_on=today - timedelta(days=30), term=term))
+    row = create_followup(first, kind=FollowUpKind.REQUEST, task="件数を示す", token=token(), actor=SYSTEM)
+    answer_followup(row, answer="12件です。", lock=row.lock, actor=SYSTEM)
+    second, secretary = sitting(members=0, held_on=today - timedelta(days=1), term=term), person(Role.SECRETARIAT)
+    values = {"matter": f"follow-up-{row.pk}", "block": "report", "subject": "free", "token": token()}
+    assert Visitor(secretary).client.post(reverse("add_agenda_item", args=[second.pk]), values).status_code == 303
+    assert "12件です。" in second.papers.get().text
+    outcome = record_outcome(second.items.get(), result=Result.REPORTED, actor=secretary)
+    assert FollowUp.objects.get().reported_at == second
+    undo_outcome(outcome, reason="誤り", actor=secretary)
+    assert FollowUp.objects.get().status == FollowUpStatus.ANSWERED
+
+
+def test_the_review_of_the_minutes_is_the_reviewers_task():
+    minutes, writer = begin_minutes(adjourned(sitting()), actor=SYSTEM), person(Role.SECRETARIAT)
+    add_utterance(minutes, speaker="会長", text="開会します。", actor=writer)
+    send_minutes(minutes, actor=writer)
+
+    def waits(*users):
+        return [[task.is_awaited for task in tasks(user, "minutes_to_review")] for user in users]
+
+    assert waits(writer) == [[False]]
+    office = person(Role.OFFICE)
+    assert waits(writer, office) == [[True], [False]]
+    assert waits(writer, person(Role.SECRETARIAT), office) == [[True], [False], []]

@@ -1,0 +1,201 @@
+"""Whatever is not finished is somebody's. `STATES` says of every model with states what is finished, and what waits."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import timedelta
+
+from django.apps import apps
+from django.db.models import Model, Q
+from django.utils import timezone
+
+from common import fiscal_year
+from history.memo import Memo
+from organization.models import User, Ward
+from records.states import UNDECIDED
+from web.tasks import queries
+from web.tasks.sources import row_of
+
+STATE_FIELDS = ("status", "state", "stage")
+
+
+@dataclass(frozen=True)
+class States:
+    """
+    ends     the states in which nothing is left to do
+    only     which of its other rows are open at all
+    through  (row): the rows whose task stands for it too
+    waits    by state, the day or the outsider for which it may wait. A home must then show it among what is awaited
+    """
+
+    ends: str = ""
+    only: Q = field(default_factory=Q)
+    through: Callable = lambda row: ()
+    waits: Mapping[str, str] = field(default_factory=dict)
+
+
+def _papers(kind, row):
+    return list(apps.get_model("dispatches.Dispatch").objects.filter(kind=kind, row=row.pk))
+
+
+def _of_paper(row):
+    return [*_papers(row.PAPER_KIND, row), getattr(row, "incident", None) or getattr(row, "case", None)]
+
+
+def _of_request(row):
+    papers = apps.get_model("dispatches.Dispatch").objects.filter(kind="letter", case=row.pk)
+    return [*papers, *row.referrals.all(), *row.corrections.all()]
+
+
+def _of_dispatch(row):
+    paper = row.paper_kind.get(row.row)
+    return [paper, *(getattr(paper, name, None) for name in ("incident", "case", "meeting"))]
+
+
+def _of_proposal(row):
+    meetings = [item.meeting for item in row.agenda_items.filter(is_removed=False)]
+    return [*meetings, *row.outofpurposeuseversions.all(), *row.inquiries.all()]
+
+
+def _with_proposal(row):
+    return [row.proposal, *_of_proposal(row.proposal)]
+
+
+def _of_minutes(row):
+    return [row.meeting, *_papers("minutes", row)]
+
+
+_DECIDED = "decided reported notified rejected withdrawn migrated"
+_SHEET = States(_DECIDED, through=_with_proposal)
+_PLAN_IS_OPEN = Q(plan__closed_on=None, plan__self_check=True)
+# Former registers hold withdrawals that nobody closed.
+_OLD_WITHDRAWAL = Q(status="withdrawn", received_on__lt=timezone.localdate() - timedelta(days=365))
+STATES = {
+    "organization.AccessChange": States("approved rejected done"),
+    "registry.ActivityVersion": States("registered withdrawn"),
+    "file_register.PersonalFileVersion": States("registered withdrawn", through=lambda row: [row.filed_with]),
+    "records.Proposal": States(_DECIDED, through=_of_proposal),
+    **{f"records.{kind}Version": _SHEET for kind in ("OutOfPurposeUse", "Outsourcing", "Linkage", "Provision")},
+    "records.ReviewComment": States("done kept", Q(proposal__status__in=UNDECIDED), _with_proposal),
+    "records.Inquiry": States("answered closed", ~Q(proposal__status="withdrawn")),
+    "records.RenewalBatch": States("approved withdrawn"),
+    "records.Survey": States("closed", through=lambda row: row.sheets.all()),
+    "records.SurveySheet": States("submitted unanswered"),
+    "disposal.Disposal": States("decided", Q(items__status="due"), lambda row: row.items.all()),
+    "disposal.DisposalItem": States(
+        "unfilled extended out disposed", through=lambda row: [row.disposal, *row.disposal.items.all()]
+    ),
+    "dispatches.Dispatch": States("dropped sent replaced cancelled", through=_of_dispatch),
+    "incidents.Incident": States("closed cancelled"),
+    "incidents.Statement": States("issued dropped", through=_of_paper),
+    "incidents.Spread": States("closed", through=lambda row: row.answers.all()),
+    "disclosures.DisclosureRequest": States("closed", Q(erased_on=None) & ~_OLD_WITHDRAWAL, _of_request),
+    "disclosures.Copy": States(
+        "approved returned", ~Q(document__case__status="closed"), lambda row: [row.document, row.document.case]
+    ),
+    "disclosures.Letter": States("issued dropped", Q(case__erased_on=None), _of_paper),
+    "assessments.Assessment": States(
+        "done dropped", through=lambda row: [row.work], waits={"running": "the hearing's last day, or the meeting"}
+    ),
+    "audits.Audit": States("settled dropped"),
+    "audits.AuditFinding": States("done withdrawn", ~Q(audit__status="dropped"), lambda row: [row.audit]),
+    "audits.AuditPaper": States("issued dropped", through=_of_paper),
+    "complaints.Complaint": States("answered cancelled erased"),
+    "safeguards.SelfCheck": States("submitted", _PLAN_IS_OPEN),
+    "safeguards.SelfCheckAnswer": States("done", Q(reply="unmet", sheet__status="submitted"), lambda row: [row.sheet]),
+    "councils.Meeting": States("closed cancelled"),
+    "councils.Amendment": States("enacted", waits={"draft": "the assembly"}),
+    "councils.Minutes": States("published", Q(meeting__is_public=True) | ~Q(status="settled"), _of_minutes),
+    "councils.MinutesCorrection": States(
+        "published abandoned", Q(minutes__meeting__is_public=True), lambda row: _of_minutes(row.minutes)
+    ),
+    "councils.FollowUp": States("reported dropped", waits={"answered": "the next meeting"}),
+    "reports.AnnualReport": States("issued", through=lambda row: _papers("annual-report", row)),
+    # These have no column for it: a day says that they are done.
+    "incidents.Measure": States(only=Q(pk__in=apps.get_model("incidents.Measure").objects.promised())),
+    "incidents.SpreadAnswer": States(only=Q(pk__in=apps.get_model("incidents.SpreadAnswer").objects.waiting())),
+    "disclosures.Referral": States(only=Q(answered_on=None, is_removed=False, case__status="open")),
+    "complaints.ComplaintReferral": States(
+        only=Q(pk__in=apps.get_model("complaints.ComplaintReferral").objects.waiting())
+    ),
+    "reports.VisitFinding": States(only=Q(improved_on=None, is_removed=False)),
+}
+EXEMPT = {
+    "notices.Job": "the worker moves it, and notifies whoever started it",
+    "django_tasks_database.DBTaskResult": "the worker's queue",
+    "exchange.ImportRun": "an upload has written nothing until it is applied, and may be abandoned",
+    "disclosures.Mark": "a box on a page of a copy, which is its request's task",
+}
+
+
+def state_field(model):
+    """None for a model without states."""
+    return next((one for one in model._meta.concrete_fields if one.name in STATE_FIELDS and one.choices), None)
+
+
+def state_of(row):
+    """Empty without such a column."""
+    column = state_field(type(row))
+    return getattr(row, column.name) if column else ""
+
+
+def open_rows(labels=STATES):
+    """Of these models."""
+    for label in labels:
+        model, declared = apps.get_model(label), STATES[label]
+        rows = model._default_manager.filter(declared.only).distinct()
+        column = state_field(model)
+        yield from rows.exclude(**{f"{column.name}__in": declared.ends.split()}) if column else rows
+
+
+def _rows_of(item):
+    """What a source's item is about."""
+    parts = [row_of(item), *(getattr(item, name, None) for name in ("work", "batch"))]
+    reports = apps.get_model("reports.AnnualReport").objects
+    if isinstance(item, Ward):  # which stands for last year's report, stored or not
+        parts += reports.filter(fiscal_year=fiscal_year.of(timezone.localdate()) - 1)
+    return [one for one in parts if isinstance(one, Model)]
+
+
+_MODEL_OF = {"renewals": "records.RenewalBatch", "report_to_issue": "reports.AnnualReport"}  # not that of its rows
+
+
+def holders_of(rows):
+    """{row: (user, task)} of those that an active account has as its own task, or awaits where they may wait."""
+    stand_for = {row: {row, *filter(None, STATES[row._meta.label].through(row))} for row in rows}
+    day, held = timezone.localdate(), {}
+    for user in User.objects.filter(is_active=True).order_by("pk") if stand_for else ():
+        labels = {one._meta.label for row in stand_for.keys() - held.keys() for one in stand_for[row]}
+        for source in queries.offered(user, day) if labels else ():
+            if source.is_live or _MODEL_OF.get(source.code, _label(source)) not in labels:
+                continue
+            for item, task in (pair for found in queries.find_own([source]) for pair in found.read_all()):
+                for row, its in stand_for.items():
+                    may_wait = state_of(row) in STATES[row._meta.label].waits
+                    if task and its.intersection(_rows_of(item)) and (may_wait or not task.is_awaited):
+                        held.setdefault(row, (user, task))
+    return held
+
+
+def _label(source):
+    if (key := source.key) not in _LABELS:
+        _LABELS[key] = source.rows().model._meta.label
+    return _LABELS[key]
+
+
+_LABELS = {}
+
+
+def ownerless(labels=STATES):
+    """The open rows of these models that are on nobody's home. For the state machines."""
+    rows = list(open_rows(labels))
+    kept, Memo.get = Memo.get, lambda memo, key, compute, trail=None: compute()  # a rollback repeats the trail's keys
+    try:
+        held = holders_of(rows)
+    finally:
+        Memo.get = kept
+    return [row for row in rows if row not in held]
+
+
+def of_apps(*names):
+    """The labels of their models."""
+    return [label for label in STATES if label.partition(".")[0] in names]

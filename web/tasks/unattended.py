@@ -1,0 +1,62 @@
+"""The tasks that no account of their 課 can take. They are the office's, and say why."""
+
+from copy import copy
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Value
+
+from organization import rules
+from organization.models import Role
+from organization.permissions.given import STOOD_IN_FOR
+from web.tasks.sources import Task, TaskSource
+
+IN_ITS_PLACE = "担当する課にアカウントがないため、代わりに入力します。"
+NOBODY_MAY = "担当する課に、この処理ができるアカウントがありません。管理者に利用者の登録を依頼してください。"
+
+
+class FallsToOffice(TaskSource):
+    """`register` puts it before each source that has an action of `STOOD_IN_FOR`."""
+
+    def is_offered(self) -> bool:
+        return self._is_office() or super().is_offered()
+
+    def _is_office(self) -> bool:
+        """The only officer acts for every department anyway."""
+        return Role.OFFICE in self.user.roles_today and not any(one.is_proxy for one in self.user.assignments_today)
+
+    def own_rows(self) -> QuerySet:
+        if not self._is_office():
+            return super().own_rows()
+        rows = self.rows()
+        own = Q(pk__in=super().own_rows().values("pk") if super().is_offered() else [])
+        return rows.filter(own | rules.unattended(rows.model, self.actions))
+
+    def read(self, rows: QuerySet) -> Any:
+        if self._is_office():
+            same = rows.model._default_manager.filter(pk=OuterRef("pk"))
+            rows = rows.annotate(
+                is_unattended=Exists(same.filter(rules.unattended(rows.model, self.actions))),
+                is_permitted=Exists(self.permitted(same, self.actions)) if self.may(self.actions) else Value(False),
+            )
+        return super().read(rows)
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        pairs = zip(items, super().tasks(items), strict=True)
+        return [self._taken_over(item, task) if getattr(item, "is_unattended", False) else task for item, task in pairs]
+
+    def _taken_over(self, item: Any, task: Task) -> Task:
+        if not item.is_permitted:
+            verb, detail = "処理できる利用者の登録を依頼する", f"{NOBODY_MAY}　{task.detail}"
+            return replace(task, verb=verb, detail=detail, button="確認", step_url="", is_awaited=False)
+        source = copy(self)
+        source.is_standing_in = True
+        task = source.task(item)
+        return replace(task, detail=f"{IN_ITS_PLACE}　{task.detail}")
+
+
+def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:
+    """`source` under its own name, with that class if it needs it. A computed one says itself whose its tasks are."""
+    if source.is_computed or STOOD_IN_FOR.isdisjoint(actions):
+        return source
+    return type(source.__name__, (FallsToOffice, source), {"__module__": source.__module__})

@@ -21,7 +21,7 @@ T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
 _EMPTY: Memo[set[Hashable]] = Memo(room=USERS_A_DAY)
 _PROBES: Memo[list[Exists]] = Memo(room=USERS_A_DAY)  # putting them together takes as long as asking them
-_FEW = 2  # sources of a module that are not worth a query of their own
+_FEW = 4  # sources of a module that are not worth a query of their own
 
 
 @dataclass(frozen=True)

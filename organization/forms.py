@@ -70,6 +70,7 @@ class ReorganizeForm(WardForm):
     reason = _reason("例：組織規則の改正による")
 
     optional_notes = {
+        "name_1": "既存の組織も廃止も選択しないときは必須",
         "existing": "既存の組織に統合する場合",
         **{f"head_title_{place}": "空欄の場合は「…長」" for place in NEW_PLACES},
     }

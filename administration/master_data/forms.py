@@ -79,7 +79,9 @@ def form_for(master: Master, *, shown: Sequence[str] = ()) -> type[forms.ModelFo
     fields = master.fields or getattr(own, "fields", "__all__")
     meta = type("Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": _field})
     bases = (MasterForm,) if master.form is forms.ModelForm else (MasterForm, master.form)
-    notes = master.optional_notes or getattr(master.form, "optional_notes", {})
+    notes = {"valid_from": "空欄のときは当初から"} | dict(
+        master.optional_notes or getattr(master.form, "optional_notes", {})
+    )
     return type(f"{master.model.__name__}Form", bases, {"Meta": meta, "shown": shown, "optional_notes": notes})
 
 

@@ -112,6 +112,7 @@ class PastForm(CaseForm):
     """What the papers of an assessment say; all may stay empty but one day."""
 
     VALUES = PAST_FIELDS
+    optional_notes = {"review_body": "点検の日があるときは必須"}
 
     planned_on = day_box("計画管理書の日", required=False)
     judged_on = day_box("しきい値判断の日", required=False)

@@ -53,6 +53,8 @@ class TrainingForm(CaseForm):
         empty_label="（該当なし）",
     )
 
+    optional_notes = dict.fromkeys(["department", "partner"], "どちらか一方は必須")
+
     def __init__(self, *args: Any, actor: User, training: Training | None = None, **kwargs: Any) -> None:
         """`training`: what it says stays a choice, also when it is none any more."""
         super().__init__(*args, **kwargs)

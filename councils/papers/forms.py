@@ -159,6 +159,8 @@ class AttachForm(WardForm):
         help_text="選択すると添付の印刷は1回となり、この資料には「同一のため省略する」と記載します。",
     )
 
+    optional_notes = dict.fromkeys(["file", "same_as"], "どちらか一方は必須")
+
     def __init__(self, *args: Any, paper: MeetingPaper, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         rows = MeetingAttachment.objects.filter(

@@ -52,7 +52,7 @@ def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
     reports.table_issued(year, today)
     report, meeting = reports.issued(year, today), meeting_of(term, held_on=today + timedelta(days=9))
     visitor, (task,) = Visitor(office), tasks(office, "papers_to_report")
-    for page in ("view_agenda", "add_agenda_item", "add_meeting_paper"):
+    for page in ("add_agenda_item", "add_meeting_paper"):
         assert str(report) in visitor.open(reverse(page, args=[meeting.pk])).response.text
     page = visitor.open(task.url)
     for _ in range(2):  # a double click

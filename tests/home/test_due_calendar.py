@@ -47,8 +47,8 @@ def test_who_decides_sees_a_request_until_it_is_decided_and_who_is_asked_sees_th
     section = DepartmentFactory()
     case, _ = received(days_ago(3)), decided(received(days_ago(4)))
     asked_about(case, section)
-    assert told(Role.OFFICE) == {("requests", f"{case}（法の上限）")}
     assert told(Role.CLERK, section) == {("referrals", str(case))}
+    assert told(Role.OFFICE) == {("requests", f"{case}（法の上限）")}
     assert told(Role.CLERK) == set()
 
 
@@ -95,6 +95,7 @@ def test_a_department_has_its_assessments_and_the_requests_that_it_was_asked_abo
     section = DepartmentFactory()
     asked_about(received(days_ago(40)), section)
     assessed(work(section, persons=5000))
+    person(Role.CLERK, section)
     page = Visitor(person(Role.OFFICE)).get(f"{reverse(PAGE)}?department={section.full_name}")
     assert {due.category.code for _, rows in page.context["lists"] for due in rows} == {"requests", "assessments"}
 

@@ -15,7 +15,7 @@ from django.utils import timezone
 from common.paging import page_of
 from common.text import row_number
 from common.views import answer_form, go_to
-from councils.agenda import agenda, matters, ordering
+from councils.agenda import agenda, ordering
 from councils.agenda.candidates import ROUTES, asked_too_late, candidates
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
@@ -171,7 +171,7 @@ class AddAgendaItemView(AgendaFormView):
 
 
 class BringMatterView(StepView):
-    """From a task, with `?matter=`; or with one press from an agenda."""
+    """From a task, with `?matter=`."""
 
     form_class, template_name = BringForm, "councils/bring_matter.html"
     heading = submit_label = "次第に追加"
@@ -329,7 +329,7 @@ def _board(
     request: HttpRequest, meeting: Meeting, *, stale: services.StaleAgenda | None = None, chosen: Order | None = None
 ) -> HttpResponse:
     parts = agenda.read(meeting)
-    order, may = ordering.order_of(parts), rules.allowed(request.user, _ACTIONS, meeting)
+    order = ordering.order_of(parts)
     wanted = ordering.brought_up_to_date(chosen, order) if chosen is not None else None
     context = {
         **meeting_frame(meeting, request.user, "view_agenda"),
@@ -339,8 +339,7 @@ def _board(
         "changes": agenda_changes(meeting, parts),
         "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
         "is_ahead": meeting.status in UNDER_WAY,
-        "may": may,
-        "matters": matters.waiting(timezone.localdate()) if "add_agenda_item" in may else [],
+        "may": rules.allowed(request.user, _ACTIONS, meeting),
         "stale": stale,
         "wanted": ordering.written(wanted) if wanted is not None else "",
         "wanted_parts": _named(wanted, parts) if wanted is not None else [],

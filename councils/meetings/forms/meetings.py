@@ -37,14 +37,19 @@ class OpennessForm(WardForm):
     """公開か非公開か: a closed meeting needs its ground."""
 
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False, help_text="非公開の場合は必須です。")
+    closed_ground = text_box("非公開の理由", required=False)
 
     is_written = forms.BooleanField(
         label="書面開催にする",
         required=False,
         help_text="開催日は、結果の日付とする日です。時刻と場所は保存しません。書面開催の可否は、条例や規則で確認してください。",
     )
-    replies_due_on = day_box("書面の回答期限", required=False, help_text="書面開催の場合は必須です。")
+    replies_due_on = day_box("書面の回答期限", required=False)
+    optional_notes = {
+        "closed_ground": "非公開のときは必須",
+        "replies_due_on": "書面開催のときは必須",
+        "term": "空欄のときは開催日の期",
+    }
 
     def clean(self) -> dict[str, Any]:
         """A closed meeting needs its ground, and a written one its deadline."""

@@ -76,7 +76,7 @@ class OfTermForm(WardForm):
         label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
-    optional_notes = {"body": "期を選択しないときは必須"}
+    optional_notes = {"body": "期を選択しないときは必須", "term": "期のある審議体では必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

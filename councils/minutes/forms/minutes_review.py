@@ -36,6 +36,8 @@ class ReviewForm(ConfirmImportForm):
     last = _line_number("範囲の最後の行")
     role = forms.ChoiceField(label="範囲の扱い", required=False, choices=[("", "扱いを選択"), *Role.choices])
 
+    optional_notes = dict.fromkeys(["first", "role"], "扱いを変更するときは必須")
+
     def __init__(self, *args: Any, plan: Plan, original: Plan, edited: int = 0, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.plan, self.in_file = plan, values_of(original)

@@ -121,7 +121,7 @@ class Progress:
             note = format_date(day)
             if is_next and row.heard_from:
                 is_ahead = row.heard_from > self.today
-                note = f"{format_date(row.heard_from)}から{note}まで実施予定" if is_ahead else f"{note}まで実施中"
+                note = f"{row.hearing_words}実施予定" if is_ahead else f"{note}まで実施中"
             return Step(one.label, done=not is_next, note=note, links=self._link(one.action, "編集"))
         missing = procedure.missing_before(row, one.field, self.standing.policy, self.today)
         if one.field == "reviewed_on" and (row.heard_until or not missing):

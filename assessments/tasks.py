@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from django.db.models import Exists, OuterRef, QuerySet
-from django.urls import reverse_lazy
+from django.urls import reverse, reverse_lazy
 
 from assessments.listing import by_urgency
-from assessments.models import AssessedWork, WorkDepartment
+from assessments.models import AssessedWork, Assessment, WorkDepartment
 from assessments.points import PointKind
 from assessments.standing import Standing, standings
 from assessments.steps import Progress
@@ -77,3 +77,17 @@ class Assessments(TaskSource):
         for point in row.points:
             title, part = f"{row.work.name}：{point.words}", f"{point.kind} {point.action}"
             yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)
+
+
+@register
+class HearingsToCorrect(TaskSource):
+    code, title, order = "public_hearings", "公表ページと異なる意見募集", 79
+    verb, button, assumed_days = "公表ページの意見募集を更新する", "更新", 0
+    actions, counted_in, is_computed = ("show_assessment",), "assessed_work_list", True
+    queryset = Assessment.objects.running().filter(shown__isnull=False).select_related("work")
+
+    def read(self, rows: QuerySet) -> list[Assessment]:
+        return [row for row in rows if row.shown["hearing"] != row.hearing_words]
+
+    def task(self, row: Assessment) -> Task:
+        return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), "意見聴取の期間が変わりました。")

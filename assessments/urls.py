@@ -24,6 +24,7 @@ urlpatterns = in_menu(
     path("<int:pk>/submit/", rounds.SubmitAssessmentView.as_view(), name="submit_assessment"),
     path("<int:pk>/publish/", rounds.PublishAssessmentView.as_view(), name="publish_assessment"),
     path("<int:pk>/take-over/", rounds.TakeOverAssessmentView.as_view(), name="take_over_assessment"),
+    path("<int:pk>/rounds/<int:row>/show/", rounds.ShowAssessmentView.as_view(), name="show_assessment"),
     path("<int:pk>/rounds/<int:row>/drop/", rounds.DropAssessmentView.as_view(), name="drop_assessment"),
     path("<int:pk>/rounds/<int:row>/correct/", rounds.CorrectAssessmentView.as_view(), name="correct_assessment"),
     path(

@@ -78,6 +78,16 @@ INCIDENT_FIELDS = (
     PublicField("cause", "原因"),
 )
 
+# 特定個人情報保護評価: beside the 評価書 themselves.
+ASSESSMENT_FIELDS = (
+    PublicField("name", "事務の名称"),
+    PublicField("kind", "評価の種類"),
+    PublicField("department", "所管課"),
+    PublicField("hearing", "意見の募集期間"),
+    PublicField("opinions_to", "意見の提出先と方法"),
+    PublicField("published_on", "公表日"),
+)
+
 # 運用状況: the keys of what an issued report says (reports.sheets.as_it_stands), each a part of its paper.
 REPORT_KEYS = (
     "year", "label", "at_end", "ward", "review_body", "texts", "figures", "appeals", "tables", "remark", "reviews",

@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db.models import Exists
 
+from assessments.models import Assessment
 from common import municipality
 from councils.minutes import editions
 from disclosures.letters.defaults import counter_hours
@@ -25,6 +26,7 @@ class Setting:
     publishes_small: bool
     publishes_incidents: bool = False
     publishes_reports: bool = False
+    has_assessments: bool = False
     public_url: str = ""
     accessibility_url: str = ""
     contact_url: str = ""
@@ -66,7 +68,8 @@ def read(today: date) -> Setting:
     """Three statements."""
     # Without criteria nothing has been decided, so no case is shown.
     criteria = Exists(PublicationPolicy.objects.as_of(today))
-    ward = Ward.objects.annotate(publishes_incidents=criteria).first() or Ward()
+    rounds = Exists(Assessment.objects.on_site(today))
+    ward = Ward.objects.annotate(publishes_incidents=criteria, has_assessments=rounds).first() or Ward()
     municipality.remember(ward.facts if ward.pk else municipality.Municipality())
     policy = PublicPolicy.objects.as_of(today).first()
     return Setting(
@@ -77,6 +80,7 @@ def read(today: date) -> Setting:
         publishes_small=FilePolicy.objects.as_of(today).filter(publishes_small=True).exists(),
         publishes_incidents=getattr(ward, "publishes_incidents", False),
         publishes_reports=(policy or ward).publishes_reports,
+        has_assessments=getattr(ward, "has_assessments", False),
         public_url=ward.public_url,
         accessibility_url=ward.accessibility_url,
         contact_url=ward.contact_url,

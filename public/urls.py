@@ -3,7 +3,7 @@
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
-from public import annual, councils, pictures, request_guide, views, yearly
+from public import annual, assessments, councils, pictures, request_guide, views, yearly
 from public.registers import KINDS, REGISTERS
 
 
@@ -42,6 +42,8 @@ urlpatterns = [
     path("reports/<int:year>/pictures/", pictures.report_pictures, name="public_report_pictures"),
     path("reports/<int:year>.csv", pictures.report_csv, name="public_report_csv"),
     path("reports/<int:year>.json", pictures.report_json, name="public_report_json"),
+    path("assessments/", assessments.page, name="public_assessments"),
+    path("assessments/<int:pk>.<slug:suffix>", assessments.file, name="public_assessment_file"),
     path("changes.atom", views.feed, name="public_feed"),
     path("schema/<public_register:register>.json", views.schema, name="public_schema"),
     path("<public_register:register>/", views.register_page, name="public_register"),

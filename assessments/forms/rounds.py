@@ -108,6 +108,20 @@ class SubmissionForm(StepDayForm):
             self.fields[f"sheet_{level}"] = CheckedFileField(label=sheet_name(level), purpose=SHEET)
 
 
+class PublicationForm(StepDayForm):
+    """公表."""
+
+    is_shown = forms.BooleanField(label="評価書を、このシステムの公表ページに掲載する", required=False)
+
+
+class ShowForm(CaseForm):
+    """公表ページへの掲載."""
+
+    is_shown = forms.BooleanField(label="掲載する（現在の内容と、最後に添付した評価書）", required=False, initial=True)
+    opinions_to = text_box("意見の提出先と方法", required=False, help_text="そのまま公表されます。")
+    optional_notes = {"opinions_to": "意見募集を掲載するときは必須"}
+
+
 class PastForm(CaseForm):
     """What the papers of an assessment say; all may stay empty but one day."""
 

@@ -1,5 +1,6 @@
 """評価: one round from the plan to the publication, the versions of its 評価書, and the yearly look."""
 
+from datetime import date
 from itertools import combinations
 
 from django.core.exceptions import ValidationError
@@ -31,6 +32,10 @@ class AssessmentQuerySet(TrackedQuerySet):
         """実施中のもの."""
         return self.filter(status=AssessmentStatus.RUNNING)
 
+    def on_site(self, day: date) -> "AssessmentQuerySet":
+        """Those on the public pages."""
+        return self.standing().filter(shown__isnull=False).exclude(work__unpublished_on__lte=day)
+
 
 class Assessment(CountedSaves, TrackedModel):
     """特定個人情報保護評価: one round; what was taken over from paper may know some of its days only."""
@@ -61,6 +66,8 @@ class Assessment(CountedSaves, TrackedModel):
     )
     submitted_on = models.DateField("委員会へ提出した日", null=True, blank=True)
     published_on = models.DateField("公表した日", null=True, blank=True)
+    # What the public pages say of it, as of the day on which the office put it there (services/showing.py).
+    shown = models.JSONField("公表ページの内容", null=True, blank=True, editable=False)
     drop_reason = models.TextField("取りやめた理由", blank=True, validators=[reason_text])
     # Done before this register began: what its papers do not say stays empty.
     is_taken_over = models.BooleanField("過去の評価の登録", default=False)
@@ -129,6 +136,12 @@ class Assessment(CountedSaves, TrackedModel):
         if self.occasion == Occasion.CORRECTION:
             return f"{self.get_level_display()}評価書の修正"
         return f"{self.get_level_display()}{'' if self.occasion == Occasion.FIRST else '再'}評価"
+
+    @property
+    def hearing_words(self) -> str:
+        """The period of the hearing; empty without one."""
+        first, last = self.heard_from, self.heard_until
+        return f"{format_date(first)}から{format_date(last)}まで" if first and last else ""
 
     @property
     def is_late(self) -> bool:

@@ -162,7 +162,7 @@ def publish_assessment(row: Assessment, *, published_on: date, lock: int, on: da
     """評価書の公表: the round is over. Raises StepsMissing before the submission."""
     row = locked_assessment(row, actor, "publish_assessment", lock)
     _require_steps(row, "published_on", on)
-    row.published_on, row.status = published_on, AssessmentStatus.DONE
+    row.published_on, row.status, row.shown = published_on, AssessmentStatus.DONE, None  # its 意見募集 is over
     require_past(row, {"published_on": published_on}, on)
     return row.store_as(actor, action="publish_assessment")
 

@@ -8,9 +8,10 @@ from django.utils.functional import cached_property
 from assessments.forms.rounds import (
     CorrectAssessmentForm,
     HearingForm,
+    PublicationForm,
     ReviewForm,
+    ShowForm,
     StartAssessmentForm,
-    StepDayForm,
     SubmissionForm,
     TakeOverForm,
 )
@@ -19,6 +20,7 @@ from assessments.procedure import missing_sheets
 from assessments.services import assessing as services
 from assessments.services import past
 from assessments.services.sheets import attach_assessment_sheet
+from assessments.services.showing import show_assessment
 from assessments.standing import standings
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm
@@ -73,12 +75,28 @@ class SubmitAssessmentView(AssessmentFormView):
 
 
 class PublishAssessmentView(AssessmentFormView):
-    form_class = StepDayForm
+    form_class = PublicationForm
     service = services.publish_assessment
     heading = "評価書の公表"
 
     def form_options(self) -> dict[str, Any]:
         return {"name": "published_on", "label": "公表した日", "on": self.today}
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        given = form.arguments()
+        row = self.call_service(published_on=given["published_on"], lock=given["lock"])
+        return show_assessment(row, is_shown=True, actor=self.user) if given["is_shown"] else row
+
+
+class ShowAssessmentView(AssessmentFormView):
+    form_class = ShowForm
+    service = show_assessment
+    heading = "公表ページへの掲載"
+    explanation = "実施中の評価は意見募集を、終了した評価は評価書を掲載します。チェックを外すと、掲載を終了します。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"opinions_to": (self.object.shown or {}).get("opinions_to")}
 
 
 class DropAssessmentView(AssessmentFormView):

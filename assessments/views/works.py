@@ -26,7 +26,7 @@ _ACTIONS = [
     "edit_assessed_work", "end_assessed_work", "remove_assessed_work", "count_assessed_work", "remove_work_figure",
     "look_at_assessment", "remove_look", "start_assessment", "take_over_assessment", "hear_assessment",
     "review_assessment", "submit_assessment", "publish_assessment", "drop_assessment", "correct_assessment",
-    "attach_assessment_sheet", "remove_assessment_sheet",
+    "attach_assessment_sheet", "remove_assessment_sheet", "show_assessment",
 ]  # fmt: skip
 
 

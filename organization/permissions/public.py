@@ -20,7 +20,7 @@ PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
     "publish_minutes", "republish_minutes", "unpublish_minutes",
     "publish_incident", "publish_batch", "publish_yearly_table",
-    "publish_reports", "publish_errata", "withdraw_errata",
+    "publish_reports", "publish_errata", "withdraw_errata", "show_assessment",
 })  # fmt: skip
 # Steps that may change a public page besides.
 AFFECTING_THE_SITE = PUBLISHING | {
@@ -29,6 +29,7 @@ AFFECTING_THE_SITE = PUBLISHING | {
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",
     "return_minutes", "edit_correction_note", "cancel_incident", "undo_incident_cancellation", "edit_yearly_table",
     "issue_annual_report", "edit_reference", "decide_publication",
+    "publish_assessment", "drop_assessment", "remove_assessment_sheet", "end_assessed_work",
 }  # fmt: skip
 
 # The published registers (app `public`): the same for everybody.
@@ -55,6 +56,8 @@ PUBLISHED = frozenset(
         "public_incident_year_pdf",
         "public_incident_year_csv",
         "public_incident_year_json",
+        "public_assessments",
+        "public_assessment_file",
         "public_report_list",
         "public_report",
         "public_report_pdf",

@@ -19,7 +19,7 @@ from councils.models.minutes import HEADINGS
 from disclosures.cases.sheets.request_form import REQUEST_FORM
 from history.memo import Memo
 from printing.models import SheetLayout
-from public import activities, incidents, papers, request_guide
+from public import activities, assessments, incidents, papers, request_guide
 from public.annual import issued_reports
 from public.councils import published_minutes
 from public.models import SynonymList
@@ -104,6 +104,12 @@ def _incident_tables(setting: Setting) -> Iterator[Item]:
         yield Item(url, "事故の年度別一覧", str(table), [str(table)], [*facts, table.issued_on])
 
 
+def _assessments(setting: Setting) -> Iterator[Item]:
+    if found := assessments.entries(setting):
+        texts, title = ["マイナンバー 意見募集 評価書", *(one["name"] for one in found)], assessments.TITLE
+        yield Item(reverse("public_assessments"), title, title, [title, *texts], found, is_urgent=True)
+
+
 def _guide(setting: Setting) -> Iterator[Item]:
     title, facts = "開示等の請求の手続", [request_guide.steps(setting.today), setting.hours]
     yield Item(reverse("public_request_guide"), "手続の案内", title, [title], facts, leads=GUIDE_WORDS)
@@ -131,6 +137,7 @@ PUBLICATIONS: list[Source] = [
     _minutes,
     _reports,
     _incident_tables,
+    _assessments,
 ]
 SOURCES: list[Source] = [_guide, *PUBLICATIONS, _frame]
 _LISTED: Memo[dict[str, Listed]] = Memo()

@@ -17,7 +17,7 @@ from files.forms import Upload
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from tests.assessments.factories import assessed, counted, heard, reviewed, started, submitted, work
+from tests.assessments.factories import assessed, counted, heard, reviewed, started, submitted, with_sheet, work
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
@@ -145,7 +145,11 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     walk.press("提出日を登録*")
     walk.press("保存")
     walk.press("公表日を登録*")
-    walk.press("保存")
+    walk.press("保存", is_shown=True)
+    public = Visitor()
+    page = public.open(reverse("public_assessments"))
+    files = [one.get("href") for one in page.buttons() if "評価書" in one.text_content()]
+    assert [public.client.get(url).content[:4] for url in files] == [b"%PDF"] * 2
     row = Assessment.objects.get()
     assert (row.status, row.work.held_from, row.reviewed_on) == (AssessmentStatus.DONE, date(2027, 6, 1), held_on)
     assert (row.review_body, row.printed_departments) == (meeting.body.name, "税務課")
@@ -156,3 +160,21 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     ] == []
     assert not Notice.objects.filter(user=office, text__contains="つぎの手順", read_at=None).exists()
     walk.check(24)
+
+
+def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):
+    clerk, office, department = people
+    row, public = heard(with_sheet(started(work(department, persons=350_000)))), Visitor().client
+    url, (draft, basic) = reverse("show_assessment", args=[row.work_id, row.pk]), row.sheets.all()
+    values, client = {"is_shown": "on", "opinions_to": "税務課の窓口へ"}, Visitor(office).client
+
+    def statuses():
+        return [
+            public.get(reverse("public_assessment_file", args=[one.pk, "pdf"])).status_code for one in (draft, basic)
+        ]
+
+    assert (Visitor(clerk).client.post(url, values).status_code, statuses()) == (403, [404, 404])
+    assert client.post(url, {"is_shown": "on"}).status_code == 422
+    assert (client.post(url, values).status_code, statuses()) == (303, [200, 404])
+    assert row.hearing_words in public.get(reverse("public_assessments")).text
+    assert (client.post(url, {}).status_code, statuses()) == (303, [404, 404])

@@ -37,6 +37,8 @@ def assessments():
         Page("remove_work_figure", office, [row.pk, figure.pk]),
         Page("remove_look", office, [row.pk, look.pk]),
         Page("bring_matter", office),
+        Page("show_assessment", office, [row.pk, running.pk]),
+        Page("public_assessments", ""),
         Page("drop_assessment", office, [row.pk, running.pk]),
         Page("correct_assessment", office, [row.pk, past.pk]),
         Page("attach_assessment_sheet", clerk, [row.pk, running.pk]),

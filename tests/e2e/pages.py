@@ -266,6 +266,7 @@ EXCUSED = {
     "remove_auditor": "answers a POST and leads to the audit",
     "settle_audit": "answers a POST and leads to the audit",
     "confirm_improvement": "answers a POST and leads to the finding",
+    "public_assessment_file": "a PDF or a workbook",
     "print_audit": "a PDF",
     "print_improvement": "a PDF",
     "print_audit_paper": "a PDF",

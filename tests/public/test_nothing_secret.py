@@ -14,6 +14,8 @@ from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
+from assessments.services.sheets import attach_assessment_sheet
+from assessments.services.showing import show_assessment
 from common.wareki import PartialDate
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
@@ -22,6 +24,7 @@ from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from file_register.kinds import PublicRegister
 from file_register.models import FileCount, FilePolicy, PersonalFileVersion
+from files.forms import Upload
 from history.writing import SYSTEM
 from incidents.models import Incident, IncidentDepartment, IncidentKind, PublicationPolicy, Quantity, YearlyTable
 from organization.models import Department, Role
@@ -34,8 +37,10 @@ from public.site.middleware import ASSETS
 from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
 from reports.models import AnnualReport, Erratum
+from tests.assessments import factories as works
 from tests.councils.factories import TermFactory, meeting_of
 from tests.ending import end_transaction
+from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.public.factories import (
     STARTS,
@@ -75,6 +80,7 @@ class Scene:
         self._councils()
         self._incidents()
         self._reports()
+        self._assessments()
 
     def _department(self, shown=()):
         names = [self.marks.fill(Department, *shown) for _ in range(3)]
@@ -208,6 +214,16 @@ class Scene:
                 report=issued, published_on=self.today, withdrawn_on=withdrawn_on, **self.marks.fill(Erratum, *shown)
             )
             line.save_as(self.actor, action="publish_errata", reason=self.marks.hidden())
+
+    def _assessments(self):
+        for is_shown in (True, False):
+            name = self.marks.shown() if is_shown else self.marks.hidden()
+            work = works.work(self.office, persons=PERSONS, name=name, systems=self.marks.hidden())
+            row = works.heard(works.started(work), heard_opinions=self.marks.hidden())
+            sheet = {"level": row.level, "dated_on": works.TODAY, "note": self.marks.hidden(), "on": works.TODAY}
+            attach_assessment_sheet(row, file=Upload(f"{self.marks.hidden()}.pdf", pdf()), actor=SYSTEM, **sheet)
+            if is_shown:
+                show_assessment(row, is_shown=True, opinions_to=self.marks.shown(), actor=SYSTEM)
 
     def _minutes(self, term, *shown, status):
         meeting = meeting_of(term, source_note=self.marks.hidden())

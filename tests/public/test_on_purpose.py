@@ -14,6 +14,7 @@ from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
+from assessments.services.showing import show_assessment
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
 from councils.minutes.services.minutes_corrections import correct_minutes, republish_minutes
@@ -28,6 +29,7 @@ from public.site import catalog
 from registry.services import register_activity
 from reports.corrections import corrections
 from reports.services.errata import publish_errata
+from tests.assessments import factories as works
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
@@ -46,6 +48,10 @@ pytestmark = pytest.mark.django_db
 YEAR, LATER = 2024, date(2025, 4, 1)
 
 
+def show_round(row):
+    return show_assessment(row, is_shown=True, opinions_to="窓口", actor=SYSTEM)
+
+
 def everything_published():
     ward_with_criteria()
     public_policy(publishes_reports=True)
@@ -55,6 +61,7 @@ def everything_published():
     w.minutes = minutes_services.publish_minutes(settled(sitting(members=1)), actor=SYSTEM)
     table_issued(YEAR)
     w.report = issued(YEAR)
+    w.round = show_round(works.heard(works.with_sheet(works.started(works.work(w.department, persons=350_000)))))
     end_transaction()
     return w
 
@@ -111,6 +118,11 @@ KINDS = {
         lambda w: reverse("public_incident_year", args=[YEAR]),
         lambda w: accept_incident(reported(w.department, occurred_on="R6.5.1", cause="確認不足"), actor=SYSTEM),
         lambda w: table_issued(YEAR, reason="1件を追加"),
+    ),
+    "assessment": Kind(
+        lambda w: reverse("public_assessments"),
+        lambda w: works.heard(w.round, days=40),
+        lambda w: show_round(w.round),
     ),
     "guide": Kind(
         lambda w: reverse("public_request_guide"),

@@ -28,6 +28,7 @@ from tests.reverses.ward import DAY
 from tests.tasks.driving import Case
 
 NOT_DRIVEN = {
+    "assessments.HearingsToCorrect": "tests/public/test_on_purpose.py follows it",
     "councils.AmendmentsUnderWay": "it waits for the assembly, so it has no verb and no button",
     "councils.PapersToReport": "tests/councils/test_matters.py follows it into the packet",
     "audits.PaperDrafts": "its texts are typed over several pages; tests/audits/test_audit_papers.py issues it",

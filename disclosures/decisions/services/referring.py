@@ -19,7 +19,7 @@ from disclosures.requesters.services.people import read_data_subject
 from history.errors import DomainError
 from history.writing import Actor
 from notices.services import tell
-from organization.charge_holders import holders
+from organization.charge_holders import SECTION_STAFF, holders
 from organization.models import Assignment, Department, Role
 from records.surveys.services.campaigns import require_due, tell_department
 
@@ -79,7 +79,7 @@ def refer_request(
 
 def why_unanswerable(awaited: Sequence[Referral], on: date) -> dict[Referral, str]:
     """For those whose department has no user, what to do instead; one query."""
-    charges = Assignment.objects.as_of(on).filter(role__in=[Role.CLERK, Role.HEAD], user__is_active=True)
+    charges = Assignment.objects.as_of(on).filter(role__in=SECTION_STAFF, user__is_active=True)
     asked = [row.department_id for row in awaited]
     staffed = set(charges.filter(department__in=asked).values_list("department", flat=True))
     words = (

@@ -259,7 +259,6 @@ FOLLOW_UPS = [
         followup_answered,
         bring_answer,
         remove_item,
-        stays={"AgendaBlock gained *": "the block that was added for it stays, empty"},
         logged_as={"bring_matter": "add_agenda_item"},
     ),
     Pair(

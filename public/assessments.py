@@ -1,0 +1,54 @@
+"""The 意見募集 and the published 評価書 that the office has put on the public pages, as they were then."""
+
+from pathlib import Path
+from typing import Any
+
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.urls import reverse
+
+from assessments.models import Assessment, AssessmentSheet
+from files.kinds import MEDIA_TYPES, FileType
+from files.services import content_of
+from public.fields import ASSESSMENT_FIELDS
+from public.framing import for_everybody, show, today
+from public.setting import Setting
+
+TITLE = "特定個人情報保護評価"
+
+
+def entries(known: Setting) -> list[dict[str, Any]]:
+    """Each with its `facts` (label, words) and `files` (URL, label); a 評価書 that was taken back is gone at once."""
+    rows, found = Assessment.objects.on_site(known.today).order_by("-pk"), []
+    sheets = list(_sheets(rows))
+    for row in rows:
+        its = [one for one in sheets if one.pk in row.shown["sheets"]]
+        facts = [(field.label, row.shown[field.key]) for field in ASSESSMENT_FIELDS if row.shown.get(field.key)]
+        files = [(_url(one), f"{one.get_level_display()}評価書（{one.file.get_type_display()}）") for one in its]
+        found += [{"name": row.shown["name"], "facts": facts[1:], "files": files}] if its else []
+    return found
+
+
+def _sheets(rows: QuerySet) -> QuerySet:
+    return AssessmentSheet.objects.standing().filter(assessment__in=rows).select_related("file", "assessment")
+
+
+def _url(sheet: AssessmentSheet) -> str:
+    return reverse("public_assessment_file", args=[sheet.pk, sheet.file.type])
+
+
+@for_everybody
+def page(request: HttpRequest) -> HttpResponse:
+    """All of them, the newest first."""
+    known = today()
+    return show(request, "assessments", known, {"current": "assessments", "entries": entries(known)})
+
+
+@for_everybody
+def file(request: HttpRequest, pk: int, suffix: str) -> HttpResponse:
+    """A 評価書, under a name of its own: that of the upload is not public."""
+    sheet = _sheets(Assessment.objects.on_site(today().today)).filter(pk=pk, file__type=suffix).first()
+    if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"]:
+        raise Http404
+    headers = {"Content-Disposition": f'attachment; filename="assessment-{Path(request.path).name}"'}
+    return HttpResponse(content_of(sheet.file), content_type=MEDIA_TYPES[FileType(suffix)], headers=headers)

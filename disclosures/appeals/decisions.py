@@ -9,6 +9,7 @@ from typing import NamedTuple, cast
 
 from django.utils.timezone import localdate
 
+from common.repeated_reads import read_once
 from disclosures.appeals.rules import discloses_more, overturns
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
@@ -20,12 +21,10 @@ from disclosures.models import (
     Ground,
     Letter,
     LetterKind,
-    LetterStatus,
     Outcome,
     OutcomeKind,
     Revision,
 )
-from dispatches.models import Status
 
 _BUT = ("（", "を除く。）")
 
@@ -157,6 +156,7 @@ def new_kind_of(appeal: Appeal) -> str:
     return str(letter.layout_code).rpartition("-")[2]
 
 
+@read_once
 def drafted_on(appeal: Appeal) -> date | None:
     """When the decision after its ruling was begun as a draft; None where its day was typed, or it was not entered."""
     entries = Appeal.history.filter(id=appeal.pk, action="redecide_appeal").order_by("history_id")
@@ -177,9 +177,7 @@ def notice_of(appeal: Appeal) -> Letter | None:
 
 
 def _notices_of(appeal: Appeal) -> list[Letter]:
-    letters = [one for one in related_rows.every(appeal.case, "letters") if one.appeal_id == appeal.pk]
-    issued = [one for one in letters if one.kind == LetterKind.DECISION and one.status == LetterStatus.ISSUED]
-    return [one for one in issued if one.stage != Status.CANCELLED]
+    return related_rows.issued(appeal.case, LetterKind.DECISION, appeal=appeal)[::-1]
 
 
 def documents_of(appeal: Appeal) -> list[Document]:
@@ -217,7 +215,7 @@ def narrowed(part: str, opened: str) -> str:
 
 def parts_after(appeal: Appeal) -> list[Part]:
     """What the entered decision after its ruling withholds."""
-    rows = appeal.case.new_withholdings.standing().filter(appeal=appeal).select_related("document", "ground")
+    rows = related_rows.of(appeal, "new_withholdings")
     kept = {one.current: one for one in documents_of(appeal)} if appeal.outcome and appeal.outcome.is_replaced else {}
     return [
         Part(kept.get(row.document, row.document), row.opened("part"), row.ground, row.opened("reason")) for row in rows

@@ -20,6 +20,7 @@ from disclosures.appeals.rules import (
     overturns,
 )
 from disclosures.appeals.stays import last_stay
+from disclosures.cases import related_rows
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
@@ -120,6 +121,7 @@ def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
         return {}
     since = party.joined_on or appeal.filed_on
     found = {DEFENCE_TOLD: since, CONCLUSION_TOLD: party.defence_told_on or since}
-    if party.role == PartyRole.APPELLANT and (order := appeal.events.standing().filter(kind=EventKind.ORDER).last()):
-        found = {ORDER_TOLD: order.happened_on} | found
+    orders = [one for one in related_rows.of(appeal, "appeal_events") if one.kind == EventKind.ORDER]
+    if party.role == PartyRole.APPELLANT and orders:
+        found = {ORDER_TOLD: orders[-1].happened_on} | found
     return {name: day for name, day in found.items() if appeal.ruled_on is None or getattr(party, name)}

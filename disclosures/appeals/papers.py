@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
+from functools import partial
 from hashlib import sha256
 from typing import Any
 
@@ -11,6 +12,7 @@ from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import changes, kind_before, parts_after
 from disclosures.appeals.proceedings import last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
+from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.kinds import RequestKind
 from disclosures.letters.days import days_in, section_of
@@ -31,7 +33,7 @@ _CHANGES: dict[str, str] = {Ruling.UPHELD: "裁決により、この決定は取
 
 def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
     """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
-    events = list(appeal.case.appeal_events.standing().filter(appeal=appeal))
+    events = related_rows.of(appeal, "appeal_events")
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
     return {
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
@@ -92,7 +94,7 @@ def reply_day(letter: Letter) -> date | None:
 
 def _argued(letter: Letter) -> str:
     """The 諮問 asks about the decision as the last 弁明書 has defended it."""
-    defence = letter.case.letters.issued().filter(kind=LetterKind.DEFENCE, appeal=letter.appeal).last()
+    defence = related_rows.last_issued(letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
     if defence is None:
         return ""
     cited = f"{format_date(defence.paper_day)}付け{defence.number}の弁明書"
@@ -176,8 +178,8 @@ def _defence(letter: Letter) -> dict[str, str]:
     """What the 実施機関 argued in the last 弁明書; a third party reads only what they were sent themselves."""
     if letter.kind != LetterKind.RULING:
         return {}
-    issued = letter.case.letters.issued().filter(kind=LetterKind.DEFENCE, appeal=letter.appeal)
-    own = issued.filter(party=letter.party).last() or (None if letter.is_to_third_party else issued.last())
+    last = partial(related_rows.last_issued, letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
+    own = last(party=letter.party) or (None if letter.is_to_third_party else last())
     texts = _texts(json.loads(own.opened("words"))) if own else {}
     argued = "\n".join(filter(None, map(texts.get, ("reason", "plan", "answer"))))
     return {"defence": argued} if argued else {}
@@ -187,6 +189,6 @@ def _served(letter: Letter) -> dict[str, str]:
     """The texts of the last 謄本 that went to another party."""
     if letter.kind != LetterKind.RULING:
         return {}
-    sent = letter.case.letters.issued().filter(kind=letter.kind, appeal=letter.appeal)
-    other = sent.exclude(party=letter.party).last()
+    sent = related_rows.issued(letter.case, letter.kind, appeal=letter.appeal)
+    other = next((one for one in sent if one.party_id != letter.party_id), None)
     return _texts(json.loads(other.opened("words"))) if other else {}

@@ -72,7 +72,7 @@ def last_day_of_hearing(appeal: Appeal) -> date:
 
 def pending(appeal: Appeal, on: date) -> list[str]:
     """What the hearing still waits for on a day, a sentence each."""
-    events, found = list(appeal.events.standing()), []
+    events, found = related_rows.of(appeal, "appeal_events"), []
 
     def is_last(asked: Sequence[EventKind], *settled: EventKind) -> AppealEvent | None:
         last = last_of(events, *asked, *settled)
@@ -85,7 +85,7 @@ def pending(appeal: Appeal, on: date) -> list[str]:
     days = [period.due_on] if period else [one.reply_by for one in parties_of(appeal) if one.defence_told_on]
     if on <= (last := max(filter(None, days), default=date.min)):
         found.append(f"反論書の提出期限（{format_date(last)}）が経過していません。")
-    if is_last(papers, EventKind.FORWARDED) and appeal.parties.standing().exclude(joined_on=None).exists():
+    if is_last(papers, EventKind.FORWARDED) and any(one.joined_on for one in parties_of(appeal)):
         found.append("反論書または意見書を、他の関係人に送付していません（行政不服審査法第30条第3項）。")
     if is_last([EventKind.ORAL_ASKED], EventKind.ORAL_HELD, EventKind.ORAL_DROPPED):
         found.append("申立てのあった口頭意見陳述を実施していません（行政不服審査法第31条第1項）。")

@@ -52,7 +52,7 @@ DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name=""
 
 def objectors(appeal: Appeal) -> list[ThirdParty]:
     """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
-    rows = appeal.case.third_parties.standing().filter(opposes=True).select_related("document")
+    rows = [row for row in related_rows.standing(appeal.case, "third_parties") if row.opposes]
     return [
         row
         for row in rows
@@ -153,16 +153,16 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
     """A 不作為 that was upheld without the 審査会 binds the decision of its 実施機関. Raises ValidationError."""
     if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
         return
-    rows = case.appeals.standing().filter(outcome=None, ruling=Ruling.UPHELD, reported_on=None)
-    if any(one.organ is None or one.organ in organs for one in rows.filter(ruled_on__lte=decided_on)):
+    rows = [one for one in related_rows.standing(case, "appeals") if not (one.outcome_id or one.reported_on)]
+    upheld = [one for one in rows if one.ruling == Ruling.UPHELD and one.ruled_on <= decided_on]
+    if any(one.organ is None or one.organ in organs for one in upheld):
         raise ValidationError({"kind": FULL_GRANT_ONLY})
 
 
 def parties_of(appeal: Appeal) -> list[AppealParty]:
     """Its parties, the appellant first, each with the appeal and the request at hand."""
-    rows = list(appeal.parties.standing().select_related("third_party"))
+    rows = related_rows.of(appeal, "appeal_parties")
     for row in rows:
-        row.case = appeal.case
         if row.third_party is not None:
             row.third_party.case = appeal.case
     return sorted(rows, key=lambda row: PartyRole.values.index(row.role))

@@ -29,12 +29,11 @@ def stays_in(appeal: Appeal) -> list[Stay]:
     """In their order."""
     if not appeal.is_by_third_party:
         return []
-    rows = appeal.case.appeal_events.standing().filter(kind__in=STAY_EVENTS)
     found: list[Stay] = []
-    for event in related_rows.once(appeal.case, "stays", lambda: list(rows)):
-        if event.appeal_id == appeal.pk and event.kind == EventKind.STAY:
+    for event in related_rows.of(appeal, "appeal_events"):
+        if event.kind == EventKind.STAY:
             found.append(Stay(event, appeal.ruled_on))
-        elif event.appeal_id == appeal.pk and found:
+        elif event.kind == EventKind.STAY_LIFTED and found:
             found[-1] = Stay(found[-1].order, event.happened_on, is_lifted=True)
     return found
 

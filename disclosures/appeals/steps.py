@@ -10,6 +10,7 @@ from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
 from disclosures.appeals.stays import last_stay
+from disclosures.cases import related_rows
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
@@ -75,7 +76,7 @@ def _stay(progress: Progress, appeal: Appeal) -> Iterator[Step]:
 def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     """Each letter begins from the one before it, so it is not next while that one awaits its 決裁."""
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
-    is_mended = not (orders and open_order(list(appeal.events.standing())))
+    is_mended = not (orders and open_order(related_rows.of(appeal, "appeal_events")))
     yield from (_aside(step, is_mended) for step in orders)
     defences = [_aside(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)]
     yield from defences

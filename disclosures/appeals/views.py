@@ -19,6 +19,7 @@ from disclosures.appeals.reports import read_report
 from disclosures.appeals.review_board import ReviewBoardMixin
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, reversals
+from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
@@ -70,13 +71,13 @@ class ShownAppeal:
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     """The standing appeals; texts and names for whoever `reads`."""
     found = []
-    for row in case.appeals.standing().select_related("outcome", "organ"):
+    for row in related_rows.standing(case, "appeals"):
         theirs = parties_of(row)
         wait = max(filter(None, map(wait_of, theirs)), default=None)
         earliest = (execution_earliest(policy_of(case), wait.runs_from), wait.article) if wait else None
         shown = [_party(party, reads=reads) for party in theirs]
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
-        events = [(one, opened(one, "note", reads=reads)) for one in case.appeal_events.standing().filter(appeal=row)]
+        events = [(one, opened(one, "note", reads=reads)) for one in related_rows.of(row, "appeal_events")]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
         advised, decision = verdicts.opened_names(row, verdicts.REPORTED) if reads else [], _decision(row, reads=reads)
         found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, advised, decision))

@@ -31,8 +31,8 @@ RELATIONS = {
     "withholdings": ["ground"],
 }
 _OF_THE_PAGE = RELATIONS | {
-    "appeal_events": [], "appeal_parties": [], "copies": [], "new_withholdings": ["ground"], "originals": [],
-    "recipient_notices": [],
+    "appeal_events": [], "appeal_parties": ["third_party"], "copies": [], "new_withholdings": ["document", "ground"],
+    "originals": [], "recipient_notices": [],
 }  # fmt: skip
 # The key of a row that is only previewed: no stored row has it, and a query may ask for it.
 UNSAVED = -1
@@ -101,14 +101,24 @@ def standing(case: DisclosureRequest, name: str) -> list[Any]:
 
 def of(parent: Any, name: str) -> list[Any]:
     """The standing rows of a relation that belong to one row of the request: `of(appeal, "appeal_parties")`."""
-    key = f"{parent._meta.model_name}_id"
-    return [row for row in standing(parent.case, name) if getattr(row, key) == parent.pk]
+    field = parent._meta.model_name
+    rows = [row for row in standing(parent.case, name) if getattr(row, f"{field}_id") == parent.pk]
+    for row in rows:  # it may have changes that are not saved yet
+        setattr(row, field, parent)
+    return rows
 
 
-def issued(case: DisclosureRequest, kind: str) -> list[Letter]:
-    """The letters of a kind that were issued and not cancelled."""
-    found = (one for one in every(case, "letters") if one.kind == kind and one.status == LetterStatus.ISSUED)
-    return [one for one in found if one.stage != Status.CANCELLED]
+def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Letter]:
+    """The letters of a kind `about` these rows that were issued and not cancelled, the latest first."""
+    found = [one for one in every(case, "letters") if one.kind == kind and one.status == LetterStatus.ISSUED]
+    keys = {f"{name}_id": row and row.pk for name, row in about.items()}
+    found = [one for one in found if all(getattr(one, name) == key for name, key in keys.items())]
+    return [one for one in reversed(found) if one.stage != Status.CANCELLED]
+
+
+def last_issued(case: DisclosureRequest, kind: str, **about: Model | None) -> Letter | None:
+    """The first of `issued`."""
+    return next(iter(issued(case, kind, **about)), None)
 
 
 def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:

@@ -217,7 +217,7 @@ class RowsForm(LetterForm):
         return {name: found[name] for name, found in names if name}
 
     def rows(self, gaps: Sequence[Obstacle], *, has_all: bool) -> list[Row]:
-        """利用目的, the lines of 開示の実施, and every other field with a gap; with `has_all`, every section."""
+        """利用目的, the lines of 開示の実施, and every other field with a gap; with `has_all`, each printed section."""
         given, found = self.cleaned_data, []
         if _PURPOSE in self.fields:
             names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
@@ -226,7 +226,7 @@ class RowsForm(LetterForm):
             found.append(self._row(_heading(line), _split(line)[1], defaults.source_of(_heading(line)), names))
         others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields and gap.code != IN_CASE)
         shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
-        texts = {f"text_{key}": "" for key in self.keys if has_all} | others
+        texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}
         for name in (name for name in texts if name not in shown):
             found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", [name]))
         return found

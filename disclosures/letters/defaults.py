@@ -135,9 +135,7 @@ def notified_postage(outcome: Outcome) -> int:
 
 
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
-    told = [one for one in related_rows.issued(outcome.case, LetterKind.DECISION) if one.outcome_id == outcome.pk]
-    last = max((one for one in told if writer in ({}, {"organ": one.organ})), key=lambda one: one.pk, default=None)
-    return section_of(last, key)
+    return section_of(related_rows.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome, **writer), key)
 
 
 def likely_purpose(found: Mapping[str, str], about: str) -> str:

@@ -317,8 +317,8 @@ def _third_party(letter: Letter) -> Facts:
 
 def _asked_about(letter: Letter, party: ThirdParty) -> str:
     """As their 意見照会書 named it; the titles of all documents would tell them more."""
-    asked = letter.case.letters.issued().filter(kind=LetterKind.THIRD_PARTY, third_party=party)
-    return "" if letter.kind == LetterKind.THIRD_PARTY else section_of(asked.last(), "information")
+    asked = related_rows.last_issued(letter.case, LetterKind.THIRD_PARTY, third_party=party)
+    return "" if letter.kind == LetterKind.THIRD_PARTY else section_of(asked, "information")
 
 
 def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
@@ -393,8 +393,8 @@ def _attachments(appeal: Appeal) -> str:
     names = ["審査請求書", f"{appeal.case.get_kind_display()}書"]
     names += ["決定通知書"] if appeal.outcome_id else []
     names += ["反対意見書"] if objectors(appeal) else []
-    names += ["弁明書"] if appeal.parties.standing().exclude(defence_told_on=None).exists() else []
-    received = set(appeal.events.standing().values_list("kind", flat=True))
+    names += ["弁明書"] if any(one.defence_told_on for one in parties_of(appeal)) else []
+    received = {one.kind for one in related_rows.of(appeal, "appeal_events")}
     names += [
         name for kind, name in ((EventKind.REBUTTAL, "反論書"), (EventKind.OPINION, "意見書")) if kind in received
     ]

@@ -2,10 +2,9 @@
 
 from typing import Any
 
-from django.db.models import Q
-
 from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, in_force, notice_of
+from disclosures.cases import related_rows
 from disclosures.cases.holders import Organ
 from disclosures.models import Letter, LetterKind, OutcomeKind, Revision
 
@@ -18,8 +17,9 @@ _LEADS: dict[str, str] = {
 
 def citation(decision: Decision, organ: Organ) -> str:
     """「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」."""
-    sent = decision.outcome.letters.issued().filter(kind=LetterKind.DECISION, appeal=None)
-    notice = notice_of(decision.appeal) if decision.appeal else sent.filter(Q(organ=organ) | Q(organ=None)).last()
+    sent = related_rows.issued(decision.outcome.case, LetterKind.DECISION, outcome=decision.outcome, appeal=None)
+    own = next((one for one in sent if one.organ in (organ, None)), None)
+    notice = notice_of(decision.appeal) if decision.appeal else own
     told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
     return f"{format_date(decision.decided_on or decision.outcome.decided_on)}付けの「{decision.words}」の決定{told}"
 

@@ -91,7 +91,8 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     """What the request says otherwise than when the draft was made. The caller logs the look before it shows this."""
     if letter.status != LetterStatus.DRAFT:
         return []
-    writers = [subject.organ for subject in subjects_of(letter.case) if subject.is_told_by(letter)]
+    subjects = subjects_of(letter.case, with_own=letter.kind == LetterKind.OWN)
+    writers = [subject.organ for subject in subjects if subject.is_told_by(letter)]
     if not writers:  # what it tells was taken back, which no new draft mends
         return []
     if letter.layout_code and letter.organ not in writers:

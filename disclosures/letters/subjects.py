@@ -97,9 +97,9 @@ class Subject:
         return is_same and all(getattr(letter, f"{name}_id") == (row and row.pk) for name, row in self.rows.items())
 
 
-def subjects_of(case: DisclosureRequest) -> list[Subject]:
+def subjects_of(case: DisclosureRequest, *, with_own: bool = True) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
-    found = [*course_subjects(case), *_by_writer(case, _own())]
+    found = [*course_subjects(case), *_by_writer(case, _own() if with_own else [])]
     return [one for one in found if not _is_superseded(case, one)]
 
 

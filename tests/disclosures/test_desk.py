@@ -183,6 +183,17 @@ def test_another_letter_is_written_and_issued_there_and_then_offered_for_printin
     assert (letter.number, reverse("print_letter", args=[case.pk, letter.pk]) in page.text) == ("8総第4号", True)
 
 
+def test_the_head_is_led_to_another_request_and_a_letter_that_was_asked_for_stays_open(desk):
+    press(desk.clerk, desk.case, **SUBMIT | BLANKS)
+    case = on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22))
+    press(desk.clerk, case, **SUBMIT)
+    page = desk.head.get(press(desk.head, desk.case)["Location"])
+    assert reverse("approve_dispatch", args=[dispatch_of(case.letters.get()).pk]) in page.text
+    url = f"{case.get_absolute_url()}?letter={case.letters.get().pk}"
+    saved = press(desk.clerk, desk.clerk.get(f"{url}&change=1"), number="8総第5号")
+    assert (saved["Location"], case.letters.get().number, case.letters.get().stage) == (url, "8総第5号", "draft")
+
+
 def bends(client, case):
     """By its term, the URL of each."""
     found = {term: url for _, term, url in client.get(case.get_absolute_url()).context["bends"]}

@@ -48,7 +48,7 @@ class Office:
             Path(folder, f"{self.name}-{name}").write_bytes(content())
 
     def look(self, page, name):
-        self.keep(f"{name}.png", page.screenshot)
+        self.keep(f"{name}.png", lambda: page.screenshot(caret="initial"))
 
     def follow_notice(self, walk, username):
         self.ward.settle()
@@ -73,7 +73,6 @@ class Office:
         self.page.locator(f"[name=sending][value={'later' if sends_later else 'now'}]").check()
         self.look(self.page, f"{number}-issue")
         self.clerk.next("発出")
-        # A notice leads to the desk, which stays in place unless the paper is one of several.
         assert self.clerk.loads - before[0] in ((1, 2) if is_at_desk else (3, 4))
         assert self.head.loads - before[1] in (1, 2)
         self.ward.settle()
@@ -99,9 +98,8 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     page, walk = office.page, office.clerk
 
     def letters_until(step):
-        while office.primary.endswith(("を作成", "決裁依頼")):
+        while office.primary.endswith("決裁依頼"):
             office.paper(fill_letter)
-            walk.next("対応の手順に戻る")
         expect(page.locator("[aria-current=step] strong").first).to_have_text(step)
 
     walk.start("請求を受付")
@@ -119,7 +117,6 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
         answer(ward.window(username), title, document)
     page.reload()
     office.paper(fill_letter)
-    walk.next("対応の手順に戻る")
     case = DisclosureRequest.objects.latest("pk")
     assert case.outcomes.get().notified_on is None
     letters_until("開示の実施")
@@ -131,16 +128,12 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     field(page, "審査請求の趣旨").fill("不開示とされた部分の開示を求める。")
     office.press()
     letters_until("審査会の答申")
+    page.get_by_label("一部を開示する", exact=True).first.check()
+    page.locator("[name=opens_0]").fill("相談員の氏名")
+    field(page, "答申の要旨").fill("職務の遂行に係る情報は、不開示情報に当たらない。")
     office.press()
     letters_until("裁決")
-    page.get_by_label("一部認容", exact=True).check()
-    page.locator("[name=reason]").fill("相談員の氏名は、職務の遂行に係る情報であり、不開示情報に当たらない。")
     office.press()
-    letters_until("裁決に基づく決定")
-    page.get_by_label("部分開示", exact=True).check()
-    page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名")
-    office.press()
-    page.goto(address)
     letters_until("裁決に基づく開示の実施")
     assert "裁決" in office.texts[-1]
     assert "相談員の氏名" in office.texts[-1]

@@ -21,7 +21,7 @@ MORE_QUERIES = {
     "undo_activity_registration": (50, _HANGS),
     "undo_activity_transfer": (47, _HANGS),
     "complete_statement": (48, _COMPARES),
-    "view_disclosurerequest": (73, "reads each kind of row of the request, and runs the next step's view inside"),
+    "view_disclosurerequest": (45, "reads each kind of row of the request, and composes the next letter"),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
 # The tables of logged looks, and the trail that signs them.

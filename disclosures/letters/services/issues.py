@@ -4,11 +4,11 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import QuerySet
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import is_revoked
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
+from disclosures.cases import related_rows
 from disclosures.cases.services.rows import WrongDay, require_day
 from disclosures.deadlines.notices import ACTS, is_of_earlier_term
 from disclosures.decisions.services.transfers import require_transferred
@@ -186,17 +186,12 @@ def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bo
         require_step(letter, letter.paper_day, on, actor)
 
 
-def _issued(letter: Letter) -> QuerySet[Letter]:
-    """The issued notices of the same decision, whoever wrote them."""
-    same = {"kind": letter.kind, "outcome": letter.outcome, "appeal": letter.appeal}
-    return Letter.objects.issued().filter(**same)
-
-
 def _require_day_of_first(letter: Letter) -> None:
     """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
-    first = _issued(letter).filter(organ=letter.organ).first()
-    if first is not None and first.paper_day != letter.paper_day:
-        told = format_date(first.paper_day)
+    about = {"outcome": letter.outcome, "appeal": letter.appeal, "organ": letter.organ}
+    same = related_rows.issued(letter.case, letter.kind, **about)
+    if same and same[-1].paper_day != letter.paper_day:
+        told = format_date(same[-1].paper_day)
         raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
 
 

@@ -114,17 +114,20 @@ def _folded(found: queries.Found, rows: list[Row], total: int) -> list[Row]:
     """Many of one source are one row, in the place of the most urgent.
 
     What was returned keeps its own, as does a legal deadline in its last week.
+    Of those that the office has for 課 without an account, two are many.
     """
     source = found.source
     single = [row for row in rows if (row.days <= WEEK if source.is_legal else _is_returned(row))]
     size = total - len(single)
-    if size <= MANY or len(single) == len(rows):
+    is_unattended = all(row.task.is_unattended for row in rows)
+    if size <= (1 if is_unattended else MANY) or len(single) == len(rows):
         return rows
     first = min((row for row in rows if row not in single), key=_urgency)
     counts = Counter(map(source.department_of, found.items)) if found.items and size == found.total else Counter()
     departments = [(name, count, url_of(source, name)) for name, count in counts.most_common() if name]
     title = f"{first.task.title}　ほか{size - 1:,}件"
-    task = replace(first.task, title=title, url=url_of(source), step_url="", button=f"{size:,}件を表示", detail="")
+    why = "担当する課に、処理できるアカウントがありません。" if is_unattended else ""
+    task = replace(first.task, title=title, url=url_of(source), step_url="", button=f"{size:,}件を表示", detail=why)
     return [*single, first._replace(task=task, size=size, departments=departments if len(counts) > 1 else ())]
 
 

@@ -50,11 +50,10 @@ INCIDENTS: dict[str, Rule] = {
     "edit_measures": Rule("再発防止策の登録", _ALSO_CLOSED, only=EDITS),
     "edit_measure": Rule("再発防止策の編集", _ALSO_CLOSED, only=EDITS),
     "remove_measure": Rule("再発防止策の取消し", _ALSO_CLOSED, only=EDITS),
-    # The IT section may be given a measure too, and sees nothing else of its incident.
-    "view_measure": Rule("再発防止策の閲覧", _SEE | {Role.IT: own()}),
+    "view_measure": Rule("再発防止策の閲覧", _SEE),
     "report_measure": Rule(
         "再発防止策の完了の報告",
-        dict.fromkeys([*DEPARTMENT, Role.IT], own(*_STANDING)) | _office(*_STANDING),
+        dict.fromkeys(DEPARTMENT, own(*_STANDING)) | _office(*_STANDING),
         only=EDITS,
     ),
     "accept_incident": Rule("事故の受付", _office(REPORTED), reverse="undo_incident_acceptance"),

@@ -1,6 +1,5 @@
 """No field says 任意 and is then required: each form is sent with only what it calls 必須, and with each choice."""
 
-
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction

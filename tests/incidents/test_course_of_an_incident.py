@@ -21,6 +21,7 @@ from tests.incidents.test_statements import TODAY, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
+from tests.tasks.ownership import of_apps, ownerless
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -99,6 +100,7 @@ class IncidentCourse(IncidentSteps):
         return found
 
     def check(self):
+        assert ownerless(of_apps("incidents", "dispatches")) == []
         self.the_groups_add_up()
         self.new_papers_tell_the_present_facts()
         self.issued_papers_stay()

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from history.memo import Memo
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from organization import rules
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Assignment, Role, Succession, User
@@ -63,9 +64,14 @@ def test_the_office_is_told_why_and_only_waits_once_the_department_or_its_succes
     (task,) = tasks(ward.office, "audit_findings")
     assert (task.is_awaited, task.detail.startswith(IN_ITS_PLACE)) == (False, True)
     assert not rules.may_on(ward.it, "view_auditfinding", finding)
+    found(department, due_on=None)
+    (row,) = [
+        one for one in inbox_of(ward.office, timezone.localdate()).own.rows if one.source.code == "audit_findings"
+    ]
+    assert (row.size, "アカウントがありません" in row.task.detail) == (2, True)
     person(Role.IT, successor)
     Succession(before=department, after=successor, on=timezone.localdate()).save_as(SYSTEM, action="edit_organization")
-    assert [one.is_awaited for one in tasks(ward.office, "audit_findings")] == [True]
+    assert [one.is_awaited for one in tasks(ward.office, "audit_findings")] == [True, True]
 
 
 def test_the_office_never_approves_for_a_department_but_has_a_head_registered(ward):

@@ -37,6 +37,7 @@ class Task:
     verb: str = ""  # likewise; it makes a row of a source that is only watched the user's task
     is_awaited: bool = False  # the next step is somebody else's
     since: date | None = None
+    is_unattended: bool = False  # the office has it, because its 課 has no account
 
 
 @dataclass(frozen=True)

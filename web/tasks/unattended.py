@@ -48,11 +48,13 @@ class FallsToOffice(TaskSource):
     def _taken_over(self, item: Any, task: Task) -> Task:
         if not item.is_permitted:
             verb, detail = "処理できる利用者の登録を依頼する", f"{NOBODY_MAY}　{task.detail}"
-            return replace(task, verb=verb, detail=detail, button="確認", step_url="", is_awaited=False)
+            return replace(
+                task, verb=verb, detail=detail, button="確認", step_url="", is_awaited=False, is_unattended=True
+            )
         source = copy(self)
         source.is_standing_in = True
         task = source.task(item)
-        return replace(task, detail=f"{IN_ITS_PLACE}　{task.detail}")
+        return replace(task, detail=f"{IN_ITS_PLACE}　{task.detail}", is_unattended=True)
 
 
 def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:

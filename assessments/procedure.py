@@ -94,7 +94,7 @@ def misfit(row: Assessment, policy: AssessmentPolicy | None, publish_by: date | 
     if row.heard_until is None and HEARING in steps_of(row, policy):
         least = policy.hearing_days if policy else LEAST_HEARING
         days["本日公示した場合の意見聴取の末日"] = today + timedelta(days=least - 1)
-    for name, day in (days | {"第三者点検の会議": getattr(row, "review_day", None)}).items():
+    for name, day in (days | {"第三者点検の会議": row.review_day}).items():
         if publish_by and day and day >= publish_by:
             return (
                 f"{name}（{format_date(day)}）の後では、公表の期限（{format_date(publish_by)}）に間に合いません。"

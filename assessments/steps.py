@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
 
 from django.urls import reverse
 
@@ -99,8 +98,7 @@ class Progress:
             day = getattr(row, one.field)
             yield Step(one.label, done=True, note=format_date(day) if day else "日付の記録なし")
 
-    def _running(self, row: Any) -> Iterator[Step]:
-        """`row` is annotated by `standings`."""
+    def _running(self, row: Assessment) -> Iterator[Step]:
         for level in procedure.sheet_levels(row):
             is_there = row.has_sheet if level == row.level else row.has_basic_sheet
             attach = None if is_there else self._button(SHEET, "評価書を添付", row.pk, query={"level": level, GO_ON: 1})
@@ -116,7 +114,7 @@ class Progress:
                 step = replace(step, note=f"{step.note.removesuffix('。')}。{limit}")
             yield replace(step, due=days.get(one.field), code=one.action)
 
-    def _step(self, row: Any, one: procedure.Step, *, is_next: bool) -> Step:
+    def _step(self, row: Assessment, one: procedure.Step, *, is_next: bool) -> Step:
         if (day := getattr(row, one.field)) is not None:
             note = format_date(day)
             if is_next and row.heard_from:
@@ -131,7 +129,7 @@ class Progress:
         note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
         return Step(one.label, note=note, button=self._button(one.action))
 
-    def _review(self, row: Any, one: procedure.Step, *, can_enter: bool) -> Step:
+    def _review(self, row: Assessment, one: procedure.Step, *, can_enter: bool) -> Step:
         """A meeting is arranged while the hearing runs. The result of one that is kept elsewhere is typed."""
         typed = self._link(one.action, _BUTTONS[one.action]) if can_enter else []
         if row.review_day:
@@ -168,7 +166,7 @@ class Progress:
             return None
         return Button(button.label, f"{button.url}?occasion={_OCCASIONS[point.kind]}")
 
-    def _button(self, action: str, label: str = "", *more: int, query: Any = None) -> Button | None:
+    def _button(self, action: str, label: str = "", *more: int, query: dict[str, int] | None = None) -> Button | None:
         if action not in self.may:
             return None
         return Button(label or _BUTTONS[action], reverse(action, args=[self.standing.work.pk, *more], query=query))

@@ -1,7 +1,6 @@
 """What waits of audits."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse, reverse_lazy
@@ -57,7 +56,7 @@ class PlannedAudits(TaskSource):
         )
         return super().read(rows.annotate(is_by_own_people=Exists(own), has_team=Exists(team), has_users=Exists(able)))
 
-    def task(self, row: Any) -> Task:
+    def task(self, row: Audit) -> Task:
         is_late, roles = not row.held_on and (row.planned_on or self.day) < self.day, self.user.roles_today
         # The office enters the result of auditors without an account, and settles that of the others.
         is_offices = Role.OFFICE in roles and (row.held_on or not row.has_users)

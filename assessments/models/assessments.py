@@ -40,6 +40,12 @@ class AssessmentQuerySet(TrackedQuerySet):
 class Assessment(CountedSaves, TrackedModel):
     """特定個人情報保護評価: one round; what was taken over from paper may know some of its days only."""
 
+    # Annotated by `standings`.
+    has_sheet: bool
+    has_basic_sheet: bool
+    has_meeting = False
+    review_day: date | None = None
+
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="assessments", verbose_name="事務")
     status = models.CharField("状態", max_length=8, choices=AssessmentStatus, default=AssessmentStatus.RUNNING)
     occasion = models.CharField("実施理由", max_length=12, choices=Occasion)

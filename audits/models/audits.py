@@ -60,6 +60,11 @@ class AuditQuerySet(TrackedQuerySet):
 class Audit(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     """個人情報保護に関する監査: planned for a year, held on a day, settled with its findings."""
 
+    # Annotated for the task.
+    is_by_own_people: bool
+    has_team: bool
+    has_users: bool
+
     fiscal_year = models.PositiveSmallIntegerField("年度")
     # Never changed: whoever audits was measured against it. Another department is another audit.
     department = models.ForeignKey(Department, models.PROTECT, related_name="audits", verbose_name="監査対象")

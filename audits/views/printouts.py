@@ -1,8 +1,6 @@
 """An audit's result and a finding's 改善報告 as PDFs. They print the data as it stands."""
 
-from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from django.http import HttpResponse
 from django.template.loader import render_to_string
@@ -17,7 +15,7 @@ from organization.http import SignedInRequest
 from printing import output, pdf
 from printing.answering import answer_pdf
 
-Table = tuple[str, list[tuple[str, bool]], list[list[Any]]]  # heading, columns (label, is narrow), rows
+Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns (label, is narrow), rows
 
 
 @require_GET
@@ -65,7 +63,9 @@ def _text(heading: str, text: str) -> Table:
     return heading, [("内容", False)], [[line] for line in text.splitlines() if line.strip()]
 
 
-def _printed(request: SignedInRequest, row: Any, title: str, facts: Sequence[Any], tables: list[Table]) -> HttpResponse:
+def _printed(
+    request: SignedInRequest, row: Audit | AuditFinding, title: str, facts: list[tuple[str, str]], tables: list[Table]
+) -> HttpResponse:
     fragment = render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
 
     def printed(allow_missing: bool) -> bytes:

@@ -1,8 +1,8 @@
 """Who held which role on a day."""
 
 from datetime import timedelta
-from typing import Any
 
+from history.periods import PeriodQuerySet
 from organization.models import Assignment
 from web.columns import DATE, Column
 from web.lists import ListView
@@ -24,5 +24,5 @@ class RoleListView(ListView):
         Column("現在のアカウント", lambda row: "有効" if row.user.is_active else "無効"),
     ]
 
-    def filter_queryset(self, rows: Any) -> Any:
+    def filter_queryset(self, rows: PeriodQuerySet) -> PeriodQuerySet:
         return rows.as_of(self.day)

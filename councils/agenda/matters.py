@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Any, ClassVar
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery
 from django.utils.module_loading import autodiscover_modules
 from django.utils.text import Truncator
 
@@ -40,7 +40,9 @@ class Matter:
     is_paper = True  # else its own state says whether it still waits
     text = ""  # of its 資料, where it has no PDF
 
-    def __init__(self, row: Any) -> None:
+    row: Any
+
+    def __init__(self, row: Model) -> None:
         self.row, self.key = row, f"{self.code}-{row.pk}"
 
     def __str__(self) -> str:
@@ -183,14 +185,14 @@ def _kinds() -> dict[str, type[Matter]]:
     return KINDS
 
 
-def open_items(code: str, row: object) -> QuerySet[AgendaItem]:
+def open_items(code: str, row: int | OuterRef) -> QuerySet[AgendaItem]:
     """Those of a matter that have no outcome yet."""
     return _ON_AGENDA.filter(matter_kind=code, matter_row=row).exclude(outcome__is_undone=False)
 
 
 def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
     """What is on no agenda yet, or was put off; one query for each kind."""
-    found = []
+    found: list[Matter] = []
     for kind in (one for one in _kinds().values() if modules.is_on(one.page)):
         its = _ON_AGENDA.filter(matter_kind=kind.code, matter_row=OuterRef("pk"))
         is_over = Q(outcome__is_undone=False) & (Q(outcome__result=Result.CONTINUED) if kind.is_paper else Q())

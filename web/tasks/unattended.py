@@ -4,7 +4,7 @@ from copy import copy
 from dataclasses import replace
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Value
 
 from organization import rules
 from organization.models import Role
@@ -32,21 +32,22 @@ class FallsToOffice(TaskSource):
         own = Q(pk__in=super().own_rows().values("pk") if super().is_offered() else [])
         return rows.filter(own | rules.unattended(rows.model, self.actions))
 
-    def read(self, rows: QuerySet) -> Any:
+    def read(self, rows: QuerySet) -> QuerySet:
         if self._is_office():
             same = rows.model._default_manager.filter(pk=OuterRef("pk"))
             rows = rows.annotate(
                 is_unattended=Exists(same.filter(rules.unattended(rows.model, self.actions))),
                 is_permitted=Exists(self.permitted(same, self.actions)) if self.may(self.actions) else Value(False),
             )
-        return super().read(rows)
+        found: QuerySet = super().read(rows)
+        return found
 
     def tasks(self, items: list[Any]) -> list[Task]:
         pairs = zip(items, super().tasks(items), strict=True)
         return [self._taken_over(item, task) if getattr(item, "is_unattended", False) else task for item, task in pairs]
 
-    def _taken_over(self, item: Any, task: Task) -> Task:
-        if not item.is_permitted:
+    def _taken_over(self, item: Model, task: Task) -> Task:
+        if not getattr(item, "is_permitted", False):
             verb, detail = "処理できる利用者の登録を依頼する", f"{NOBODY_MAY}　{task.detail}"
             return replace(
                 task, verb=verb, detail=detail, button="確認", step_url="", is_awaited=False, is_unattended=True

@@ -16,7 +16,12 @@ from history.writing import Actor
 
 @transaction.atomic
 def bring_matter(
-    meeting: Meeting, *, matter: Matter, actor: Actor, block: AgendaBlock | None = None, typed: Any = None
+    meeting: Meeting,
+    *,
+    matter: Matter,
+    actor: Actor,
+    block: AgendaBlock | None = None,
+    typed: dict[str, Any] | None = None,
 ) -> AgendaItem:
     """Into `block` if that is of the matter's kind; a 諮問 gets its number, or keeps that of an earlier meeting.
 
@@ -38,6 +43,6 @@ def bring_matter(
     if block.kind == BlockKind.CONSULTATION:
         give_number(item, actor=actor)
     if (content := matter.pdf(timezone.localdate())) or matter.text:
-        paper = {"text": matter.text, "content": content, "file_name": f"{str(matter)[:80]}.pdf", "is_ready": True}
-        add_paper(item, title=item.title, actor=actor, **paper)
+        name = f"{str(matter)[:80]}.pdf"
+        add_paper(item, title=item.title, text=matter.text, content=content, file_name=name, is_ready=True, actor=actor)
     return item

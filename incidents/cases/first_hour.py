@@ -1,9 +1,9 @@
-"""事故の初動: what a department does at once, also before it reports."""
+"""事故の初動: what a department does at once, before it reports."""
 
 from datetime import date
 
 from common.municipality import current, localize
-from incidents.models import Incident, IncidentStatus, ResponsePolicy
+from incidents.models import ResponsePolicy
 from organization.models import Role, User
 
 _STEPS = """情報公開課に電話で連絡する。
@@ -18,17 +18,8 @@ def standard_response() -> dict[str, str]:
     return {"telephone": current().telephone, "steps": localize(_STEPS)}
 
 
-def first_hour(incident: Incident, user: User, day: date) -> ResponsePolicy | None:
-    """For its department: until the incident is accepted, and for the rest of the day of the report."""
-    is_of_today = incident.status == IncidentStatus.OPEN and incident.filed_on == day
-    if not (is_of_today or incident.status == IncidentStatus.REPORTED) or Role.OFFICE in user.roles_today:
+def first_hour(user: User, day: date) -> ResponsePolicy | None:
+    """The municipality's own steps, or the standard ones. They lead to the office, which therefore sees none."""
+    if Role.OFFICE in user.roles_today:
         return None
-    charges = [one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD)]
-    if incident.department_id not in user.departments_of(charges):
-        return None
-    return response_on(day)
-
-
-def response_on(day: date) -> ResponsePolicy:
-    """The municipality's own steps, or the standard ones."""
     return ResponsePolicy.objects.as_of(day).first() or ResponsePolicy(**standard_response())

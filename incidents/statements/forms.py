@@ -74,6 +74,8 @@ _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 class DraftStatementForm(CaseForm):
     """書類の作成."""
 
+    optional_notes = {"law": "委員会への報告では必須"}
+
     kind = forms.ChoiceField(label="種類", choices=lambda: [one for one in StatementKind.choices if is_on(one[0])])
     law = forms.ChoiceField(label="法律", required=False, help_text="漏えい等報告の場合に選択します。")
     is_voluntary = forms.BooleanField(

@@ -232,7 +232,6 @@ def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_
     assert "決裁の取り直し" in words(shown)
     assert send(office, shown, "保存して決裁依頼", number="第2号").status_code == 303
     shown = opened(head, incident, f"?paper={notice.pk}")
-    assert "直ちに行うこと" not in words(shown)
     following = html.fromstring(head.get(send(head, shown, "決裁")["Location"]).text)
     assert prompt.title in words(following.get_element_by_id("paper"))
     assert send(head, following, "決裁").status_code == 303

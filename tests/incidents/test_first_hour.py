@@ -15,7 +15,7 @@ from organization.models import Role
 from tests.dispatches import desk as approval
 from tests.home.dashboards import tasks
 from tests.incidents.factories import edited, known, reported
-from tests.incidents.pages import boxes, signed_in
+from tests.incidents.pages import boxes
 from tests.incidents.test_desk import MARK, TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, issued, page
 from tests.incidents.test_statements import edited as rewritten
@@ -57,11 +57,6 @@ def test_a_measure_given_to_the_it_section_is_its_task_and_shows_nothing_else(pe
     assert {browser.get(one.get_absolute_url()).status_code for one in (incident, own)} <= {403, 404}
     assert browser.post(task.url, {"done_on": str(TODAY)})["Location"] == reverse("home")
     assert (tasks(clerk, "measures"), Measure.objects.get(department=section).done_on) == ([], TODAY)
-
-
-def test_the_first_steps_stand_above_the_report_form(people):
-    shown = signed_in(Role.CLERK).get(reverse("report_incident")).text
-    assert shown.index("情報公開課に電話で連絡する") < shown.index('id="page-form"')
 
 
 def test_what_is_due_today_is_the_first_thing_at_the_desk(people):

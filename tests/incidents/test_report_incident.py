@@ -38,14 +38,15 @@ def report(client, department, **typed):
 def test_the_clerk_sees_the_municipalitys_first_steps_and_the_head_is_told_at_once():
     department = DepartmentFactory()
     clerk, head, stranger = signed_in(Role.CLERK, department), person(Role.HEAD, department), person(Role.HEAD)
-    page, incident = report(clerk, department)
-    assert all(words in page.text for words in ("直ちに行うこと", "に電話", "削除", "証拠"))
+    above = clerk.get(reverse("report_incident")).text.partition('id="page-form"')[0]
+    assert all(words in above for words in ("直ちに行うこと", "に電話", "削除", "証拠"))
+    _, incident = report(clerk, department)
     notice = Notice.objects.get(user=head)
     assert (notice.url, incident.title in notice.text) == (incident.get_absolute_url(), False)
     assert not Notice.objects.filter(user=stranger).exists()
     own = models.ResponsePolicy(basis="要綱", telephone="内線1234", steps="部長に報告する。\n端末を隔離する。")
     own.save_as(SYSTEM, action="edit_reference")
-    text = clerk.get(incident.get_absolute_url()).text
+    text = clerk.get(reverse("report_incident")).text
     assert ("内線1234" in text, "<li>端末を隔離する。</li>" in text, "証拠" in text) == (True, True, False)
 
 

@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from common import fiscal_year
 from history import changes
 from incidents.cases import lacking
-from incidents.cases.first_hour import first_hour, response_on
+from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.cases.links import linked
 from incidents.cases.promises import promises_of
@@ -94,7 +94,6 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
         context |= {"duties": duties, "progress": Progress(incident, duties, papers, policy_on(today), may)}
         has_final = any(row.kind == StatementKind.FINAL for row in papers)
         context["promises"] = list(promises_of(incident, request.user, has_final=has_final))
-        context["first_hour"] = first_hour(incident, request.user, today)
     elif tab == "statements":
         context |= statements_panel(incident, papers)
     elif tab == "history":
@@ -123,7 +122,7 @@ class ReportIncidentView(IncidentFormView):
     template_name = "incidents/report_incident.html"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {} if Role.OFFICE in self.user.roles_today else {"first_hour": response_on(self.today)}
+        return {"first_hour": first_hour(self.user, self.today)}
 
     def form_options(self) -> dict[str, Any]:
         return {"actor": self.user, "may_accept": rules.may(self.user, "accept_incident")}

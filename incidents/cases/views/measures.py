@@ -9,7 +9,6 @@ from django.http import HttpRequest
 from django.urls import reverse
 
 from common.views import as_of
-from common.wareki import format_date
 from incidents.cases.forms.measures import EditMeasureForm, MeasureForm, RemoveMeasureForm, ReportMeasureForm
 from incidents.cases.services import measures as services
 from incidents.cases.views.answering import IncidentFormView, PartFormView
@@ -68,13 +67,9 @@ class ReportMeasureView(ServiceFormView):
     queryset = Measure.objects.filter(is_removed=False)
     form_class = ReportMeasureForm
     service = services.report_measure
-    heading, submit_label = "措置の完了の報告", "完了を報告"
+    heading, explanation, submit_label = "措置の完了の報告", "{object.text}", "完了を報告"
     success_message = "完了を報告しました。"
     subject = None
-
-    def get_explanation(self) -> str:
-        due = f"（期限：{format_date(self.object.due_on)}）" if self.object.due_on else ""
-        return f"{self.object.text}{due}"
 
     def get_initial(self) -> dict[str, Any]:
         return {"done_on": self.object.done_on or self.today}

@@ -67,6 +67,8 @@ class EditTellingForm(CaseForm):
 class TellingForm(EditTellingForm):
     """報告・通知先の登録."""
 
+    optional_notes = {"persons": "不達のときは必須"}
+
     lock = None  # type: ignore[assignment]
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False, min_value=0, max_value=MOST_PERSONS)
 

@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
+from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import ReportIncidentForm
 from incidents.models import SpreadAnswer, SpreadReply
 from incidents.spreading.forms import AnswerSpreadForm, EnterSpreadAnswerForm
@@ -91,6 +92,9 @@ class ReportFoundView(AnswerFormView):
     heading = "見つかった事故の報告"
     submit_label = "報告"
     opens_result = True
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return super().page_context(form) | {"first_hour": first_hour(self.user, self.today)}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(on=self.today, **form.arguments())

@@ -324,7 +324,7 @@ def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
     assert clerk.post(url, typed).status_code == 303
     incident = accept_incident(Incident.objects.latest("pk"), actor=SYSTEM)
     url = reverse("decide_publication", args=[incident.pk])
-    given = boxes(office, url) | {"names_checked": "", "publication": Publication.BATCH}
+    given = boxes(office, url) | {"names_checked": "", "publication": Publication.BATCH, "what": "名簿", "way": "lost"}
     refused = office.post(url, given)
     assert (refused.status_code, "（豊玉中学校、山田花子）" in refused.content.decode()) == (422, True)
     person(Role.CLERK, name="山田 花子")

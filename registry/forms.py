@@ -227,6 +227,8 @@ class CollectingFormLine(NoticeFields):
     items = forms.CharField(label="記録項目", required=False, widget=area(2), help_text="例：氏名、住所、生年月日")
     remove = forms.BooleanField(label="この帳票の使用を中止", required=False)
 
+    optional_notes = {"name": "帳票を登録する行では必須"}
+
     def clean(self) -> dict[str, Any]:
         """A line with anything in it has a name."""
         given = self.cleaned_data

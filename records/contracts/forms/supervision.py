@@ -88,6 +88,7 @@ class SupervisionForm(WardForm):
             )
             self.fields[f"{name}_note"].widget.attrs["aria-label"] = f"説明：{text}"
         self.optional_notes = {f"{name}_note": "否の場合は必須" for name in self._items()}
+        self.optional_notes |= {"by_whom": "検査と検証では必須", "count": "苦情では必須"}
 
     def _items(self) -> dict[str, str]:
         return {name: text for group in self.groups.values() for name, text in group.items()}

@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from django.utils import timezone
+
 from file_register import services as files
 from file_register.kinds import PublicRegister
 from registry import corrections
@@ -73,7 +75,8 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         is_rebased = any(
             getattr(row, name, "") != getattr(result, name, "") for name in ("name", "purpose", "section_name")
         )
-        return None if row.ends_on or is_rebased else partial(undo_registration, row, reason=REASON)
+        is_orphaned = not row.department.exists_on(timezone.localdate())  # the undo hands it to the successor
+        return None if row.ends_on or is_rebased or is_orphaned else partial(undo_registration, row, reason=REASON)
 
     def give_back(row, result):
         """A return also takes back the parts of its filing that were submitted before."""

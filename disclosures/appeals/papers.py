@@ -37,6 +37,7 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
     return {
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
+        "appealed_kind": "決定" if appeal.outcome_id else "不作為",
         "order": order.opened("note") if order else "",
         "order_by": format_date(order.due_on) if order and order.due_on else "",
         "rebut_by": format_date(period.due_on) if period and period.due_on else "",

@@ -46,7 +46,6 @@ _NO_RESULTS = (OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED)  # no decision of t
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
 # A closing on the day of the filing came first, even where the ruling is of that day too.
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on")) | Q(case__closed_on=F("filed_on"))
-BOARD_UNTOLD = Q(ruled_on__isnull=False, consulted_on__isnull=False, reported_on=None, board_told_on=None)
 DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name="")
 
 

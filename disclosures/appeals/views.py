@@ -242,12 +242,15 @@ class RuleAppealView(RowFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"warnings": [*filter(None, [lateness(self.object)]), *omissions(self.object, self.today)]}
 
+    def get_success_message(self, result: Appeal) -> str:
+        return "裁決の案を保存しました。" if result.draft_ruling else super().get_success_message(result)
+
     def perform(self, form: Any) -> Any:
         """A warning only: the hearing may have been held on paper, and a 却下 needs none."""
         omitted = omissions(self.object, form.cleaned_data["ruled_on"] or self.today)
         appeal = super().perform(form)
         if omitted and form.cleaned_data["ruling"] not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
-            messages.warning(self.request, f"審理手続の記録が不足したまま、裁決を登録しました。{''.join(omitted)}")
+            messages.warning(self.request, f"審理手続の記録が不足したまま、保存しました。{''.join(omitted)}")
         return appeal
 
 

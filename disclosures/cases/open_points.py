@@ -9,15 +9,7 @@ from typing import Any
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
 
 from common.repeated_reads import read_once
-from disclosures.appeals.rules import (
-    BOARD_UNTOLD,
-    DECEASED_PARTY,
-    NOT_CLOSED_SINCE,
-    UPHOLDING,
-    corrects,
-    not_carried_out,
-    unserved,
-)
+from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.execution.recipients import untold
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
@@ -93,7 +85,9 @@ POINTS: Sequence[OpenPoint] = (
     ),
     OpenPoint("appeal", "審査請求の裁決", "裁決のない審査請求があります", Appeal, Q(ruled_on=None)),
     OpenPoint(
-        "board", "諮問の取下げ", "諮問の取下げを審査会に通知していません", Appeal, BOARD_UNTOLD & NOT_CLOSED_SINCE
+        "board", "諮問の取下げ", "諮問の取下げを審査会に通知していません", Appeal,
+        Q(ruled_on__isnull=False, consulted_on__isnull=False, reported_on=None, board_told_on=None),
+        Q(status=RequestStatus.CLOSED),
     ),
     OpenPoint("ruling_notice", "裁決書の送付", "裁決書を送付していない関係人がいます", AppealParty, unserved()),
     OpenPoint(

@@ -24,9 +24,9 @@ def left_on(row: Model | None, name: str) -> date | None:
     return None if getattr(row, "is_notice_unsent", None) else getattr(row, name)
 
 
-def day_once_left(name: str) -> Case:
-    """`left_on` as a database expression."""
-    return Case(When(is_notice_unsent=True, then=None), default=F(name), output_field=DateField())
+def day_once_left(name: str, **only: object) -> Case:
+    """`left_on` as a database expression; an unsent notice hides the day `only` of such rows."""
+    return Case(When(is_notice_unsent=True, **only, then=None), default=F(name), output_field=DateField())
 
 
 def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:

@@ -138,13 +138,14 @@ class ExtendAgainView(RequestFormView):
     form_class = ExtendAgainForm
     service = extending.extend_again
     heading = "決定の期限の再延長"
-    explanation = "先の延長とその通知書は残ります。延長できるのは、合計で期限の方針の日数までです。"
+    explanation = "先の延長と通知書は残ります。合計で期限の方針の日数まで延長でき、その後は期限までに決定します。"
     submit_label = "再延長"
     error_fields = {WrongExtensionDays: "days"}
     is_confidential = False
 
     def get_initial(self) -> dict[str, Any]:
-        days = extending.days_to_spare(self.object, self.today) or None
+        most = policy_of(self.object).extension_days or 0
+        days = most - (self.object.extension_days or most) or None
         return {"lock": self.object.lock, "extended_on": self.today, "days": days}
 
 

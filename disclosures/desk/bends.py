@@ -8,7 +8,7 @@ from django.urls import reverse
 from common.wareki import format_date
 from disclosures.appeals.stays import is_stayed
 from disclosures.cases.steps.progress import Progress
-from disclosures.deadlines.services.extending import days_to_spare
+from disclosures.deadlines.notices import left_on
 from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, Letter, LetterKind, Outcome, OutcomeKind, Referral
@@ -67,7 +67,7 @@ BENDS = (
     Bend("extend_request", "期限までに決定できない", "期限の延長", _may_extend),
     Bend("notify_mass", "文書が著しく大量である", "期限の特例", _may_extend),
     Bend("extend_again", "延長した期限までにも決定できない", "期限の再延長",
-         lambda now: bool(days_to_spare(now.case, now.today))),
+         lambda now: bool(left_on(now.case, "extended_on"))),
     Bend("extend_request", "延長の内容を修正する", "延長の編集", lambda now: bool(now.case.extended_on)),
     Bend("notify_mass", "特例の内容を修正する", "期限の特例の編集", lambda now: bool(now.case.mass_notified_on)),
     Bend("take_back_extension", "延長や特例を誤って登録した", "延長・期限の特例の取消し", _is_extended),

@@ -149,8 +149,6 @@ class RowsForm(LetterForm):
         words = words_of(letter)
         self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | words_of(stored).get(SET_ASIDE, {})
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
-        if self.drafted.get(_PURPOSE) == "":
-            self.drafted[_PURPOSE] = defaults.earlier_purpose(letter)
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)

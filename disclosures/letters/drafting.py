@@ -20,6 +20,7 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import revisions, waiting
+from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
@@ -124,6 +125,7 @@ def draft(letter: Letter, person: Mapping[str, str]) -> Words:
     layout = layout_of(letter).as_mapping()
     shared = _layout_for(letter, SHARED).wording["texts"]
     facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
+    facts["purpose"] = earlier_purpose(letter) if tells_disclosure(letter) else ""
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
     facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)

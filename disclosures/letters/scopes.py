@@ -19,9 +19,9 @@ _REQUEST_MAYBE = (
     "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online"
 )
 _DECISION = "decided_on part rest reason"
-_SHOWING = f"{_DECISION} documents special special_reason wish_granted wish_refused copy_cost payment reduction"
+_SHOWING = f"{_DECISION} documents purpose special special_reason wish_granted wish_refused copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
-_APPEAL = "appellant appealed filed_on attachments"
+_APPEAL = "appellant appealed appealed_kind filed_on attachments"
 _APPEAL_MAYBE = (
     f"{_SHOWING} withheld participants appealed_information claim grounds consulted_on consultation_number "
     "reported_on ruled_on ruling ruling_reason execute_on report_number report_conclusion departure_reason "

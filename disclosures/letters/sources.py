@@ -9,13 +9,14 @@ from difflib import SequenceMatcher
 
 from django.utils import timezone
 
+from common.wareki import format_date
 from disclosures.appeals import decisions, papers
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.notices import TERMS
 from disclosures.decisions.services.drafts import why_undecidable
 from disclosures.letters import carrying, drafting
 from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
-from disclosures.letters.facts import apply_by, facts_of
+from disclosures.letters.facts import apply_by, facts_of, senders
 from disclosures.letters.places import PLACES
 from disclosures.letters.sendings import replaced_by
 from disclosures.letters.subjects import subjects_of
@@ -125,11 +126,8 @@ def new_cover(letter: Letter) -> Words:
         return {}
     fresh = drafting.draft(letter, person_of(letter.case))
     note = f"{dispatch.citation}の{letter.get_kind_display()}の謄本が返戻されましたので、同じものを改めて送付します。"
-    cover = [
-        note,
-        signature(letter.organ, timezone.localdate()),
-        *(one["text"] for one in fresh["sections"] if one["key"] == drafting.CONTACT),
-    ]
+    today = timezone.localdate()
+    cover = [note, format_date(today), signature(letter.organ, today), senders(letter.organ, today)["office"]]
     return {name: fresh[name] for name in ("to_postcode", "to_address", "to_name")} | {"cover": "\n".join(cover)}
 
 

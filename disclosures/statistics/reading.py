@@ -78,7 +78,8 @@ def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     rows = rows.annotate(is_open=Q(status=RequestStatus.OPEN) & ~Exists(revised))
     found = defaultdict(list)
     for year, pk, is_open, extended_on, mass_notified_on, *facts in rows.values_list(
-        "fiscal_year", "pk", "is_open", day_once_left("extended_on"), day_once_left("mass_notified_on"),
+        "fiscal_year", "pk", "is_open", day_once_left("extended_on", earlier_extensions=[]),
+        day_once_left("mass_notified_on"),
         "kind", "requester", "is_resident", "received_on", Exists(policy),
     ):  # fmt: skip
         is_extended = bool(extended_on or mass_notified_on)

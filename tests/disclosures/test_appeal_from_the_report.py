@@ -117,6 +117,7 @@ def test_the_defence_gives_a_day_for_the_rebuttal_and_the_consultation_begins_fr
 
 
 def test_w6_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(w):
+    issued(edited(drafted(w.case, paper_day=ON), purpose="健康相談のため"))
     appeal, letter = draft(w, part_2="narrowed", opens_2="所属の名称")
     submitted = papers.submitted(letter, w.people, ENTERED)
     assert (now(appeal).ruled_on, now(appeal).ruling, now(appeal).new_kind) == (None, "", "")
@@ -127,7 +128,7 @@ def test_w6_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_d
     assert (now(appeal).ruled_on, now(appeal).ruling) == (APPROVED, Ruling.PARTLY_UPHELD)
     assert (text(letter, "ruled_on"), letter.paper_day) == ("令和6年11月22日", APPROVED)
     first, *rest = text(letter, "ruling").splitlines()
-    assert first.endswith("「部分開示」の決定のうち、つぎの情報を開示しないとした部分を取り消す。")
+    assert first.endswith("6総第1号で通知）のうち、つぎの情報を開示しないとした部分を取り消す。")
     assert rest == [
         "・相談票の「所見の欄」",
         "・相談票の「担当者の連絡先」のうち、所属の名称",
@@ -136,6 +137,7 @@ def test_w6_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_d
     assert [one.part for one in parts_after(now(appeal))] == ["同席者の氏名", "担当者の連絡先（所属の名称を除く。）"]
     assert next_step(w.case) == "裁決に基づく決定の通知"
     notice = drafted(again(w.case), paper_day=APPROVED, appeal=now(appeal))
+    assert text(notice, "purpose") == "健康相談のため"
     assert text(notice, "newly_shown") == "・相談票：所見の欄\n・相談票：担当者の連絡先のうち、所属の名称"
 
 
@@ -208,6 +210,13 @@ def test_an_upgrade_reopens_a_request_that_was_left_closed_during_its_appeal(w):
     again(w.case).store_as(SYSTEM, action="load_demo", status=RequestStatus.CLOSED, closed_on=ON)
     update_reference_data()
     assert again(w.case).status == RequestStatus.DECIDED
+
+
+def test_a_request_that_was_closed_before_the_board_could_be_told_stays_closed(w):
+    course.withdraw_appeal(consulted(w.outcome), ruled_on=REPORTED, **BY)
+    again(w.case).store_as(SYSTEM, action="load_demo", status=RequestStatus.CLOSED, closed_on=ON)
+    update_reference_data()
+    assert (again(w.case).status, refusals(w.case)) == (RequestStatus.CLOSED, [])
 
 
 def test_l16_a_withdrawn_appeal_has_no_ruling_and_the_board_is_told(w):

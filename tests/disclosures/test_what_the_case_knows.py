@@ -15,6 +15,7 @@ from disclosures.execution.services.recipients import list_recipients
 from disclosures.letters import services as letters
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus
+from disclosures.statistics.reading import bases_of
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role
@@ -79,6 +80,7 @@ def test_l12_a_deadline_is_extended_again_with_a_notice_of_its_own(case):
     with refused(NoticeTooLate, match="延長後の期限"):
         once_more(case, date(2024, 7, 18), 16)
     assert once_more(case, day, 16).due_on == date(2024, 7, 17)
+    assert [one.is_extended for one in bases_of(2024)[2024].cases] == [True]
     second = issued(drafted(again(case), LetterKind.EXTENSION, day))
     assert (again(case).due_on, text(second, "first_due")) == (date(2024, 8, 2), "令和6年7月17日")
     assert text(second, "due").startswith(

@@ -189,7 +189,7 @@ def _require_untouched(case: DisclosureRequest, field: str, refusal: str) -> Non
     found = [str(one.model._meta.verbose_name) for one in rows if one.exists()]
     found += ["期限の延長"] * bool(case.extended_on or case.mass_notified_on) + ["手数料"] * bool(case.request_fee)
     if found:
-        way_out = "先にその登録を取り消すか、受付を取り消して改めて受け付けてください。"
+        way_out = "その登録も誤りのときは、先に取り消します。受付を取り消すと内容は消去され、元に戻せません。"
         raise ValidationError({field: f"{'、'.join(found)}の登録があるため、{refusal}。{way_out}"})
 
 

@@ -50,14 +50,6 @@ def extend_request(
     return _saved(case, actor, "extend_request")
 
 
-def days_to_spare(case: DisclosureRequest, on: date) -> int:
-    """By how many days a notified extension can still be extended on that day."""
-    if left_on(case, "extended_on") is None or on > (case.due_on or on):
-        return 0
-    most = policy_of(case).extension_days or 0
-    return max(most - (case.extension_days or most), 0)
-
-
 @transaction.atomic
 def extend_again(
     case: DisclosureRequest,

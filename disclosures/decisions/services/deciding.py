@@ -59,7 +59,7 @@ class OutcomeInUse(DomainError):
     """もとになっている決定: an execution, a complaint or a notice to a recipient rests on it."""
 
     def __init__(self, what: str) -> None:
-        super().__init__(f"この決定には{what}があります。先にその登録を取り消してください。")
+        super().__init__(f"この決定には{what}があります。それも誤りのときに限り、先にその登録を取り消してください。")
 
 
 class AlreadySent(DomainError):
@@ -68,7 +68,7 @@ class AlreadySent(DomainError):
     default_message = (
         "この決定は、書類を送付済みのため、登録を取り消せません。改めるときは、通知の後に「決定の見直し」から"
         "変更決定または職権取消しをしてください。実際には送付していないときは、先に書類の送付の登録を取り消してください。"
-        "返戻されたときは、先にその書類を取り消します。"
+        "返戻されたときは再送します。返戻された書類と決定を取り消すと、請求は元の期限のまま未決定に戻ります。"
     )
 
 

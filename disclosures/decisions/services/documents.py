@@ -195,7 +195,9 @@ def write_withheld(document: Document, withheld: Sequence[Held], actor: Actor, a
 
 def _drop(document: Document, actor: Actor, action: str) -> None:
     if document.originals.standing().exists():
-        raise ValidationError(f"「{document.opened('title')}」には原本があります。先に原本を取り消してください。")
+        raise ValidationError(
+            f"「{document.opened('title')}」には原本があります。件名の誤りは、行を残して修正します。文書ごと除くときは、先に原本を取り消してください。"
+        )
     for row in (*document.withholdings.standing(), document):
         row.is_removed = True
         row.save_as(actor, action=action)

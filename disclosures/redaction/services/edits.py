@@ -29,7 +29,9 @@ class Overtaken(DomainError):
 class AlreadyDecided(DomainError):
     """The withheld parts belong to the decision."""
 
-    default_message = "この文書は決定済みのため、不開示部分は変更できません。先に決定を取り消してください。"
+    default_message = (
+        "この文書は決定済みのため、不開示部分は変更できません。通知の前は決定の取消しを、後は見直しをします。"
+    )
 
 
 class Edit:

@@ -41,10 +41,10 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the 審査会 is next
         hearing = [_aside(step) for step in hearing]
     yield from hearing
-    if appeal.is_withdrawn:
-        yield Step("審査請求の取下げ", done=True, note=day_text(appeal.ruled_on))
-    elif appeal.ruled_on:
-        yield Step(f"裁決（{appeal.get_ruling_display()}）", done=True, note=day_text(appeal.ruled_on))
+    if appeal.ruled_on:
+        title = "審査請求の取下げ" if appeal.is_withdrawn else f"裁決（{appeal.get_ruling_display()}）"
+        yield Step(title, done=True, note=day_text(appeal.ruled_on))
+        yield from _after_the_end(progress, appeal)
     elif appeal.draft_ruling:
         yield from _draft_ruling(progress, appeal, waits=awaited(hearing) is not None)
     elif appeal.reported_on or moot:
@@ -53,8 +53,6 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     else:
         links = progress.links("答申を経ない場合（却下、全部認容）", "rule_appeal", appeal.pk)
         yield Step("裁決", note="答申の後に行います。", links=links)
-    if appeal.ruled_on:
-        yield from _after_the_end(progress, appeal)
 
 
 def _aside(step: Step, is_aside: bool = True) -> Step:

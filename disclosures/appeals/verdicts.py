@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from disclosures.appeals.decisions import Part, documents_of, in_force, kind_before, narrowed, parts_before
 from disclosures.appeals.rules import UPHOLDING
-from disclosures.models import Appeal, OutcomeKind, Ruling
+from disclosures.models import Appeal, Outcome, OutcomeKind, Ruling
 
 # By `key_of` a part, what of it is disclosed; empty words for all of it. A part that stays withheld has no entry.
 Opened = Mapping[str, str]
@@ -29,8 +29,8 @@ def parts_at_issue(appeal: Appeal) -> list[Part]:
     """What the requester's appeal can win. Of a 不開示 these are its documents, whichever parts its reasons name."""
     if appeal.outcome is None or appeal.is_by_third_party:
         return []
-    appeal, outcome = copy(appeal), appeal.outcome
-    outcome.case = appeal.case
+    outcome: Outcome = appeal.outcome
+    appeal, outcome.case = copy(appeal), appeal.case
     while successor := in_force(outcome).successor:
         appeal.outcome = outcome = successor
     parts, kind = parts_before(appeal), kind_before(appeal)

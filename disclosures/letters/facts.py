@@ -171,8 +171,10 @@ def _execution(letter: Letter) -> Facts:
     wish = "、".join(filter(None, [case.get_wished_method_display(), _day(case.wished_on)]))
     is_as_wished = letter.outcome.is_as_wished if wish and letter.outcome and not letter.follows_ruling else None
     last = TO_FILL if is_outside_the_act(case, letter.organ) else apply_by(case, letter.paper_day)
-    return {
-        {True: "wish_granted", False: "wish_refused", None: "wish_open"}[is_as_wished]: wish,
+    wishes = {{True: "wish_granted", False: "wish_refused", None: "wish_open"}[is_as_wished]: wish}
+    if letter.follows_ruling and letter.outcome and letter.outcome.is_as_wished:  # a wished day was for the first
+        wishes = {"wish_again": case.get_wished_method_display()}
+    return wishes | {
         "apply_by": "" if is_as_wished else last,
         "change_days": str(policy_of(case).application_days) if is_as_wished and last not in ("", TO_FILL) else "",
         "online": str(Method.ONLINE.label) if case.wished_method == Method.ONLINE else "",

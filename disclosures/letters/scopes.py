@@ -19,7 +19,8 @@ _REQUEST_MAYBE = (
     "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online"
 )
 _DECISION = "decided_on part rest reason"
-_SHOWING = f"{_DECISION} documents purpose special special_reason wish_granted wish_refused copy_cost payment reduction"
+_WISHES = "wish_granted wish_refused wish_again"
+_SHOWING = f"{_DECISION} documents purpose special special_reason {_WISHES} copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed appealed_kind filed_on attachments"
 _APPEAL_MAYBE = (

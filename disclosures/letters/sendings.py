@@ -46,7 +46,7 @@ def shared_writers(letter: Letter) -> Sequence[Organ]:
 
 def registered_day(letter: Letter) -> date | None:
     """Since when the request counts what it tells as told."""
-    if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient_id).exists():
+    if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient.pk).exists():
         return None  # also where more was corrected since their notice
     is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
     return None if is_of_earlier_decision else left_on(*told_field(letter))

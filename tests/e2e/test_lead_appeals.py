@@ -107,7 +107,6 @@ def test_a_partly_allowed_appeal_takes_32_pages_and_names_the_opened_part_once(w
     picture(office, "4-ruling")
     clerk.next("保存")
     send("裁決書")
-    office.get_by_role("textbox", name="ご希望").fill("実施できます。")
     send("部分開示")
 
     visit(clerk)

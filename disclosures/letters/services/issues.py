@@ -115,11 +115,11 @@ def _decide_first(row: Letter, given: Particulars, on: date, actor: Actor) -> No
     A 決裁 that is missing, or whose day cannot be, is refused by the issue itself.
     """
     follows_ruling = row.follows_ruling and row.appeal and row.appeal.has_draft
-    is_first = bool(row.outcome and row.outcome.is_draft)
-    if not (is_first or follows_ruling or row.tells_draft_ruling):
+    first = row.outcome if row.outcome and row.outcome.is_draft else None
+    if not (first or follows_ruling or row.tells_draft_ruling):
         return
     needs_approval = approval_mode() != Mode.NONE
-    day = given.approved_on if needs_approval else row.outcome.decided_on if is_first else row.paper_day
+    day = given.approved_on if needs_approval else first.decided_on if first else row.paper_day
     _require_fit(row, on)
     if day and row.case.received_on <= day <= on:
         decide_with(row, day, on, actor, follows_approval=needs_approval)

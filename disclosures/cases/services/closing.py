@@ -142,16 +142,15 @@ def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> Dis
     """終了の取消し: back to what it was, and what was given up is owed again. Raises ReasonRequired, AlreadyErased."""
     # A program may still reopen a request that its appeal has reopened.
     case = locked(case, actor, _RESUMING if _closed_before_appeal(case) else "reopen_request")
-    if case.erased_on is not None:
-        raise AlreadyErased
+    _reopen(case, actor, "reopen_request", reason)
     for row in case.handovers.standing().filter(execution=None):
         take_back(row, actor, "reopen_request", reason)
-    return _reopen(case, actor, "reopen_request", reason)
+    return case
 
 
 def resume_for_appeal(case: DisclosureRequest, actor: Actor) -> None:
-    """A locked request is not closed while its appeal runs. What was given up at the closing stays so."""
-    if case.status == RequestStatus.CLOSED and case.erased_on is None:
+    """A locked request is not closed while its appeal runs. What was given up stays so. Raises AlreadyErased."""
+    if case.status == RequestStatus.CLOSED:
         _reopen(case, actor, _RESUMING, "審査請求の手続のため")
 
 
@@ -171,9 +170,11 @@ def _closed_before_appeal(case: DisclosureRequest) -> date | None:
     return closed.closed_on if since and set(since) == {_RESUMING} else None
 
 
-def _reopen(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> DisclosureRequest:
+def _reopen(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:
+    if case.erased_on is not None:
+        raise AlreadyErased
     before = case.history.exclude(status=RequestStatus.CLOSED).order_by("history_id").last()
     case.status = RequestStatus.OPEN if before and before.status == RequestStatus.OPEN else settled_status(case)
     case.closed_on = None
     case.lock += 1
-    return case.store_as(actor, action=action, reason=reason)
+    case.store_as(actor, action=action, reason=reason)

@@ -10,9 +10,11 @@ survey, the trainings.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import cast
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
 
 from audits.independence import same_work
 from audits.models import AuditItem, Register, Training
@@ -54,8 +56,9 @@ class About:
         return self.day - YEAR
 
     def urls(self, rows: QuerySet, action: str) -> dict[int, str]:
-        """The pages of those `rows` that the reader may open."""
-        return {row.pk: row.get_absolute_url() for row in rules.permitted(rows, self.reader, action)}
+        """The pages of those `rows` that the reader may open; read only if a fault asks for one."""
+        seen = rules.permitted(rows, self.reader, action)
+        return cast(dict[int, str], SimpleLazyObject(lambda: {row.pk: row.get_absolute_url() for row in seen}))
 
 
 @dataclass(frozen=True)

@@ -117,6 +117,8 @@ class AddPaperForm(WardForm):
         offer_matters(self, "matter", held, "選択しない")
         if item := row_number(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
+            its = meeting.items.filter(pk=item).first()
+            self.initial["matter"] = its and f"{its.matter_kind}-{its.matter_row}"
 
     def clean(self) -> dict[str, Any]:
         """One PDF, not two."""

@@ -16,9 +16,10 @@ def _self_checks(about: About) -> Iterator[Fault | str]:
     sheets = SelfCheck.objects.filter(department__in=about.departments, plan__fiscal_year__range=years)
     sheets = sheets.filter(plan__self_check=True).select_related("plan", "department")
     urls = about.urls(sheets, "view_selfcheck")
-    submitted = sheets.filter(submitted_on__lte=about.day)
+    submitted = [one for one in sheets if one.submitted_on and one.submitted_on <= about.day]
     yield f"前年度と当年度の自己点検：対象{len(sheets):,}件、提出済{len(submitted):,}件"
-    for sheet in sheets.filter(plan__self_check_due_on__lt=about.day).exclude(pk__in=submitted):
+    due = [one for one in sheets if (one.plan.self_check_due_on or about.day) < about.day]
+    for sheet in (one for one in due if one not in submitted):
         yield Fault(str(sheet), "提出期限を過ぎていますが、提出されていません。", urls.get(sheet.pk, ""))
     unmet = SelfCheckAnswer.objects.unmet().filter(sheet__in=submitted)
     for answer in unmet.exclude(status=FindingStatus.DONE, improved_on__lte=about.day):

@@ -81,7 +81,7 @@ def _find(request: SignedInRequest, pk: int) -> DisclosureRequest:
 
 
 def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
-    may = rules.allowed(request.user, {*panels.ACTIONS, *(one.action for one in bends.BENDS)}, case)
+    may = rules.allowed(request.user, panels.ACTIONS, case)
     context = {"case": case, "may": may}
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))

@@ -52,20 +52,14 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
-    may = {
-        one
-        for one in ("view_letter", "draft_letter", "print_request_form")
-        if rules.may_in_state(request.user, one, case.status)
-    }
     letters, marks = related_rows.every(case, "letters"), marks_in(case)
     for letter in letters:
         letter.mark = marks.get(letter.pk, "")
-    is_running = "draft_letter" in may and case.status != RequestStatus.CLOSED
+    is_running = rules.may_in_state(request.user, "draft_letter", case.status) and case.status != RequestStatus.CLOSED
     return {
         "letters": letters,
         "letters_unsent": list(cautions.unsent(case, letters)) if is_running else [],
-        "letters_may": may,
-        "blank_forms": blank_forms(timezone.localdate()).items() if "print_request_form" in may else (),
+        "blank_forms": blank_forms(timezone.localdate()).items(),
     }
 
 

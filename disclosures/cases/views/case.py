@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from disclosures.cases.views.course import COURSE_ACTIONS, course_panel, kept_outcomes_panel, referrals_panel
+from disclosures.cases.views.course import course_panel, kept_outcomes_panel, referrals_panel
 from disclosures.cases.views.receipt import receipt_panel
 from disclosures.deadlines.views import corrections_panel, deadline_panel
 from disclosures.letters.views import letters_panel
@@ -11,16 +11,10 @@ from disclosures.models import DisclosureRequest
 from disclosures.requesters.views.notes import notes_panel
 from disclosures.requesters.views.people import requester_panel
 from organization.http import SignedInRequest
+from organization.permissions.disclosures import DISCLOSURES
 
 # What the page offers, for whoever may; the steps and each panel's template ask `may`.
-ACTIONS = [
-    "record_request_fee", "edit_redaction", "edit_requester", "reschedule_correction", "reschedule_hearing",
-    "edit_request", "look_at_requester", "unlock_requester", "repeat_request", "read_request_subject",
-    "ask_request_correction", "settle_request_correction", "take_back_request_correction", "extend_request",
-    "notify_mass", "take_back_extension", "close_request", "reopen_request", "erase_request", "print_erasure",
-    "report_authority_loss", "revoke_authority_loss", "view_letter", "draft_letter", "edit_letter", "issue_letter",
-    "answer_referral", *COURSE_ACTIONS,
-]  # fmt: skip
+ACTIONS = [*DISCLOSURES, "edit_redaction"]
 # What a panel of the page shows beside the request itself: its part of the template's context.
 Panel = Callable[[SignedInRequest, DisclosureRequest], dict[str, Any]]
 SUMMARY: Sequence[Panel] = (receipt_panel, requester_panel, deadline_panel, referrals_panel)

@@ -24,19 +24,6 @@ from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind,
 from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
 from organization import rules
 
-# What the panels offer, for whoever may.
-COURSE_ACTIONS = [
-    "refer_request", "edit_documents", "decide_request", "withdraw_request", "notify_outcome", "remove_outcome",
-    "ask_third_party", "answer_third_party", "tell_third_party", "remove_third_party", "execute_disclosure", "pay_fee",
-    "remove_execution", "file_appeal", "consult_appeal", "report_appeal", "rule_appeal", "remove_appeal",
-    "list_recipients", "tell_recipient", "remove_recipient", "file_inaction_appeal", "join_appeal",
-    "remove_participant", "notify_party", "record_appeal_event", "remove_appeal_event", "redecide_appeal",
-    "undo_appeal_ruling", "revise_outcome", "abandon_revision", "stay_disclosure", "lift_stay", "withdraw_appeal",
-    "withdraw_consultation",
-    "appeal_report_pdf", "strike_out_request", "correct_request_day", "record_death", "revoke_death",
-    "record_request_remedy", "edit_third_party_address", "edit_party_address", "add_case_note", "record_own_wish",
-]  # fmt: skip
-
 
 @dataclass(frozen=True)
 class ShownOutcome:

@@ -216,8 +216,7 @@ class AdoptAllLayoutsView(ServiceFormView):
     list_page = ("様式", "layout_list")
     heading = "初期値の様式の一括採用"
     explanation = (
-        "初期値のままの様式を、現在の文言で採用します。ホームの要対応からなくなります。"
-        "文言は、採用後も編集できます。"
+        "初期値のままの様式を、現在の文言で採用します。ホームの要対応からなくなります。文言は、採用後も編集できます。"
     )
     submit_label = "一括採用"
     success_message = "{result}件の様式を採用しました。"

@@ -140,7 +140,8 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
     activity = plan.activity.activity if plan.activity else None
     found = [_registration(plan), _file(plan, day), _assessment(plan)]
-    return [_prefilled(one, plan.department.pk, plan.activity_name, activity, plan.start.start) for one in found]
+    first_day = plan.start.start if plan.start else None
+    return [_prefilled(one, plan.department.pk, plan.activity_name, activity, first_day) for one in found]
 
 
 def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day: date) -> list[Procedure]:

@@ -38,7 +38,7 @@ STOOD_IN_FOR = {
     *GIVEN,
     *("approve_activity", "approve_personal_file", "approve_proposal", "approve_renewal", "approve_self_check"),
     *("submit_activity", "submit_personal_file", "submit_papers", "answer_inquiry", "decide_disposal"),
-    "approve_dispatch",
+    *("approve_dispatch", "approve_plan_change"),
 }
 
 

@@ -20,7 +20,7 @@ _case, case = shared(received)
 def test_only_who_has_to_do_with_it_opens_it(case):
     department = DepartmentFactory()
     cases = [
-        (Role.OFFICE, 200), (Role.AUDITOR, 200), (Role.CLERK, 404), (Role.HEAD, 404), (Role.IT, 403),
+        (Role.OFFICE, 200), (Role.AUDITOR, 200), (Role.CLERK, 404), (Role.HEAD, 404), (Role.IT, 404),
         (Role.SECRETARIAT, 403), (Role.ADMIN, 403),
     ]  # fmt: skip
     for role, status in cases:

@@ -98,9 +98,10 @@ def test_found_needs_a_word_and_nothing_is_saved_without(asked):
 
 
 @pytest.mark.parametrize("role", [Role.OFFICE, Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN])
-def test_others_do_not_answer_in_the_departments_place(asked, role):
+def test_others_do_not_answer_in_the_place_of_a_department_that_has_an_account(asked, role):
+    person(Role.CLERK, asked.department)
     with pytest.raises(NotPermitted):
-        answer(asked, actor=person(role, asked.department))
+        answer(asked, actor=person(role, None if role == Role.IT else asked.department))
 
 
 def test_another_department_neither_answers_nor_enters(asked, school):

@@ -209,7 +209,7 @@ def test_others_see_neither_the_inquiry_nor_an_answer(department, incident):
     row = spread(incident).answers.get(department=department)
     for role in (Role.IT, Role.SECRETARIAT, Role.ADMIN):
         with rolled_back(role):
-            client = signed_in(role, department)
+            client = signed_in(role, None if role == Role.IT else department)  # its own 課's it answers
             addresses = [row.get_absolute_url(), row.spread.get_absolute_url()]
             assert {client.get(address).status_code for address in addresses} <= {403, 404}
             assert client.get(url("open_spread", row.spread.incident_id)).status_code in {403, 404}

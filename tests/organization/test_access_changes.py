@@ -76,8 +76,8 @@ def test_a_role_that_reads_needs_a_reason_and_another_does_not(admin, department
     assert "この役割を付与する理由を入力してください。" in add_role(admin, user, department).content.decode()
     with pytest.raises(ReasonRequired):
         assign(user, department, Role.CLERK, actor=admin)
-    assert add_role(admin, user, department, Role.IT).status_code == 302
-    assert (roles(user), AccessChange.objects.count()) == ({"it"}, 0)
+    assert add_role(admin, user, department, Role.SECRETARIAT).status_code == 302
+    assert (roles(user), AccessChange.objects.count()) == ({"secretariat"}, 0)
     assert add_role(admin, user, department, change_reason=actions.label(OrganizationAdmin.action)).status_code == 302
 
 

@@ -48,11 +48,11 @@ def on_paper(approver="総務課長", days=0):
 
 def test_only_the_office_acts_for_departments_and_only_while_the_setting_holds(officer):
     choose()
-    assert (rules.may(officer, "answer_referral"), approval_mode()) == (True, Mode.RECORDED)
+    assert (rules.may(officer, "approve_proposal"), approval_mode()) == (True, Mode.RECORDED)
     assert not rules.may(person(Role.ADMIN), "answer_referral")
     choose_one_officer(has_one_officer=False)
     officer = User.objects.get(pk=officer.pk)
-    assert (rules.may(officer, "answer_referral"), approval_mode()) == (False, Mode.IN_APPLICATION)
+    assert (rules.may(officer, "approve_proposal"), approval_mode()) == (False, Mode.IN_APPLICATION)
 
 
 def test_a_proposal_is_submitted_with_a_decision_on_paper_and_what_was_typed(client, officer):

@@ -72,6 +72,7 @@ _OLD_WITHDRAWAL = Q(status="withdrawn", received_on__lt=timezone.localdate() - t
 STATES = {
     "organization.AccessChange": States("approved rejected done"),
     "registry.ActivityVersion": States("registered withdrawn"),
+    "registry.PlanChange": States("draft registered withdrawn"),  # it shares an activity's states, and is never a draft
     "file_register.PersonalFileVersion": States("registered withdrawn", through=lambda row: [row.filed_with]),
     "records.Proposal": States(_DECIDED, through=_of_proposal),
     **{f"records.{kind}Version": _SHEET for kind in ("OutOfPurposeUse", "Outsourcing", "Linkage", "Provision")},

@@ -48,7 +48,7 @@ class OpennessForm(WardForm):
     optional_notes = {
         "closed_ground": "非公開のときは必須",
         "replies_due_on": "書面開催のときは必須",
-        "term": "空欄のときは開催日の期",
+        "term": "空欄のときは日付から判断",
     }
 
     def clean(self) -> dict[str, Any]:

@@ -43,6 +43,10 @@ def some_activities(ward):
     return ward.random.sample(known, min(len(known), ward.one_of(0, 1, 1, 1, 2)))
 
 
+def hand_on_again(row, result):
+    return partial(filings.submit, row, to=row.status)
+
+
 def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, mend):
     """Both registers have these; `mend` are the corrections and undos in the order of `Register`."""
     correct, correct_day, undo_registration, correct_abolition, undo_abolition = mend
@@ -84,7 +88,7 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         return partial(send_back, row, reason=REASON) if len(earlier) == 1 else None
 
     plain(submit, table, reason=False, weight=6, undo=give_back, after=[create])
-    plain(send_back, table, weight=0.5, undo=lambda row, result: partial(submit, row), after=submitted)
+    plain(send_back, table, weight=0.5, undo=hand_on_again, after=submitted)
     plain(withdraw, table, weight=0.5, after=[create])
     declare(register, day, weight=6, undo=unregister, after=submitted)
     plain(revise, table, when=can_change, undo=by(withdraw, result))

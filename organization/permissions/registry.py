@@ -138,7 +138,7 @@ REGISTRY = {
     "undo_entry_update": Rule("変更の一括反映の取消し", _TRANSFER, needs_reason=True, reverse="update_entries"),
     # 予定の変更: asked of a version of whichever register.
     "submit_plan_change": Rule("予定の変更の申請", _DISMISS, reverse="withdraw_plan_change"),
-    "view_planchange": Rule("予定の変更の閲覧", _SEE_ACTIVITY, only=READS),
+    "view_planchange": Rule("予定の変更の閲覧", _SEE_ACTIVITY),
     "approve_plan_change": Rule("予定の変更の課長承認", _APPROVE, reverse="withdraw_plan_change"),
     "accept_plan_change": Rule(
         "予定の変更の受理", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}, reverse="undo_plan_change"

@@ -20,7 +20,7 @@ from files.models import StoredFile
 from history.errors import DomainError
 from history.writing import Actor
 from notices import jobs
-from notices.models import Job, JobState
+from notices.models import UNFINISHED, Job
 from notices.progress import Progress
 from organization import rules
 from organization.models import User, Ward
@@ -87,8 +87,13 @@ def _locked_ward() -> Ward:
 def start_export(*, actor: User) -> Job:
     """The export as a job; the user's own, if one has not ended yet."""
     rules.require_action(actor, "export_site")
-    running = Job.objects.filter(kind=KIND, owner=actor, state__in=[JobState.WAITING, JobState.RUNNING]).first()
-    return running or jobs.start(KIND, title="公表サイトのZIPの作成", owner=actor)
+    return running_export(actor.pk) or jobs.start(KIND, title="公表サイトのZIPの作成", owner=actor)
+
+
+def running_export(user: int | None) -> Job | None:
+    """That user's export that has not ended yet."""
+    running: Job | None = Job.objects.filter(kind=KIND, owner=user, state__in=UNFINISHED).first()
+    return running
 
 
 def _work(job: Job, progress: Progress) -> None:

@@ -34,6 +34,7 @@ def site_status(request: HttpRequest) -> HttpResponse:
         "page": page_of(request, list(changes.pending(today).values()) if is_carried_out else []),
         "exports": exports,
         "latest": latest,
+        "running": services.running_export(request.user.pk),
         "is_current": latest is not None and not changes.since(latest, today),
     }
     return render(request, "public/site_status.html", context)

@@ -145,6 +145,7 @@ def test_the_office_exports_as_a_job_downloads_and_records_the_upload():
     page = office.open(reverse("site_status"))
     for _ in range(2):  # a second press starts no second job
         assert office.press(page, page.primary()[0]).status == 200
+    assert office.open(reverse("site_status")).root.xpath("//main//a[contains(., '進み具合')]")
     jobs.run(Job.objects.get().pk)
     end_transaction()
     job = Job.objects.get()

@@ -171,6 +171,7 @@ def test_the_answers_stand_open_first_with_their_counts_and_are_narrowed_and_exp
 
 def test_a_list_asks_the_same_for_many_as_for_few_and_is_paged(department, incident):
     clerk, office = Visitor(person(Role.CLERK, department)), Visitor(person(Role.OFFICE))
+    DepartmentFactory(name="アカウントのない課", parent=department.parent)  # whose answer is the office's task
     made = spread(incident)
     seen = [(clerk, url("spread_answer_list")), (office, url("spread_list")), (office, made.get_absolute_url())]
     seen += [(who, f"{address}?export=csv-utf8") for who, address in seen]

@@ -131,6 +131,7 @@ def test_what_is_returned_and_comes_back_on_the_same_day_arrives_again(night):
 def test_a_late_report_arrives_for_the_office_that_was_just_reminded_of_it(night):
     night(MONDAY)
     finding, officer = found(due_on=after(-1)), person(Role.OFFICE)
+    person(Role.CLERK, finding.department)
     night(MONDAY)
     assert len(notices(officer, "指摘事項の改善を督促する")) == 1
     night(MONDAY, lambda day: reported(finding), hour=14)

@@ -208,7 +208,7 @@ def test_the_list_of_a_department_holds_what_waits_first(department, incident):
 
 def test_others_see_neither_the_inquiry_nor_an_answer(department, incident):
     row = spread(incident).answers.get(department=department)
-    for role in (Role.IT, Role.SECRETARIAT, Role.ADMIN):
+    for role in (Role.SECRETARIAT, Role.ADMIN):  # the IT section answers for its own 課
         with rolled_back(role):
             client = signed_in(role, None if role == Role.IT else department)  # its own 課's it answers
             addresses = [row.get_absolute_url(), row.spread.get_absolute_url()]

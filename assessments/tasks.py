@@ -7,10 +7,12 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from assessments.listing import by_urgency
-from assessments.models import AssessedWork, Assessment, WorkDepartment
+from assessments.models import AssessedWork, Assessment, Occasion, WorkDepartment
 from assessments.points import PointKind
 from assessments.standing import Standing, standings
 from assessments.steps import Progress
+from common.wareki import format_date
+from organization import modules
 from organization.charge_holders import staffed
 from organization.models import Role
 from organization.permissions.assessments import ASSESSMENTS
@@ -80,14 +82,48 @@ class Assessments(TaskSource):
 
 
 @register
-class HearingsToCorrect(TaskSource):
-    code, title, order = "public_hearings", "公表ページと異なる意見募集", 79
-    verb, button, assumed_days = "公表ページの意見募集を更新する", "更新", 0
+class PublicRoundsToCorrect(TaskSource):
+    """Settled by putting it up again, or by taking it down."""
+
+    code, title, order = "public_assessments", "公表ページと異なる評価", 79
+    verb, button, assumed_days = "公表ページの意見募集・評価書を更新する", "更新", 0
     actions, counted_in, is_computed = ("show_assessment",), "assessed_work_list", True
-    queryset = Assessment.objects.running().filter(shown__isnull=False).select_related("work")
+
+    def rows(self) -> QuerySet:
+        return Assessment.objects.on_site(self.day)
 
     def read(self, rows: QuerySet) -> list[Assessment]:
-        return [row for row in rows if row.shown["hearing"] != row.hearing_words]
+        return [row for row in rows.select_related("work").prefetch_related("sheets") if _outdated(row)]
 
     def task(self, row: Assessment) -> Task:
-        return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), "意見聴取の期間が変わりました。")
+        return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), _outdated(row))
+
+
+def _outdated(row: Assessment) -> str:
+    """What has changed since it was put on the public page; empty for nothing."""
+    shown = row.shown or {}
+    if any(sheet.is_removed and sheet.pk in shown["sheets"] for sheet in row.sheets.all()):
+        return "掲載した評価書の添付が取り消されたため、公表ページに表示されていません。"
+    days = {"hearing": row.hearing_words, "published_on": format_date(row.published_on) if row.published_on else ""}
+    is_changed = any(shown.get(key, words) != words for key, words in days.items())
+    return "掲載した後に、意見聴取の期間または公表日が変わりました。" if is_changed else ""
+
+
+@register
+class WorksWithoutActivity(TaskSource):
+    """An assessment does not stand for the 業務登録. One that was taken over from paper asks for none."""
+
+    code, title, order = "unlinked_works", "業務登録のない評価対象の事務", 81
+    verb, button, form = "業務を登録して事務に関連付ける", "関連付け", "edit_assessed_work"
+    actions, roles, counted_in = ("edit_assessed_work",), [Role.CLERK, Role.HEAD], "assessed_work_list"
+    detail = "未登録の業務は、先にホームの「個人情報を扱う業務を始める」から、ファイルとともに登録します。"
+
+    def is_offered(self) -> bool:
+        return modules.is_on("activities") and super().is_offered()
+
+    def rows(self) -> QuerySet:
+        begun = Assessment.objects.standing().filter(occasion=Occasion.FIRST, is_taken_over=False)
+        return AssessedWork.objects.standing().filter(pk__in=begun.values("work"), activity=None, ended_on=None)
+
+    def task(self, row: AssessedWork) -> Task:
+        return self.line(row, state=("waiting", "未登録"))

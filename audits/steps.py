@@ -100,7 +100,10 @@ class Progress:
         if "settle_audit" not in self.may:
             return Step(title, note=localize("情報公開課または監査の担当（監査対象の課の職員を除く）が確定します。"))
         button = Button("結果を確定", reverse("settle_audit", args=[self.audit.pk]), post=True)
-        return Step(title, note="確定すると、監査対象の課に通知します。", button=button)
+        note, undated = "確定すると、監査対象の課に通知します。", [one for one in self.findings if not one.due_on]
+        note += f"改善の期限がない指摘事項が{len(undated)}件あります。" if undated else ""
+        links = [Link("期限を入力", reverse("edit_finding", args=[one.pk])) for one in undated[:1]]
+        return Step(title, note=note, links=links, button=button)
 
     def _follow_up(self) -> Step:
         title = "改善の報告と確認"

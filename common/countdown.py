@@ -5,7 +5,10 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Self
 
+from common.wareki import format_date
 from common.working_days import is_closed
+
+_FAR = 180  # days, beyond which a day is named with its year
 
 
 @dataclass(frozen=True)
@@ -35,7 +38,9 @@ class Countdown:
         """「（12月28日まで）」, which says why the days are fewer than the deadline suggests."""
         if self.closed_to:
             return "（閉庁日）"
-        return f"（{_month_day(self.until)}まで）" if self.until and self.days else ""
+        if not (self.until and self.days):
+            return ""
+        return f"（{format_date(self.until) if self.days > _FAR else _month_day(self.until)}まで）"
 
     @property
     def last_day(self) -> str:

@@ -41,6 +41,8 @@ class WorkFormView(ServiceFormView):
             may = rules.allowed(self.user, _IN_A_ROW, work) if self.goes_on and GO_ON in self.request.GET else ()
             if (step := awaited(Progress(standing, may, self.today).steps())) and step.button:
                 url = step.button.url
+                if url.startswith(self.request.path) and not standing.running:  # the same form again
+                    messages.warning(self.request, f"続けて、{step.note}。")
                 return url if GO_ON in url or standing.running else f"{url}{'&' if '?' in url else '?'}{GO_ON}=1"
         return super().get_next_url(result)
 

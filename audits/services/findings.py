@@ -15,7 +15,10 @@ from files import services as files
 from files.forms import Upload
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
+from notices.services import tell
 from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role
 from records.surveys.services.campaigns import tell_department
 
 
@@ -112,6 +115,8 @@ def report_improvement(
     if row.proof is None:
         raise ValidationError({"proof": "改善を示す資料（規程、写真、記録の写しなど）を添付してください。"})
     row.status, row.return_reason = FindingStatus.REPORTED, ""
+    for user in (one for one in holders([Role.AUDITOR], on) if actor.pk and one != actor):
+        tell(user, f"{row.outside_name}の改善の報告があります。", row.get_absolute_url(), [("audit_findings", row)])
     return row.store_as(actor, action="report_improvement", improvement=improvement, improved_on=improved_on)
 
 

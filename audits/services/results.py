@@ -15,8 +15,9 @@ from common.wareki import format_date
 from files import services as files
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
+from notices.services import tell
 from organization import rules
-from records.surveys.services.campaigns import tell_department
+from organization.charge_holders import SECTION_STAFF, holders
 
 
 class Said(NamedTuple):
@@ -112,9 +113,10 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
         raise NotSettled(missing)
     require_independent_team(audit)
     audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
-    count = audit.findings.standing().count()
-    words = f"指摘事項が{count}件あります。改善を報告してください。" if count else "指摘事項はありません。"
-    tell_department(audit, f"個人情報保護に関する監査の結果が確定しました。{words}", on, actor)
+    asked = [("audit_findings", one) for one in audit.findings.standing()]
+    words = f"指摘事項が{len(asked)}件あります。改善を報告してください。" if asked else "指摘事項はありません。"
+    for user in (one for one in holders(SECTION_STAFF, on, audit.department) if one != actor):
+        tell(user, f"個人情報保護に関する監査の結果が確定しました。{words}", audit.get_absolute_url(), asked)
     return audit
 
 

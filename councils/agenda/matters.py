@@ -19,11 +19,12 @@ from common.wareki import format_date
 from councils.follow_ups.services import ToldTooEarly, reopen_followup, report_followup
 from councils.models import AgendaItem, BlockKind, FollowUp, FollowUpStatus, Meeting, MeetingStatus, Outcome, Subject
 from councils.models.votes import APPROVALS, Result
+from dispatches.models import Dispatch, Status
 from files.kinds import FileType
 from files.services import content_of
 from history.errors import DomainError
 from history.writing import Actor
-from incidents.models import Statement, StatementKind
+from incidents.models import IncidentStatus, Statement, StatementKind
 from organization import modules
 
 OFFERED = timedelta(days=550)  # for so long after its issue: a council may meet once a year
@@ -113,13 +114,19 @@ class Review(Matter):
             take_back_review(self.row, reason=outcome.undone_reason, actor=actor)
 
 
+def _in_force(issued: QuerySet, day: date) -> QuerySet:
+    """Those with a PDF that are recent, and that no 訂正 has replaced."""
+    replaced = Dispatch.objects.filter(kind=issued.model.PAPER_KIND, status=Status.REPLACED).values("row")
+    return issued.filter(file__isnull=False, issued_on__gte=day - OFFERED).exclude(pk__in=replaced)
+
+
 @register
 class AuditReport(Matter):
     code, page, subject = "audit", "audit_list", Subject.AUDIT
 
     @classmethod
     def rows(cls, day: date) -> QuerySet:
-        return AuditPaper.objects.as_of(day).filter(file__isnull=False, issued_on__gte=day - OFFERED)
+        return _in_force(AuditPaper.objects.issued(), day)
 
     def item(self) -> dict[str, Any]:
         return super().item() | {"title": str(self)}
@@ -134,10 +141,10 @@ class IncidentReport(Matter):
 
     @classmethod
     def rows(cls, day: date) -> QuerySet:
-        """Not one whose incident was put on an agenda by itself."""
-        rows = Statement.objects.as_of(day).filter(kind=StatementKind.COUNCIL_REPORT, issued_on__gte=day - OFFERED)
+        """Not one whose incident was cancelled, or put on an agenda by itself."""
+        rows = _in_force(Statement.objects.issued(), day).exclude(incident__status=IncidentStatus.CANCELLED)
         listed = _ON_AGENDA.filter(incident=OuterRef("incident"), matter_kind="")
-        return rows.filter(~Exists(listed), file__isnull=False).select_related("incident")
+        return rows.filter(~Exists(listed), kind=StatementKind.COUNCIL_REPORT).select_related("incident")
 
     def item(self) -> dict[str, Any]:
         case = self.row.incident

@@ -33,7 +33,7 @@ ASSESSMENTS: dict[str, Rule] = {
     "review_assessment": Rule("第三者点検の記入", _OFFICE, only=EDITS),
     "submit_assessment": Rule("評価書の提出の記入", _OFFICE, only=EDITS),
     "publish_assessment": Rule("評価書の公表の記入", _OFFICE, final=finals.PUBLISHED),
-    "show_assessment": Rule("意見募集・評価書の公表ページへの掲載", _OFFICE, only=EDITS),
+    "show_assessment": Rule("評価の公表ページへの掲載", _OFFICE, only=EDITS),
     "drop_assessment": Rule(
         "評価の取りやめ", _OFFICE, needs_reason=True, reverse="start_assessment", caution=finals.DROPPED
     ),

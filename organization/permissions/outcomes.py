@@ -137,7 +137,9 @@ OUTCOMES: dict[str, Outcome] = {
     "undo_incident_cancellation": Outcome(_INCIDENT, "の報告が復元されました。"),
     "review_assessment": Outcome(_ASSESSMENT, "の第三者点検が終わりました。", changes="reviewed_on"),
     "submit_assessment": Outcome(_ASSESSMENT, "の評価書を、委員会に提出しました。", changes="submitted_on"),
-    "publish_assessment": Outcome(_ASSESSMENT, "の評価書が公表されました。", {"公表日": "published_on"}),
+    "publish_assessment": Outcome(
+        _ASSESSMENT, "の評価書が公表されました。", {"公表日": "published_on"}, before_upload="の公表が登録されました。"
+    ),
     "drop_assessment": Outcome(_ASSESSMENT, "は、取りやめになりました。"),
     "answer_complaint_referral": Outcome(_REFERRAL, "に、回答がありました。", changes="answer"),
     "cancel_complaint_referral": Outcome(_REFERRAL, "は、取り消されました。", changes="is_removed"),

@@ -10,18 +10,31 @@ from django.utils import timezone
 from assessments.models import Assessment, AssessmentStatus, Occasion
 from assessments.procedure import last_days
 from assessments.services.assessing import StepsMissing
-from assessments.services.sheets import attach_assessment_sheet
+from assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
+from assessments.services.showing import show_assessment
 from common.protection import Level
 from councils.meetings.services.attendance import call_members
 from files.forms import Upload
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from tests.assessments.factories import assessed, counted, heard, reviewed, started, submitted, with_sheet, work
+from tests.assessments.factories import (
+    TODAY,
+    assessed,
+    counted,
+    heard,
+    published,
+    reviewed,
+    started,
+    submitted,
+    with_sheet,
+    work,
+)
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
+from tests.registry.factories import registered_activity
 from tests.reverses.running import clock
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor
@@ -178,3 +191,34 @@ def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):
     assert (client.post(url, values).status_code, statuses()) == (303, [200, 404])
     assert row.hearing_words in public.get(reverse("public_assessments")).text
     assert (client.post(url, {}).status_code, statuses()) == (303, [404, 404])
+
+
+def test_a_replaced_sheet_or_a_corrected_day_of_what_is_public_is_a_task(people):
+    _, office, department = people
+    row = published(submitted(with_sheet(started(work(department, persons=5000))), TODAY), TODAY)
+
+    def put_up():
+        assert len(tasks(office, "public_assessments")) == bool(Assessment.objects.get().shown)
+        show_assessment(row, is_shown=True, actor=office)
+        assert tasks(office, "public_assessments") == []
+
+    put_up()
+    remove_assessment_sheet(row.sheets.get(), reason="誤り", actor=office)
+    with_sheet(row)
+    put_up()
+    Assessment.objects.get().store_as(office, action="correct_assessment", reason="誤り", published_on=DAY)
+    put_up()
+    assert "令和8年12月31日" in Visitor().client.get(reverse("public_assessments")).text
+
+
+def test_a_missing_figure_is_named_and_a_work_without_an_activity_is_a_task(people):
+    clerk, _, department = people
+    subject, visitor = work(department), Visitor(clerk)
+    page = visitor.open(f"{reverse('count_assessed_work', args=[subject.pk])}?go_on=1")
+    assert "続けて、取扱者数を入力する" in visitor.press(page, page.primary()[0], {"persons": "350000"}).response.text
+    started(counted(subject, None, 10), judged_on=DAY, on=DAY)
+    (task,) = tasks(clerk, "unlinked_works")
+    registered_activity(department, name="賦課の業務")
+    page = visitor.open(task.step_url)
+    visitor.press(page, page.primary()[0], {"activity": "賦課の業務"})
+    assert tasks(clerk, "unlinked_works") == []

@@ -9,9 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import Audit, AuditFinding, AuditItem, FindingStatus, Reply
+from audits.services.results import Said, answer_audit
 from audits.standard_items import standard_items
 from common import fiscal_year
 from history.writing import SYSTEM
+from notices.models import Notice
 from organization.models import Role
 from tests.audits.factories import AuditItemFactory, planned
 from tests.files.conftest import pdf
@@ -56,6 +58,7 @@ def test_from_the_plan_to_the_confirmed_improvement_in_24_page_loads():
     walk.press("確認*研修の記録*")
     walk.press("改善を確認*")
     walk.check(24)
+    assert Notice.objects.get(user=clerk, text__contains="改善を報告してください").read_at
 
     audit, finding = Audit.objects.get(), AuditFinding.objects.get()
     assert (finding.status, finding.item, finding.due_on) == (FindingStatus.DONE, training, due_on)
@@ -82,6 +85,9 @@ def test_one_press_on_the_precheck_makes_a_finding_but_not_for_the_audited():
     auditor.press(page, buttons(page)[0])
     assert AuditFinding.objects.get(item=AuditItem.objects.get()).text.startswith(department.full_name)
     assert buttons(auditor.open(url)) == []
+    answers = {AuditItem.objects.get(): Said("unmet", "台帳")}
+    answer_audit(audit, held_on=today, answers=answers, remarks="", lock=audit.lock, on=today, actor=SYSTEM)
+    assert "改善の期限がない指摘事項が1件" in auditor.open(audit.get_absolute_url()).response.text
 
 
 def test_the_auditor_sees_who_held_which_role_on_a_day():

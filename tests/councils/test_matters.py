@@ -11,20 +11,26 @@ from common import fiscal_year
 from councils.agenda import matters
 from councils.agenda.services.matters import bring_matter
 from councils.follow_ups.services import answer_followup, create_followup
+from councils.keeping import PAPERS
 from councils.meetings.services.outcomes import record_outcome, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, send_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
-from files.services import content_of
+from dispatches.models import Dispatch
+from files.kinds import FileType
+from files.services import content_of, store
 from history.errors import DomainError
 from history.writing import SYSTEM
+from incidents.models import Statement, StatementKind
 from organization.models import Role
 from organization.services import name_ward
 from reports.models import AnnualReport
 from tests.assessments import factories as works
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import adjourned, sitting
+from tests.files.conftest import SAMPLES
 from tests.home.dashboards import tasks
+from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.records.factories import token
 from tests.reports import factories as reports
@@ -117,3 +123,16 @@ def test_the_review_of_the_minutes_is_the_reviewers_task():
     office = person(Role.OFFICE)
     assert waits(writer, office) == [[True], [False]]
     assert waits(writer, person(Role.SECRETARIAT), office) == [[True], [False], []]
+
+
+def test_a_replaced_report_and_that_of_a_cancelled_incident_are_not_offered(today):
+    case, pdf = known(), store("報告.pdf", SAMPLES[FileType.PDF], actor=SYSTEM, purpose=PAPERS)
+    given = {"kind": StatementKind.COUNCIL_REPORT, "status": "issued", "paper_day": today, "issued_on": today}
+    old, new = (
+        Statement(incident=case, file=pdf, token=token(), **given).save_as(SYSTEM, action="load_demo") for _ in range(2)
+    )
+    Dispatch(kind=old.PAPER_KIND, row=old.pk, status="replaced", paper_day=today).save_as(SYSTEM, action="load_demo")
+    assert [one.row for one in matters.waiting(today)] == [new]
+    case.status, case.cancel_reason = "cancelled", "誤り"
+    case.save_as(SYSTEM, action="load_demo")
+    assert matters.waiting(today) == []

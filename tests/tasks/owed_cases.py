@@ -28,7 +28,8 @@ from tests.reverses.ward import DAY
 from tests.tasks.driving import Case
 
 NOT_DRIVEN = {
-    "assessments.HearingsToCorrect": "tests/public/test_on_purpose.py follows it",
+    "assessments.WorksWithoutActivity": "it takes a registration first; tests/assessments/test_hand_overs.py links one",
+    "assessments.PublicRoundsToCorrect": "tests/public/test_on_purpose.py follows it",
     "councils.AmendmentsUnderWay": "it waits for the assembly, so it has no verb and no button",
     "councils.PapersToReport": "tests/councils/test_matters.py follows it into the packet",
     "audits.PaperDrafts": "its texts are typed over several pages; tests/audits/test_audit_papers.py issues it",

@@ -8,6 +8,7 @@ from django.utils import timezone
 from councils.agenda.matters import Matter, open_items
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.meetings.locks import locked_meeting
+from councils.meetings.notifications import tell_secretariat
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting
 from councils.papers.services import add_paper
 from history.errors import DomainError
@@ -45,4 +46,5 @@ def bring_matter(
     if (content := matter.pdf(timezone.localdate())) or matter.text:
         name = f"{str(matter)[:80]}.pdf"
         add_paper(item, title=item.title, text=matter.text, content=content, file_name=name, is_ready=True, actor=actor)
+    tell_secretariat(item, "が、次第に追加されました。", actor)
     return item

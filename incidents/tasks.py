@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
@@ -105,7 +105,7 @@ def _owed_words(duties: Duties) -> list[str]:
         return [duties.knowing.words]
     words = ["発覚日が未確定"] if duties.lacks_the_day else []
     words += ["報告義務の再判定が必要"] if duties.strays else []
-    words += ["報告義務が未判定"] if duties.unsettled else []
+    words += ["一部の号が未判定" if duties.found else "報告義務が未判定"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
     words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
@@ -173,7 +173,7 @@ class ReportsToComplete(TaskSource):
     code, title, order = "open_reports", "追完が必要な確報", 13
     verb, button = "確報で不明とした項目を追完する", "確認"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
-    due, calendar, calendar_name = "follow_up_on", ReportsOwed.calendar, "確報の追完：{name}"
+    calendar, calendar_name, ordering = ReportsOwed.calendar, "確報の追完：{name}", ["follow_up_on", "pk"]
 
     def rows(self) -> QuerySet:
         return Incident.objects.filter(pk__in=unknown_items().values("statement__incident"))
@@ -182,6 +182,9 @@ class ReportsToComplete(TaskSource):
         ticked = unknown_items().filter(statement__incident=OuterRef("pk"), follow_up_on__isnull=False)
         first = Subquery(ticked.order_by("follow_up_on").values("follow_up_on")[:1])
         return super().read(rows.annotate(follow_up_on=first).select_related("department__parent"))
+
+    def day_of(self, row: Any) -> date | None:
+        return cast(date | None, row.follow_up_on)
 
     def tasks(self, items: list[Incident]) -> list[Task]:
         found = list(unknown_items().filter(statement__incident__in=items).select_related("statement"))

@@ -31,7 +31,7 @@ from incidents.models import (
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import is_bare
-from incidents.statements.retelling import untrue_headings
+from incidents.statements.retelling import outdated_release, untrue_headings
 from web.steps import Button, Link, Step
 
 _PAPERS = {
@@ -341,6 +341,11 @@ class Progress:
         incident, kind = self.incident, StatementKind.PRESS_RELEASE
         if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
             yield self._sent(_PAPERS[kind], max(days), [kind])
+            counts = incident.counts  # type: ignore[attr-defined]
+            if "draft_statement" in self.may and (old := outdated_release(counts, self.statements)):
+                note = "発表した後に、件数・人数が変わりました。「訂正の書類を作成」で訂正できます。"
+                button = Button("発表した内容を確認", old.get_absolute_url())
+                yield Step("プレスリリースの訂正", optional=True, note=note, button=button)
         elif incident.publication == Publication.AT_ONCE and not (is_published(incident) or self._is_closed):
             step = self._to_send(_PAPERS[kind], "", kind)
             yield replace(step, links=[*step.links, *self._links("発表せずに公表日を登録", "publish_incident")])

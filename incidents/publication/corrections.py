@@ -59,10 +59,10 @@ def former_figure(incident: Incident, text: str) -> int | None:
 
 
 def require_present_figures(incident: Incident, text: str) -> None:
-    """Raise DomainError for a `former_figure` in what outsiders are to read."""
+    """Raise DomainError for a `former_figure` in a summary that is to go out."""
     if former := former_figure(incident, text):
         raise DomainError(
-            f"事故{incident.receipt_number}の対外的な概要（公表する内容）に、変更前の数（{former:,}）が残っています。"
+            f"事故{incident.receipt_number}の概要（内容）に、変更前の数（{former:,}）が残っています。"
             "現在の件数・人数に改めるか、現在の数を併せて記載してください。"
         )
 

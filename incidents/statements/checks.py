@@ -150,7 +150,7 @@ def require_fit(statement: Statement) -> None:
 
 def require_same_figures(statement: Statement) -> None:
     """Raise DomainError where a figure of the case was typed over in the paper, or its summary has a former one."""
-    if statement.kind in FOR_OUTSIDE and not joint_releases.incidents_of(statement)[1:]:
+    if not joint_releases.incidents_of(statement)[1:]:
         for section in statement.sections.filter(key="overview", is_removed=False):
             require_present_figures(statement.incident, section.text)
     rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)

@@ -194,8 +194,8 @@ def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
 
 
 def _day(facts: Facts, spec: Spec, wording: Wording) -> str:
-    """「12月3日（金）」."""
-    return format_date(facts.day, "weekday").partition("年")[2]
+    """「12月3日（金）発表」; the day alone reads as that of the incident."""
+    return format_date(facts.day, "weekday").partition("年")[2] + "発表" * facts.is_polite
 
 
 def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:

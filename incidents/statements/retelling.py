@@ -1,13 +1,15 @@
-"""What the persons were told in a letter, and is no longer true."""
+"""What a letter or a press release told, and is no longer true."""
 
 from collections.abc import Iterator, Sequence
 
 from django.db.models import prefetch_related_objects
 
 from dispatches.models import Status
-from incidents.models import Incident, Reach, Statement, StatementKind, StatementStatus, Strand
+from incidents.models import Incident, Quantity, Reach, Statement, StatementKind, StatementStatus, Strand
 from incidents.publication.corrections import former_figure
+from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import composition
+from incidents.statements.comparison import numbers_in
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW
 from incidents.statements.outside import for_outside
@@ -15,13 +17,28 @@ from incidents.statements.outside import for_outside
 _TOLD = ("overview", "data_items", "cause", "secondary_damage")
 
 
-def untrue_headings(incident: Incident, papers: Sequence[Statement]) -> list[str]:
-    """Of the letters since the last one to those who had been told; `papers` are `with_dispatch`. One query."""
-    sent = [row for row in papers if row.kind == StatementKind.NOTICE and row.status == StatementStatus.ISSUED]
+def sent_outside(papers: Sequence[Statement]) -> list[Statement]:
+    """The letters and releases that stand, with their sections in one query; `papers` are `with_dispatch`."""
+    sent = [row for row in papers if row.kind in FOR_OUTSIDE and row.status == StatementStatus.ISSUED]
     sent = [row for row in sent if not row.is_destroyed]  # type: ignore[attr-defined]
     sent = [row for row in sent if row.sent_on and row.stage != Status.REPLACED]
+    prefetch_related_objects(sent, "sections")
+    return sent
+
+
+def outdated_release(counts: Sequence[Quantity], papers: Sequence[Statement]) -> Statement | None:
+    """The last press release, if it gave other figures than `counts`."""
+    for row in [one for one in sent_outside(papers) if one.kind == StatementKind.PRESS_RELEASE][-1:]:
+        said = numbers_in("".join(one.text for one in row.sections.all() if one.key == "persons"))
+        if said and any(one.value and one.value not in said for one in counts):
+            return row
+    return None
+
+
+def untrue_headings(incident: Incident, papers: Sequence[Statement]) -> list[str]:
+    """Of the letters since the last one to those who had been told."""
+    sent = [row for row in sent_outside(papers) if row.kind == StatementKind.NOTICE]
     first = max((at for at, row in enumerate(sent) if (row.coverage or {}).get("reach") == Reach.TOLD), default=0)
-    prefetch_related_objects(sent[first:], "sections")
     return list(dict.fromkeys(heading for row in sent[first:] for heading in _untrue(incident, row)))
 
 

@@ -6,6 +6,7 @@ COMPUTED = {
     "assessments.Assessment.change_on": "assessments",
     "councils.Meeting.papers_due_on": "to_accept",
     "disclosures.DisclosureRequest.rest_by": "requests",
+    "incidents.StatementSection.follow_up_on": "open_reports",
     "records.LinkageVersion.linked_until": "ending",
     "records.OutOfPurposeUseVersion.period_to": "ending",
     "records.OutsourcingVersion.contract_to": "renewals",

@@ -65,12 +65,14 @@ def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(peopl
     """Row L20."""
     office, officer, incident = people[0], person(Role.OFFICE), published()
     issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
+    issued(complete(drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)), TODAY)
+    assert "プレスリリースの訂正" not in words(opened(office, incident))
     before = public(client, incident)
     edited(Incident.objects.get(), "135名分", reason="再調査の結果")
     assert public(client, incident) == before
     assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == 15
     desk = words(opened(office, incident))
-    assert ("公表内容の訂正" in desk, "通知した内容（概要）が変わりました" in desk) == (True, True)
+    assert all(one in desk for one in ("公表内容の訂正", "通知した内容（概要）が変わりました", "プレスリリースの訂正"))
 
     (task,) = tasks(officer, "publication_corrections")
     assert all(one in office.get(task.step_url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))

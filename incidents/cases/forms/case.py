@@ -92,6 +92,7 @@ class EditIncidentForm(IncidentForm):
     """事故の編集; the office names all departments, and when it knew and reported."""
 
     opens_all = True
+    optional_notes = {"reason": "公表している内容を変更する場合は必須です"}
 
     office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
     reported_on = day_box(localize_lazy("区の外へ報告した日"), help_text="議会の委員会、個人情報保護委員会など")
@@ -184,7 +185,7 @@ class LackingFactsForm(EditIncidentForm):
         super().__init__(*args, incident=incident, **kwargs)
         kept = {*asked, "lock", "names_checked", "reason"}
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
-        self.optional_notes = dict.fromkeys(OPEN_QUESTIONS, "")
+        self.optional_notes = self.optional_notes | dict.fromkeys(OPEN_QUESTIONS, "")
         for name in self.fields.keys() & set(asked):
             if name in OPEN_QUESTIONS:
                 self.fields[name].widget = forms.RadioSelect(choices=self.fields[name].widget.choices)

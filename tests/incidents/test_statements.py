@@ -226,7 +226,7 @@ def test_a_notice_has_five_items_an_apology_and_whom_it_is_to(incident):
         said.index("対象となる皆様")
         < said.index("お詫び申し上げます")
         < said.index("1概要")
-        < said.index("5その他参考")
+        < said.index("7その他参考")
     )
 
 

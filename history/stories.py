@@ -83,6 +83,8 @@ class Story:
             before = last_by_key.get(replaced)
             changed = changes.of_row(version, before, last[version], _PROCEDURAL) if before else []
             name = f"第{number}版" if version.valid_from else unnumbered
+            if getattr(version, "is_called_off", False):
+                name += "（取りやめ）"
             found.append(Chapter(name, version, reason, _procedure(writes), changed))
         return found[::-1]
 

@@ -39,7 +39,7 @@ class RegistryConfig(AppConfig):
         from registry.transfers.splits import follow_moved_work, follow_splits
 
         filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
-        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), (CALL_OFF, "終了の取りやめ")):
+        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), (CALL_OFF, "終了・廃止の取りやめ")):
             actions.register(action, label)
         register_shares()
         cancellations.register(move_back)

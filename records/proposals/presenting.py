@@ -89,7 +89,8 @@ def _asks_provider(record: RecordVersion) -> bool:
 def facts(record: RecordVersion) -> list[tuple[str, str]]:
     """What a card says of a sheet: the other side, when, and the council's decision; empty lines are left out."""
     if record.is_end:
-        last_day = f"{format_date(record.ends_on, 'weekday')}（翌日から効力がなくなります）"
+        effect = "終了は取りやめになり、記録は続きます" if record.is_called_off else "翌日から効力がなくなります"
+        last_day = f"{format_date(record.ends_on, 'weekday')}（{effect}）"
         return [("終了する日", last_day), ("終了の理由", record.end_reason)]
     bracket = _bracket(record.council_date, record.consultation_number)
     if isinstance(record, LinkageVersion):

@@ -38,6 +38,8 @@ class PlanChangeForm(StepForm):
         super().__init__(data, initial={"chosen": [one.key for one in others if plan.timeline.rank == 0]})
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
         self.fields["chosen"].help_text = "同じ日に始まるもの、終わるものです。選択しないものは、予定のままです。"
+        if calls_off:
+            self.fields["chosen"].label = "併せて取りやめるもの"
         meaning = (
             "最終日を入力します。" if plan.offset else f"この日から効力{'を失い' if plan.is_end else 'が生じ'}ます。"
         )

@@ -23,7 +23,7 @@ _WAY_OUT = "相手方に行った手続がある請求は残します。その�
 
 
 def _refusal(pk: int) -> str:
-    first_term = Q(extended_on=None, mass_notified_on=None) | Q(is_notice_unsent=True)
+    first_term = Q(extended_on=None, mass_notified_on=None) | Q(is_notice_unsent=True, earlier_extensions=[])
     if models.DisclosureRequest.objects.filter(first_term, pk=pk, fee_paid_on=None):
         return ""
     return f"期限の延長、期限の特例または手数料の受領が登録されているため、取り消せません。{_WAY_OUT}"

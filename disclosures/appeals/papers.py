@@ -72,6 +72,12 @@ def main_text(appeal: Appeal, appealed: str) -> str:
     return f"{appealed}のうち、つぎの情報を{decided}とした部分を取り消す。{parts}{rest}"
 
 
+def _parts_in_main_text(appeal: Appeal) -> list[str]:
+    """None where the whole decision is revoked."""
+    drafted = main_text(appeal, "")
+    return [one for one in verdicts.opened_names(appeal, verdicts.RULED) if one in drafted]
+
+
 def ruling_day(appeal: Appeal) -> str:
     """A draft has none yet."""
     return format_date(appeal.ruled_on) if appeal.ruled_on else "（決裁の日）" if appeal.draft_ruling else ""
@@ -157,9 +163,7 @@ def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str,
         yield f"text_{_MAIN}", "主文", f"発出済みの謄本と同じ主文にしてください（{served}）"
     elif _upholds_inaction(letter.appeal) and "違法" not in main and "不当" not in main:
         yield f"text_{_MAIN}", "主文", "不作為が違法または不当である旨を記入してください（行政不服審査法第49条第3項）"
-    elif absent := [
-        one for one in verdicts.opened_names(letter.appeal, verdicts.RULED) if letters(one) not in letters(main)
-    ]:
+    elif absent := [one for one in _parts_in_main_text(letter.appeal) if letters(one) not in letters(main)]:
         yield (
             f"text_{_MAIN}",
             "主文",

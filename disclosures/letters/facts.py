@@ -12,7 +12,7 @@ from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
-from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay
+from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay, stays_of
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, Organ, is_outside_the_act
 from disclosures.cases.wording import present_subject
@@ -366,7 +366,8 @@ def _stay(letter: Letter, appeal: Appeal, stay: Stay) -> Facts:
     if stay.ended_on and appeal.outcome:
         lifted = f"{_day(stay.ended_on)}に執行停止を解除したため。"
         facts["stay_end"] = lifted if stay.is_lifted else papers.why_ended(appeal)
-        facts["resume_on"] = _day(max(stay.ended_on, first_day(letter) or date.min))
+        if all(one.ended_on for one in stays_of(appeal.outcome)):  # another third party's stay may still hold
+            facts["resume_on"] = _day(max(stay.ended_on, first_day(letter) or date.min))
         last = None if letter.is_to_third_party else last_day_to_apply(appeal.outcome, stay.ended_on)
         facts["stay_apply_by"] = _day(last)
     return facts

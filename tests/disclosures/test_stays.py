@@ -4,14 +4,16 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.appeals.services import course, hearing
+from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import Person, notify_party
 from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
-from disclosures.execution.services.executing import NotExecutable
+from disclosures.decisions.services.revisions import revise_outcome
+from disclosures.execution.services.executing import NotExecutable, earliest
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import LetterKind, PartyRole, Ruling
 from history.errors import DomainError
@@ -108,3 +110,37 @@ def test_no_correction_of_the_record_puts_a_disclosure_under_a_stay(w):
     with pytest.raises(DomainError, match="執行停止の期間中"):
         hearing.stay_disclosure(w.appeal, happened_on=RULED + DAY, **BY)
     assert list(w.appeal.events.standing()) == [order, lifting]
+
+
+def test_a_stay_that_was_lifted_by_mistake_is_ordered_again_on_the_same_day(w):
+    for step in (hearing.stay_disclosure, hearing.lift_stay, hearing.stay_disclosure):
+        step(w.appeal, happened_on=STAYED, **BY)
+    with refused(NotExecutable, match="執行停止中"):
+        executed(w.outcome, on=RULED)
+
+
+def changed(w):
+    revise_outcome(w.outcome, revision="change", revision_reason="理由の誤り", on=ON, actor=SYSTEM)
+    return notified(again(w.case))
+
+
+def test_the_two_weeks_after_a_dismissal_hold_for_a_changed_decision_too(w):
+    successor = changed(w)
+    ruled(w.appeal, Ruling.REJECTED, RULED)
+    assert earliest(again(w.case).outcomes.get(pk=successor.pk)) > RULED + 14 * DAY
+
+
+def test_a_withdrawal_is_not_undone_once_the_changed_decision_was_carried_out(w):
+    hearing.stay_disclosure(w.appeal, happened_on=STAYED, **BY)
+    successor = changed(w)
+    course.withdraw_appeal(w.appeal, ruled_on=RULED, **BY)
+    executed(successor, on=RULED + 5 * DAY)
+    with refused(DomainError, match="開示の実施"):
+        reversals.undo_appeal_ruling(w.appeal, reason="誤り", actor=SYSTEM)
+
+
+def test_a_draft_that_upholds_is_not_made_a_ruling_on_a_decision_that_was_changed_since(w):
+    ruled(w.appeal, Ruling.UPHELD, None)
+    changed(w)
+    with refused(ValidationError, match="案を修正"):
+        course.make_ruling(again(w.case).appeals.get(), RULED, SYSTEM, follows_approval=True)

@@ -37,7 +37,8 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
     codes, done = {code for code, _ in asked}, set()
     for source in (one for one in sources_for(user, day) if one.code in codes and one.has_rows):
         # A head is also told of the staff's tasks, and a 課 of those that are its clerks' alone.
-        rows = source.own_rows() if source.is_offered() else source.rows()
+        reminded = source.for_reminders()
+        rows = reminded.own_rows() if reminded else source.rows()
         if pks := asked.get((source.code, rows.model._meta.model_name)):
             gone = pks - set(rows.filter(pk__in=pks).values_list("pk", flat=True))
             done |= {Notice.task_key(source.code, rows.model(pk=pk)) for pk in gone}

@@ -222,6 +222,8 @@ def without_draft(appeal: Appeal) -> dict[str, object]:
 
 def make_ruling(appeal: Appeal, day: date, actor: Actor, *, follows_approval: bool) -> Appeal:
     """The draft of a locked appeal becomes its ruling of `day`, and drafts the decision. Raises ValidationError."""
+    if appeal.draft_ruling in UPHOLDING and appeal.outcome and appeal.outcome.is_replaced:
+        raise ValidationError("裁決の案の作成後に、決定が見直されました。「案を修正」で保存し直してください。")
     if appeal.reported_on is not None and day < appeal.reported_on:
         raise ValidationError({"ruled_on": "裁決した日が、答申のあった日より前です。"})
     if day < (heard_until := last_day_of_hearing(appeal)):

@@ -99,7 +99,9 @@ def _enter(
     appeal: Appeal, kind: EventKind, day: date, due_on: date | None, note: str, actor: Actor, action: str
 ) -> AppealEvent:
     values = {"appeal": appeal, "kind": kind, "happened_on": day, "due_on": due_on}
-    event: AppealEvent = enter(AppealEvent(case=appeal.case), actor, action, values, {"note": note})[0]
+    new = AppealEvent(case=appeal.case), actor, action, values, {"note": note}
+    # A stay refuses a second click by itself, and may be ordered again on the day on which it was lifted.
+    event: AppealEvent = write(*new) if kind in STAY_EVENTS else enter(*new)[0]
     for party in parties_of(appeal) if kind in _RENEWS else ():
         told = [name for name in _RENEWS[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
         write(party, actor, action, dict.fromkeys(told), {})

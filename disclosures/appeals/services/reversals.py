@@ -3,12 +3,11 @@
 from datetime import date
 
 from django.db import transaction
-from django.db.models import Q
 
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.rules import CHANGE_TOLD, DISCLOSURE_TOLD, RULING_TOLD, STAY_END_TOLD, overturns, parties_of
 from disclosures.appeals.services.course import OutOfTurn
-from disclosures.appeals.stays import is_stayed
+from disclosures.appeals.stays import is_stayed, third_party_appeals
 from disclosures.cases.services.closing import close_as_before, resume_for_appeal
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
@@ -92,9 +91,9 @@ def _resting_on(appeal: Appeal, ruled_on: date) -> str:
         return "発出済みの書類"
     if is_changed and appeal.outcome is not None and appeal.outcome.is_replaced:
         return "決定の見直し"
-    since = Q(outcome=appeal.outcome_id, executed_on__gte=ruled_on)
-    if (is_changed or appeal.is_by_third_party) and case.executions.standing().filter(since).exists():
-        return "開示の実施の登録"
+    for one in case.executions.standing().filter(executed_on__gte=ruled_on):
+        if (is_changed and one.outcome_id == appeal.outcome_id) or appeal in third_party_appeals(one.outcome):
+            return "開示の実施の登録"
     if is_changed and case.recipient_notices.standing().filter(notified_on__gte=ruled_on).exists():
         return "提供先への通知の登録"
     later = case.appeals.standing().filter(outcome=appeal.outcome_id, pk__gt=appeal.pk)

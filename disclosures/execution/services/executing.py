@@ -11,7 +11,7 @@ from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
 from disclosures.appeals.notices import Wait, awaits_decision, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
-from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of
+from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of, third_party_appeals
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
@@ -132,7 +132,8 @@ def why_not_executable(outcome: Outcome, on: date) -> str:
 
 def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
     """The third parties against whom a ruling on this decision discloses, or the decision after it."""
-    parties = [party for appeal in rulings_on(outcome) for party in parties_of(appeal)]
+    inherited = [one for one in third_party_appeals(outcome) if one.ruled_on and one.outcome_id != outcome.pk]
+    parties = [party for appeal in (*rulings_on(outcome), *inherited) for party in parties_of(appeal)]
     return [(party, wait) for party in parties if (wait := wait_of(party))]
 
 

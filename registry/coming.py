@@ -133,7 +133,8 @@ class Timeline:
 
     def merges(self, change: Version, day: date) -> list[Merge]:
         """What accepting the undecided `change` from `day` does to each later version."""
-        if change.replaces is None or (change.replaces.valid_to is None and change.replaces.valid_from <= day):
+        base = change.replaces
+        if base is None or base.valid_from is None or (base.valid_to is None and base.valid_from <= day):
             return []
         line = lasting(self.line(change))
         before, found = version_on(line, day), []

@@ -46,6 +46,13 @@ def lasting(stored: Stored) -> dict[str, list[str]]:
     return {key: answer for key, answer in read(stored).items() if not questions[key].get("per_filing")}
 
 
+def merged(own: Stored, old: Stored, new: Stored) -> dict[str, list[str]]:
+    """`own`, with the `new` answer to each lasting question that it still answers as `old` does."""
+    answers, before, after = read(own), lasting(old), lasting(new)
+    taken = {key: after.get(key, []) for key in before | after if answers.get(key) == before.get(key)}
+    return {key: answer for key, answer in (answers | taken).items() if answer or key not in taken}
+
+
 class AnswersField(models.JSONField):
     """The audit trail shows it in words. To migrations it is a plain JSONField."""
 

@@ -164,6 +164,8 @@ class Register(Timeline):
             return
         if version.replaces_id is None and getattr(version, self.start_field).start == plan.day:
             setattr(version, self.start_field, PartialDate.of(on))
+            for one in [one for one in self.followers(version) if getattr(one, self.start_field).start == plan.day]:
+                store(one, write, **{self.start_field: PartialDate.of(on)})
         self.set_start(version, on, on if version.registered_on == plan.day else version.registered_on, write)
 
     def set_start(self, version: Any, on: date, registered_on: date | None, write: Write) -> None:

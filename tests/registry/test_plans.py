@@ -504,3 +504,37 @@ def test_one_button_offers_what_is_possible_now(ward, code, ends):
     assert answers(person(Role.CLERK, made.section("別の課")), row) == []
     plans.submit_plan_change(plan_of(row, MAY), on=None, reason=WHY, actor=ward.clerk)
     assert answers(ward.clerk, row) == ["内容が変わる"] * 2
+
+
+def test_another_departments_sheet_does_not_end_with_the_activity(ward):
+    own, foreign = in_force(ward, LINKAGE), in_force(ward, OUTSOURCING)
+    foreign.store_as(SYSTEM, action="correct_record", reason=WHY, transferred_to=made.section("国保課"))
+    asked = services.request_activity_abolition(ward.version, on=APRIL, reason=WHY, actor=ward.clerk)
+    assert filings.ending_with(asked) == [own]
+
+
+def test_an_earlier_change_gives_the_later_version_each_answer_that_it_left_alone(ward):
+    contract = in_force(ward, OUTSOURCING)
+    contract.store_as(SYSTEM, action="correct_record", reason=WHY, answers={"term": ["one_year"]})
+    for day, answers in ((APRIL, {"term": ["one_year"], "terms": ["oath"]}), (FEBRUARY, {"term": ["several_years"]})):
+        draft = draft_change(ward, on(TODAY, contract), day, responsible=f"{day}の責任者")
+        notified(draft.store_as(SYSTEM, action="edit_record", answers=answers).proposal)
+    assert on(APRIL, contract).answers == {"term": ["several_years"], "terms": ["oath"]}
+
+
+def test_a_call_off_is_not_undone_under_a_change_that_was_accepted_since(ward):
+    contract = in_force(ward, OUTSOURCING)
+    end(ward, contract, APRIL)
+    called_off = replan(ward, contract, APRIL, None)
+    may = change(ward, contract, MAY, purpose="五月の目的")
+    with refused(DomainError, "変わっています"):
+        plans.undo_plan_change(called_off, reason=WHY, actor=ward.office)
+    assert on(MAY, contract) == may
+
+
+def test_a_first_day_that_moves_is_the_same_in_the_later_versions(ward):
+    lead = coming_activity(ward)[0]
+    change(ward, lead, MAY, purpose="五月の目的")
+    lead.refresh_from_db()
+    replan(ward, lead, FEBRUARY, APRIL)
+    assert on(MAY, lead).started_on.start == APRIL

@@ -13,6 +13,8 @@ from common.wareki import PartialDate, format_date
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization.models import Department
+from organization.models.departments import successors_on
+from records.interview import stored
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect, under_way
 from records.proposals.services.notifications import notify
@@ -30,6 +32,19 @@ from registry.procedure.steps import store
 
 _DAY = timedelta(days=1)
 _LAST_DAYS = ("period_to", "linked_until", "contract_to")
+
+
+def _is_same_section(one: Department, other: Department, day: date) -> bool:
+    """Also across a reorganization."""
+    day = max(day, timezone.localdate())
+    return one == other or not {*successors_on(one, day)}.isdisjoint(successors_on(other, day))
+
+
+def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored.Stored) -> dict[str, Any]:
+    """The answers are one column, but are merged question by question."""
+    answers = stored.merged(version.answers, old.answers, new)
+    others = {name: value for name, value in values.items() if name != "answers"}
+    return others if answers == stored.read(version.answers) else others | {"answers": answers}
 
 
 class Sheets(Timeline):
@@ -56,7 +71,12 @@ class Sheets(Timeline):
 
     def content(self, version: RecordVersion) -> Content:
         names = (name for name in self.kind.editable if name not in {*START_FIELDS, *self.kind.not_copied})
-        return {one.attname: one.value_from_object(version) for one in map(self.model._meta.get_field, names)}
+        values = {one.attname: one.value_from_object(version) for one in map(self.model._meta.get_field, names)}
+        return values | {"answers": stored.lasting(version.answers)}
+
+    def rebased(self, change: Version, base: Version) -> dict[str, Any]:
+        values = super().rebased(change, base)
+        return values if base == change.replaces else _with_answers(values, change, change.replaces, base.answers)
 
     def wanted_day(self, change: RecordVersion) -> date | None:
         return self.kind.period(change)[0]
@@ -66,6 +86,7 @@ class Sheets(Timeline):
         provider = "providing_department_id"
         if provider in new and taken.get(provider, version.serializable_value(provider)) != new[provider]:
             return {}
+        taken = _with_answers(taken, version, before, new["answers"])
         if "period_to" in taken and not (taken["period_to"] and version.period_from):
             del taken["period_to"]
         early = [name for name in _LAST_DAYS if taken.get(name) and taken[name].end < version.valid_from]
@@ -120,7 +141,8 @@ class Sheets(Timeline):
             council = decided or (None if sheet.has_effect else max(meetings, default=None))
             if council and on < council:
                 yield f"審議会の日（{format_date(council)}）より前に始まることになります。"
-            until = sheet.replaces and self.kind.period(sheet.replaces)[1]
+            earlier = [one for one in self.line(sheet) if one.valid_from < plan.day]
+            until = self.kind.period(earlier[-1])[1] if earlier else None
             if until and plan.day <= until < on:
                 yield f"前の記録票は{format_date(until - _DAY)}までのため、効力のない期間ができます。"
         if self.kind is OUT_OF_PURPOSE:
@@ -166,8 +188,15 @@ class Sheets(Timeline):
                 one.valid_from, one.valid_to = on, on if one.is_superseded else one.valid_to
                 validity.require_only_one(one, on, until)
             store(one, write, lock=one.lock + 1)
+        self._move_repeated([one for one in others if one.valid_from > old], old, on, write)
         if not sheet.valid_from and sheet.replaces:
             validity.require_room(on, sheet.replaces)
+
+    def _move_repeated(self, later: Sequence[Version], old: date, on: date, write: Write) -> None:
+        """Later versions repeat the day on which the linkage or the contract began."""
+        for name in {"linked_on", "contract_from"}.intersection(self.kind.editable):
+            for one in (one for one in later if getattr(one, name).start == old):
+                store(one, write, **{name: PartialDate.of(on)})
 
     def call_off(self, plan: Plan, write: Write) -> None:
         validity.realign(store(plan.version, write, is_called_off=True), write)
@@ -176,7 +205,10 @@ class Sheets(Timeline):
     def end_again(self, version: Version, day: date, write: Write) -> None:
         version.replaces = self.base(version.replaces, version.ends_on)
         is_gone = not (version.has_effect or version.status in WAITING)
-        if is_gone or validity.ended_on(version) or validity.end_problems(version):
+        called_off = version.history.filter(is_called_off=False).latest("history_id").history_id
+        newer = self._trail(version).filter(history_type="+", history_id__gt=called_off).values("id")
+        is_continued = self.versions(version).filter(pk__in=newer, valid_from__gt=version.ends_on).exists()
+        if is_gone or is_continued or validity.ended_on(version) or validity.end_problems(version):
             raise DomainError("その後に、終了の案件または記録票の期間が変わっています。")
         validity.realign(store(version, write, is_called_off=False), write)
         self._notify_provider(version, f"{self.title(version)}の終了の取りやめは、取り消されました。", write)
@@ -186,15 +218,16 @@ class Sheets(Timeline):
             notify([sheet.providing_department], words, sheet.get_absolute_url(), actor=write.actor)
 
     def ending_with(self, request: Version, on: date) -> list[Version]:
-        """One that has not begun by then, or has a change or an end of its own, is left to its department."""
+        """Another department's is left to it, as is one that has not begun by then or has its own change or end."""
         rows = self.model.objects.filter(activity=request.activity_id)
         busy = rows.filter(under_way() | end_in_effect()).values(self.identity)
         rows = rows.exclude(**{f"{self.identity}__in": busy}).filter(valid_from__isnull=False, is_superseded=False)
         lines: dict[str, list[Version]] = {}
-        for one in rows.select_related("proposal").order_by("valid_from"):
+        for one in rows.select_related("proposal__department", "transferred_to").order_by("valid_from"):
             lines.setdefault(self.key(one), []).append(one)
         found = [lasting(line) for line in lines.values() if (line[-1].valid_to or date.max) > on]
-        return [line[0] for line in found if line[0].valid_from < on and not line[-1].consent_ends_on]
+        ending = [line[0] for line in found if line[0].valid_from < on and not line[-1].consent_ends_on]
+        return [one for one in ending if _is_same_section(one.owner, request.department, on)]
 
     def routes_of_ends(self, rows: Sequence[Version]) -> dict[str, str]:
         today = timezone.localdate()

@@ -47,6 +47,7 @@ class SupervisionForm(WardForm):
     )
     text = forms.CharField(label="内容・結果", widget=area(5), validators=[long_text])
     token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
+    optional_notes = {"by_whom": "検査と検証では必須", "count": "苦情では必須"}
 
     def __init__(
         self,
@@ -87,8 +88,7 @@ class SupervisionForm(WardForm):
                 label="説明", required=False, max_length=200, initial=row.get("note", "")
             )
             self.fields[f"{name}_note"].widget.attrs["aria-label"] = f"説明：{text}"
-        self.optional_notes = {f"{name}_note": "否の場合は必須" for name in self._items()}
-        self.optional_notes |= {"by_whom": "検査と検証では必須", "count": "苦情では必須"}
+        self.optional_notes = self.optional_notes | {f"{name}_note": "否の場合は必須" for name in self._items()}
 
     def _items(self) -> dict[str, str]:
         return {name: text for group in self.groups.values() for name, text in group.items()}

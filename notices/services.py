@@ -6,6 +6,7 @@ from datetime import datetime
 
 from django.db import transaction
 from django.db.models import Model
+from django.utils import timezone
 
 from common import failures
 from history.writing import current_request_id
@@ -86,6 +87,11 @@ def read_all_notices(*, actor: User, at: datetime) -> int:
     rules.require_action(actor, "read_all_notices")
     unread = rules.permitted(Notice.objects.filter(read_at__isnull=True), actor, "view_notice")
     return unread.update(read_at=at)
+
+
+def mark_read(keys: Iterable[int]) -> int:
+    """These notices no longer ask for anything; returns how many were unread."""
+    return Notice.objects.filter(pk__in=keys, read_at=None).update(read_at=timezone.now())
 
 
 @transaction.atomic

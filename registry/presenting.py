@@ -1,5 +1,6 @@
 """見せかた: what the pages of 業務登録 show, gathered for the templates."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
@@ -17,6 +18,7 @@ from registry import links
 from registry.corrections import ACTIVITIES
 from registry.models import UNDECIDED, Activity, ActivityStatus, ActivityTransfer, ActivityVersion, FiledVersion
 from registry.plans.menu import Menu, change_menu
+from registry.plans.services import of_entry
 from registry.procedure import filings, menu
 from registry.reading import Line, differences, lines
 from registry.scans import SCANS
@@ -61,7 +63,10 @@ _UNDECIDED_STEPS = [
 
 def buttons(user: User, version: ActivityVersion, actions: list[str]) -> list[Button]:
     """Those of `actions` that `user` may take on `version`; one statement."""
-    open_now = rules.allowed(user, actions, version)
+    return _buttons(version, actions, rules.allowed(user, actions, version))
+
+
+def _buttons(version: ActivityVersion, actions: list[str], open_now: Collection[str]) -> list[Button]:
     return [
         Button(label_of(action, label), reverse(action, args=[version.pk]), look, icon)
         for action in actions
@@ -133,7 +138,7 @@ def activity_page(user: User, activity: Activity, day: date, today: date) -> Act
         deceased_article=regime.on(day).living_only if shown.has_deceased else "",
         links=links.counts([activity.pk], day)[activity.pk],
         buttons=_open_buttons(user, undecided, registered),
-        menu=change_menu(user, registered, today, is_busy=shown.under_way),
+        menu=change_menu(user, registered, today, is_busy=shown.under_way, was_changed=shown.has_plan_changes),
         scans=SCANS.panel(versions),
         corrections=corrections + menu.undo_of_withdrawal(ACTIVITIES, user, versions),
         may_transfer=rules.may_in_state(user, "transfer_activity", shown.status) and not registered[0].abolished_on,
@@ -154,7 +159,9 @@ def _open_buttons(user: User, undecided: ActivityVersion | None, registered: lis
     if undecided is not None:
         return buttons(user, undecided, _UNDECIDED_STEPS[2:] if undecided.ends_on else _UNDECIDED_STEPS)
     needs_number = registered and not (registered[0].activity.number or registered[0].abolished_on)
-    return buttons(user, registered[0], ["number_activity"]) if needs_number else []
+    if needs_number and rules.may_in_state(user, "number_activity", registered[0].status):  # the office's, of every 課
+        return _buttons(registered[0], ["number_activity"], ["number_activity"])
+    return []
 
 
 def visible_versions(user: User, activity: Activity) -> QuerySet:
@@ -164,7 +171,9 @@ def visible_versions(user: User, activity: Activity) -> QuerySet:
     """
     under_way = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED)
     rows = activity.versions.with_first_registered_on().annotate(
-        under_way=Exists(under_way), has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity))
+        under_way=Exists(under_way),
+        has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity)),
+        has_plan_changes=Exists(of_entry(ActivityVersion(activity=activity))),
     )
     versions = rules.permitted(rows, user, "view_activityversion")
     newest_first = versions.order_by(F("valid_from").desc(nulls_first=True), "-pk")

@@ -103,7 +103,7 @@ BENDS = (
     Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),
     Bend("stay_disclosure", "第三者の審査請求により、開示を停止する", "執行停止",
          lambda now: [one for one in _pending(now) if one.is_by_third_party and not is_stayed(one)]),
-    Bend("lift_stay", "審理の途中で、開示の停止をやめる", "執行停止の解除", lambda now: filter(is_stayed, now.appeals)),
+    Bend("lift_stay", "審理中に、開示の停止を解除する", "執行停止の解除", lambda now: filter(is_stayed, now.appeals)),
     Bend("withdraw_appeal", "審査請求人が審査請求を取り下げた", "審査請求の取下げ", _pending),
     Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
 )  # fmt: skip

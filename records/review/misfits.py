@@ -36,29 +36,23 @@ class MissingSheets(RecordRule):
         self.answered, self.called = Q((f"answers__{question}__icontains", f'"{choice}"')), called
 
     def rows(self, day: date) -> QuerySet:
-        business = Q(activity=OuterRef("activity")) | Q(activity_name=OuterRef("activity_name"), activity=None)
-        pair = business & (Q(partner=OuterRef("partner")) | Q(partner_name=OuterRef("partner_name")))
-        rows: QuerySet = self.model.objects.filter(self.answered, _goes_on(day), status__in=_ACCEPTED)
-        if self.kind is LINKAGE:
-            rows = rows.filter(over_outsourcing=None)
-        return rows.filter(~Exists(self._sheets(day).filter(pair)))
-
-    def _uncovered(self, rows: Sequence[RecordVersion], day: date) -> list[RecordVersion]:
-        """The rarer covers are not in `rows`, which the homes ask again after each step of a proposal."""
         own = self.model.objects.filter(Q((self.kind.identity, OuterRef(OuterRef(self.kind.identity)))))
         # Filed together, the two belong together through later changes, as when only one names the contractor.
         together = Q((f"{self.called.identity}__versions__proposal__in", own.values("proposal")))
+        business = Q(activity=OuterRef("activity")) | Q(activity_name=OuterRef("activity_name"), activity=None)
+        pair = business & (Q(partner=OuterRef("partner")) | Q(partner_name=OuterRef("partner_name")))
         waivers = CheckAnswer.objects.filter(rule=CODE, is_taken_back=False, proposal__in=own.values("proposal"))
-        sheets = self._sheets(day)
-        covers = [sheets.filter(together), waivers, self.followers().filter(status__in=_ACCEPTED)]
-        if self.kind is OUTSOURCING:
-            covers.append(sheets.filter(over_outsourcing=OuterRef("outsourcing")))
-        left = self.model.objects.filter(*(~Exists(one) for one in covers), pk__in=[row.pk for row in rows])
-        keys = set(left.values_list("pk", flat=True))
-        return [row for row in rows if row.pk in keys]
+        covers = [self._sheets(day).filter(pair), self._sheets(day).filter(together), waivers]
+        rows = self.model.objects.filter(self.answered, _goes_on(day), status__in=_ACCEPTED)
+        if self.kind is LINKAGE:
+            rows = rows.filter(over_outsourcing=None)
+        elif self.kind is OUTSOURCING:
+            covers.append(self._sheets(day).filter(over_outsourcing=OuterRef("outsourcing")))
+        newest: QuerySet = rows.filter(~Exists(self.followers().filter(status__in=_ACCEPTED)))
+        return newest.filter(*(~Exists(one) for one in covers))
 
     def misfits(self, rows: Sequence[RecordVersion], day: date) -> Iterator[Misfit]:
-        if not (modules.is_on(self.called.code) and (rows := self._uncovered(rows, day))):
+        if not modules.is_on(self.called.code):
             return
         activities = {row.activity_id for row in rows}
         filed = self._sheets(day).filter(activity__in=activities).values_list("activity", "partner_name")

@@ -42,9 +42,18 @@ def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
 
 
 def change_menu(
-    user: User, versions: Sequence[Version], today: date, *, is_busy: bool, allowed: Collection[str] | None = None
+    user: User,
+    versions: Sequence[Version],
+    today: date,
+    *,
+    is_busy: bool,
+    allowed: Collection[str] | None = None,
+    was_changed: bool = True,
 ) -> Menu:
-    """Of an entry's `versions`; `is_busy`: one is under way. `allowed`: where the page has asked already."""
+    """Of an entry's `versions`; `is_busy`: one is under way.
+
+    Where the page has asked already: `allowed`, and `was_changed`, whether any 予定の変更 names the entry.
+    """
     if not versions:
         return Menu([])
     its = timeline_of(versions[0])
@@ -57,7 +66,7 @@ def change_menu(
     may_undo = rules.may(user, "undo_plan_change")
     changes = (
         list(services.of_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
-        if plans or may_undo
+        if was_changed and (plans or may_undo)
         else []
     )
     waiting = next((one for one in changes if one.status in HANDED_ON), None)

@@ -39,7 +39,7 @@ class PlanChangeForm(StepForm):
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
         self.fields["chosen"].help_text = "同じ日に始まるもの、終わるものです。選択しないものは、予定のままです。"
         if calls_off:
-            self.fields["chosen"].label = "併せて取りやめるもの"
+            self.fields["chosen"].label = "併せて取りやめとするもの"
         meaning = (
             "最終日を入力します。" if plan.offset else f"この日から効力{'を失い' if plan.is_end else 'が生じ'}ます。"
         )

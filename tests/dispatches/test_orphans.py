@@ -67,8 +67,8 @@ def test_after_a_cancelled_full_disclosure_the_desk_prints_the_decision_that_was
             for document in case.documents.all():
                 document.store_as(SYSTEM, action="edit_documents", is_removed=True)
             case.referrals.get().store_as(SYSTEM, action="load_demo", answered_on=TODAY, is_held=True)
-            partial = edited(drafted(decided(OutcomeKind.PARTIAL, case).case), number="6総第2号")
-            in_state(again(case), "decided")
+            decided(OutcomeKind.PARTIAL, case)
+            partial = edited(drafted(in_state(again(case), "decided")), number="6総第2号")
             approved(partial, desk, partial.paper_day)
             action, values = desk_form(clerk.get(case.get_absolute_url(), {"letter": partial.pk}))
             page = clerk.get(clerk.post(action, values | {"sent_on": partial.paper_day})["Location"])

@@ -40,6 +40,8 @@ def test_older_papers_enter_it_as_sent_on_their_day_and_cost_no_query_each():
 
 
 def test_an_upgraded_municipality_has_no_approval_and_its_office_the_task_to_choose():
+    # The test database may have been built at a later minute of the tests' hour.
+    MigrationRecorder(connection).migration_qs.filter(app="dispatches").update(applied=timezone.now())
     desk = office()
     after_migrate("default")
     assert "approval_policy" not in groups(desk.clerk)

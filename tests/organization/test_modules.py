@@ -16,7 +16,7 @@ from records.proposals.services.routes import offered_routes
 from records.states import Route
 from tests.organization.factories import person
 from tests.records import factories as files
-from tests.registry.factories import activity_draft
+from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
 from tests.wards import add_samples, copy_ward
 
@@ -147,7 +147,7 @@ def test_without_a_council_acceptance_settles_a_proposal(client):
 
 def test_an_activity_and_the_manual_name_no_module_that_is_off(client):
     services.name_ward("見本町", actor=SYSTEM)
-    pk = activity_draft().activity_id
+    pk = registered_activity(number_as_printed="").activity_id
     client.force_login(person(Role.OFFICE))
     words = {
         reverse("view_activity", args=[pk]): ["記録票", "電算結合"],

@@ -230,7 +230,7 @@ def test_the_half_that_ends_its_activity_leaves_a_common_file_to_the_other(ward)
     _, second = split(ward)
     version = ward.business.activity.versions.as_of(TODAY).get()
     request = request_activity_abolition(version, on=TODAY, reason="終了", actor=fresh(ward.taker))
-    filings.register(request, on=TODAY, actor=SYSTEM, publish=True)
+    filings.register(filings.approve(request, actor=SYSTEM), on=TODAY, actor=SYSTEM, publish=True)
     left = now(ward.common)
     assert (left.department, left.section_name, left.activities) == (second, second.full_name, [ward.other.activity])
 

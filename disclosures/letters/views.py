@@ -207,6 +207,7 @@ class LetterFormView(RequestFormView):
         return self.object.case
 
 
+@method_decorator(shares_reads, name="get")
 class EditLetterView(SubmitMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = LetterForm

@@ -7,10 +7,12 @@ from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
+from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.forms import LATER
 from dispatches.services.approvals import Standing
@@ -200,6 +202,7 @@ class EditStatementView(StatementView, ServiceFormView):
         return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
 
+@method_decorator(shares_reads, name="get")
 class CompleteStatementView(SubmitMixin, WordedStatementView):
     paper_kind = Statement.PAPER_KIND
     form_class = CompleteStatementForm
@@ -240,6 +243,7 @@ class RedraftSectionView(StatementView, ActionView):
         return services.refresh_statement(self.object, on=self.today, actor=self.user)
 
 
+@method_decorator(shares_reads, name="get")
 class IssueStatementView(IssueMixin, WordedStatementView):
     paper_kind = Statement.PAPER_KIND
     form_class = IssueForm

@@ -8,6 +8,7 @@ from django.utils import timezone
 from file_register import services as files
 from records.proposals.services import drafting
 from records.register.services import amending
+from records.states import Route
 from registry import services as activities
 from registry.models import HANDED_ON
 from registry.plans import services
@@ -44,7 +45,7 @@ def move_back(change, accepted):
     action=services.SUBMIT,
     when=lambda rows, one: one.valid_from and one.valid_from > rows.today,
     after=["accept_proposal"],
-    wishes=[LATER],
+    wishes=[7, Route.NOTIFICATION],  # a new sheet that begins in a week, and needs no council
 )
 def move_sheet(ward, record):
     """It needs the head's approval."""

@@ -325,6 +325,21 @@ class ContractsToRenew(TaskSource):
 
 
 @register
+class EmptyRenewals(TaskSource):
+    """Its contracts have since been changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
+
+    code, title, order = "empty_renewals", "対象の契約がない年度更新", 149
+    verb, button, form = "年度更新を取り下げる", "取下げ", "withdraw_renewal"
+    actions, counted_in = ("withdraw_renewal",), "outsourcing_list"
+    detail, related = "更新する契約が残っていません。", ["department__parent"]
+    is_computed, announces_arrival = True, False
+    queryset = models.RenewalBatch.objects.filter(status=BatchStatus.DRAFT)
+
+    def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
+        return [one for one in super().read(rows) if not yearly_contracts.contracts_of(one.department, self.day)]
+
+
+@register
 class RenewalsToApprove(TaskSource):
     code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
     verb, button, assumed_days = "年度更新を承認する", "確認", 3

@@ -300,3 +300,17 @@ def test_the_pages_ask_as_much_for_many_contracts_as_for_few(client, ward):
     for number in range(3):
         contract(ward.own, f"委託{number}")
     assert queries() == few
+
+
+def test_a_draft_without_a_contract_left_is_a_task_until_it_is_withdrawn(ward, client):
+    def empty():
+        return [task.step_url for group in groups(ward.clerk) if group.code == "empty_renewals" for task in group.rows]
+
+    marked(ward.own, ward.clerk)
+    assert empty() == []
+    for record in due(ward.own):
+        amending.revise_record(record, title="変更", reason="内容の変更", token=token(), actor=ward.clerk)
+    (url,) = empty()
+    client.force_login(ward.clerk)
+    typed = {field.name: field.value() or "対象がないため" for field in client.get(url).context["form"]}
+    assert (client.post(url, typed).status_code, empty()) == (303, [])

@@ -70,6 +70,7 @@ NOT_DRIVEN = {
     "file_register.FileDutiesOfTheOffice": _WATCHED,
     "councils.MinutesToCorrect": "tests/public/test_on_purpose.py follows it to the published correction",
     "operations.Problems": "disk, backup and worker are mended on the server",
+    "records.EmptyRenewals": "tests/records/test_renewals.py follows it to the withdrawal",
     "records.AcceptedProposals": _WATCHED,
     "records.ScheduledProposals": _WATCHED,
     "records.WatchedEndings": _WATCHED,

@@ -44,7 +44,7 @@ def move_back(change, accepted):
     "records",
     action=services.SUBMIT,
     when=lambda rows, one: one.valid_from and one.valid_from > rows.today,
-    after=["accept_proposal"],
+    after=["create_proposal", "request_approval", "approve_proposal", "accept_proposal"],
     wishes=[7, Route.NOTIFICATION],  # a new sheet that begins in a week, and needs no council
 )
 def move_sheet(ward, record):

@@ -48,6 +48,7 @@ class Proposals(TaskSource):
     detail, related = "{row.owner.full_name}", ["department__parent", "transferred_to__parent"]
     due, counts_down = "form_date", False
     queryset: QuerySet = Proposal.objects.all()
+    kept_with = __name__  # so that a proposal's step does not renew the council's other tasks
 
 
 @register

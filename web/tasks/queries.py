@@ -85,7 +85,7 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     """Those in which anything waits for anybody. Most are empty most of the time, and all users share the answer."""
     by_module: dict[str, list[TaskSource]] = defaultdict(list)
     for source in sources:
-        by_module[type(source).__module__].append(source)
+        by_module[source.kept_with or type(source).__module__].append(source)
     asked_together: dict[str, list[TaskSource]] = defaultdict(list)
     for module, its in by_module.items():
         asked_together[module if len(its) > _FEW else ""] += [source for source in its if source.has_rows]

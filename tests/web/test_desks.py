@@ -11,6 +11,7 @@ NO_STEP = "no step of a desk has it as its form"
 OWN_RESPONSES = {
     "IssueMixin": "a button away from the page asks for the approval",
     **dict.fromkeys(("ApproveDispatchView", "DispatchFormView", "IssueLetterView"), "decorated, as the desk itself is"),
+    **dict.fromkeys(("EditLetterView", "CompleteStatementView", "IssueStatementView"), "decorated likewise"),
     **dict.fromkeys(("PublishIncidentView", "WordedStatementView"), "leads first to the wording, as the steps do"),
     "CloseIncidentView": "a released POST without fields is refused with a message",
     **dict.fromkeys(

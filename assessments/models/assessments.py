@@ -72,7 +72,7 @@ class Assessment(CountedSaves, TrackedModel):
     )
     submitted_on = models.DateField("委員会へ提出した日", null=True, blank=True)
     published_on = models.DateField("公表した日", null=True, blank=True)
-    # What the public pages say of it, as of the day on which the office put it there (services/showing.py).
+    # What the public pages say of it, as of the day on which the office put it there (services/public_entries.py).
     shown = models.JSONField("公表ページの内容", null=True, blank=True, editable=False)
     drop_reason = models.TextField("取りやめた理由", blank=True, validators=[reason_text])
     # Done before this register began: what its papers do not say stays empty.

@@ -19,8 +19,8 @@ from assessments.models import AssessedWork, Occasion
 from assessments.procedure import missing_sheets
 from assessments.services import assessing as services
 from assessments.services import past
+from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
-from assessments.services.showing import show_assessment
 from assessments.standing import standings
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm

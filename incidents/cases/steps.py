@@ -31,7 +31,7 @@ from incidents.models import (
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import is_bare
-from incidents.statements.retelling import outdated_release, untrue_headings
+from incidents.statements.outdated_papers import outdated_release, untrue_headings
 from web.steps import Button, Link, Step
 
 _PAPERS = {

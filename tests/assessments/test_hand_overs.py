@@ -10,8 +10,8 @@ from django.utils import timezone
 from assessments.models import Assessment, AssessmentStatus, Occasion
 from assessments.procedure import last_days
 from assessments.services.assessing import StepsMissing
+from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
-from assessments.services.showing import show_assessment
 from common.protection import Level
 from councils.meetings.services.attendance import call_members
 from files.forms import Upload

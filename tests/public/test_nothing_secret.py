@@ -14,8 +14,8 @@ from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
+from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
-from assessments.services.showing import show_assessment
 from common.wareki import PartialDate
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes

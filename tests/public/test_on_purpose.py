@@ -14,7 +14,7 @@ from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
-from assessments.services.showing import show_assessment
+from assessments.services.public_entries import show_assessment
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
 from councils.minutes.services.minutes_corrections import correct_minutes, republish_minutes

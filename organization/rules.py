@@ -138,6 +138,12 @@ def is_refused_by_state(actor: Actor, action: str, row: Model) -> bool:
     return type(row)._default_manager.filter(condition, pk=row.pk).exists()
 
 
+def only_stands_in(actor: Actor, action: str) -> bool:
+    """Whether `actor` has `action` only in place of a 課 without an account; no query."""
+    held = [] if isinstance(actor, SystemActor) else charges(actor, action)
+    return {RULES[action].grants[charge.role].scope for charge in held} == {Scope.UNSTAFFED}
+
+
 def allowed(actor: Actor, actions: Iterable[str], row: Model) -> set[str]:
     """Those of `actions` that `actor` may do on `row` as it stands: one statement for all."""
     # Most of a page's actions are granted alike, and a subquery takes longer to build than to run.

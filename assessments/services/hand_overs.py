@@ -4,13 +4,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date
 
-from django.utils.timezone import now
-
 from assessments import procedure
 from assessments.models import Assessment, AssessmentPolicy
 from history.writing import Actor
 from notices.models import Notice
-from notices.services import tell
+from notices.services import mark_read, tell
 from organization.charge_holders import holders
 from organization.models import Role
 
@@ -24,7 +22,9 @@ def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
         return
     url = row.work.get_absolute_url()
     # Its task goes on with the next step, so the notice of the last one would not be read by itself.
-    Notice.objects.filter(url=url, text__endswith=f"つぎの手順は、{before}です。", read_at=None).update(read_at=now())
+    mark_read(
+        Notice.objects.filter(url=url, text__endswith=f"つぎの手順は、{before}です。").values_list("pk", flat=True)
+    )
     for user in holders([Role.OFFICE], on) if step and actor.pk else ():
         if user.pk != actor.pk:
             tell(user, f"{row}のつぎの手順は、{step}です。", url)

@@ -62,7 +62,8 @@ def test_of_a_representative_only_the_principal_is_shown():
 def test_nobody_else_and_no_department_that_is_no_longer_asked(case):
     referral, other = asked(case, DepartmentFactory(name="健康推進課"), DepartmentFactory(name="収納課"))
     clerk, neighbour = (signed_in(Role.CLERK, one.department) for one in (referral, other))
-    strangers = [signed_in(role, referral.department) for role in (Role.ADMIN, Role.AUDITOR, Role.IT)]
+    strangers = [signed_in(role, referral.department) for role in (Role.ADMIN, Role.AUDITOR)]
+    strangers.append(signed_in(Role.IT, other.department))  # that of the asked department is its staff
     assert all(is_refused(client, referral) for client in (neighbour, signed_in(Role.CLERK), *strangers))
     answered(referral)
     assert is_refused(clerk, referral)

@@ -71,7 +71,7 @@ def test_the_office_sees_that_report_on_the_page_and_the_dashboard():
     incident = answered(leak(has_my_number=True), DAY)
     said = page(incident)
     assert ("要報告" in said, "報告義務はありません" in said) == (True, False)
-    (clocks,) = groups(person(Role.OFFICE), DAY, "incident")
+    (clocks,) = groups(person(Role.OFFICE), DAY, "incident_clocks")
     assert "特定個人情報の漏えい等報告" in clocks.rows[0].detail
 
 

@@ -84,7 +84,7 @@ def why_unanswerable(awaited: Sequence[Referral], on: date) -> dict[Referral, st
     staffed = set(charges.filter(department__in=asked).values_list("department", flat=True))
     words = (
         "には、回答できる利用者がいません。管理者がその課の担当者か課長を利用者に登録するか、"
-        "照会を取り消して、課に確認した内容を「対象文書を入力」で登録してください。"
+        "課に確認した内容を、代わりに回答として入力してください。"
     )
     return {row: row.department.name + words for row in awaited if row.department_id not in staffed}
 

@@ -23,6 +23,7 @@ from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from disclosures.requesters.views.reading import documents_shown, opened
 from organization import rules
+from organization.paper_approvals import works_alone
 from web.columns import Column
 from web.lists import ListView
 from web.routes import link_to
@@ -60,7 +61,7 @@ def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: 
         shown |= {"remedy": remedy, "decision": texts | {"words": in_force(remedy.outcome).words}}
     may = rules.allowed(request.user, actions, referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
-    if not referral.answered_on and may == {"remove_referral"}:
+    if not referral.answered_on and "remove_referral" in may and not works_alone(request.user):
         shown["unanswerable"] = services.why_unanswerable([referral], timezone.localdate()).get(referral)
     context = _context(request, referral) | {"may": may} | shown
     return render(request, "disclosures/referral.html", context, status=status)

@@ -167,6 +167,7 @@ PAIRS = [
             "Dispatch.approval: '' -> 'returned'",
             *(f"Dispatch.{name}: *" for name in ("department_id", "requested_by_id", "digest", "comment")),
             "task papers_to_send of office gained state=差戻し *",
+            "task audit_papers of office lost *",  # that task stands in its place
         ),
     ),
     Pair(

@@ -46,7 +46,7 @@ def require(actor: Actor, action: str, row: Any, case: DisclosureRequest) -> Non
     try:
         rules.require(actor, action, row)
     except rules.NotPermitted:
-        if rules.may(actor, action) and not rules.only_stands_in(actor, action):
+        if rules.may(actor, action):
             raise OtherState(action, case) from None
         raise
 

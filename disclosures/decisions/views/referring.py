@@ -77,7 +77,10 @@ class ReferRequestView(AsksByDayView):
 
 class ReferralFormView(RequestFormView):
     def get_object(self) -> Any:
-        return _find(self.request, self.url_name, **self.kwargs)
+        referral = _find(self.request, self.url_name, **self.kwargs)
+        if rules.only_stands_in(self.user, self.url_name):
+            rules.require(self.user, self.url_name, referral)
+        return referral
 
     @property
     def subject(self) -> Any:

@@ -8,8 +8,10 @@ from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
 from typing import Any, Generic, NamedTuple, TypeVar
 
+from django.contrib.contenttypes.models import ContentType
+from django.core.exceptions import EmptyResultSet
 from django.db import connection
-from django.db.models import QuerySet
+from django.db.models import Exists, QuerySet
 
 from history import chain
 from history.dependencies import Position, by_trail, changed_by, named_in
@@ -56,17 +58,65 @@ class Memo(Generic[T]):
             kept = kept or _computed(compute, last, self._ignoring)
         finally:
             _READ.reset(token)
+        self._keep(key, kept)
+        return kept.result
+
+    def _keep(self, key: Hashable, kept: _Kept) -> None:
         _READ.get(set()).update(kept.read)
         if kept.position is not None:
-            self._kept[key] = kept  # taken out above, so the dict is in the order of use
+            self._kept[key] = kept  # it was taken out before, so the dict is in the order of use
         if len(self._kept) > self._room:
             self._kept.pop(next(iter(self._kept)), None)
-        return kept.result
+
+
+class Probes(Memo[bool]):
+    """Which of many querysets have rows. Each answer is kept by itself, and the outdated ones take one query."""
+
+    def with_rows(self, probes: Collection[QuerySet], trail: dict[int, Any]) -> set[QuerySet]:
+        """An answer is found again by its queryset object, so callers keep those."""
+        if connection.unlinked:  # type: ignore[attr-defined]
+            return _with_rows(probes)
+        token = _READ.set(set())
+        try:
+            before = {one: self._kept.pop(one, None) for one in probes}
+            # The oldest first: the links that are read for it serve all others.
+            now = {one: _advanced(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))}
+            found = _with_rows([one for one, (kept, _) in now.items() if kept is None])
+        finally:
+            _READ.reset(token)
+        answers = {
+            one: kept or (before[one] or _unasked(one, last))._replace(result=one in found)
+            for one, (kept, last) in now.items()
+        }
+        for one, kept in answers.items():
+            self._keep(one, kept._replace(position=kept.position and now[one][1]))
+        return {one for one, kept in answers.items() if kept.result}
+
+
+def _with_rows(probes: Collection[QuerySet]) -> set[QuerySet]:
+    if not probes:
+        return set()
+    (found,) = ContentType.objects.order_by().values_list(*map(Exists, probes))[:1]  # any table that has a row
+    return {one for one, has_rows in zip(probes, found, strict=True) if has_rows}
+
+
+def _unasked(probe: QuerySet, last: Position | None) -> _Kept:
+    try:
+        read = set(named_in(Exists(probe).query.sql_with_params()[0]))
+    except EmptyResultSet:
+        read = set()
+    return _kept(None, read, last, set())
+
+
+def _sequence(kept: _Kept | None) -> int:
+    return kept.position.sequence if kept and kept.position else 0
 
 
 def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, Position | None]:
     """`kept` unless what it has read has changed since, and the end of the trail."""
-    first = kept.position.sequence if kept and kept.position else 0
+    first = _sequence(kept)
+    if first not in trail and first and (covering := [one for key, one in trail.items() if 0 < key < first and one]):
+        trail[first] = [link for link in covering[0] if link.sequence >= first] or covering[0][:1]
     if first not in trail:
         # All who share `trail` see the same end, or a result could be marked as newer than one of its parts.
         ends = [link.sequence for since in trail.values() for link in since[:1]]
@@ -102,6 +152,10 @@ def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[s
 
     with connection.execute_wrapper(note_tables):
         result = compute()
+    return _kept(result, read, last, ignoring)
+
+
+def _kept(result: Any, read: set[tuple[str, str]], last: Position | None, ignoring: set[str]) -> _Kept:
     tracked = {one._meta.db_table for model in chain.tables().values() for one in (model, model.instance_type)}
     position = last if {table for table, _ in read} - CONSTANT_TABLES - ignoring <= tracked else None
     return _Kept(position, by_trail(read), result, read)

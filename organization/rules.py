@@ -6,6 +6,8 @@ The tables themselves stand in `organization.permissions`; here is how they are 
 
 from collections.abc import Hashable, Iterable
 from dataclasses import replace
+from datetime import date
+from functools import lru_cache
 from typing import TypeVar
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
@@ -90,6 +92,11 @@ def permitted(rows: Rows, actor: Actor, action: str) -> Rows:
 
 def unattended(model: type[Model], actions: Iterable[str]) -> Q:
     """The rows on which a 課's staff could do one of `actions` today, but which no active account reaches."""
+    return _unattended(model, tuple(actions), timezone.localdate())
+
+
+@lru_cache(maxsize=128)  # each of the office's homes asks, and putting it together takes longer than the answer
+def _unattended(model: type[Model], actions: tuple[str, ...], day: date) -> Q:
     by_grant: dict[Grant, set[str]] = {}
     for action in actions:
         for role, grant in RULES[action].grants.items():
@@ -98,7 +105,7 @@ def unattended(model: type[Model], actions: Iterable[str]) -> Q:
     given = reached = Q(pk__in=[])
     for grant, roles in by_grant.items():
         given |= _condition(grant, SYSTEM, Department.objects.values("pk"), model)
-        reached |= _condition(grant, SYSTEM, staffed(roles, timezone.localdate()), model)
+        reached |= _condition(grant, SYSTEM, staffed(roles, day), model)
     return given & ~Q(pk__in=model._base_manager.filter(reached).values("pk"))
 
 

@@ -41,7 +41,7 @@ AUDITED_IN = {
 class RecordRule(Rule):
     """A rule about the records of one kind."""
 
-    related, is_costly = ["proposal__department__parent", "transferred_to__parent"], True
+    related = ["proposal__department__parent", "transferred_to__parent"]
 
     def __init__(self, kind: RecordKind) -> None:
         self.kind, self.noun, self.model = kind, kind.short, kind.model

@@ -28,7 +28,6 @@ class MissingSheets(RecordRule):
     """Only a choice counts. The keywords of the check F13 are a hint for a reader, and would raise false alarms."""
 
     label = "必要な記録票なし"
-    is_costly = False  # it reads two registers, so a write to either would repeat the other's costly rules
 
     def __init__(self, kind: RecordKind, question: str, choice: str, called: RecordKind) -> None:
         super().__init__(kind)

@@ -1,67 +1,66 @@
 """What the rules find: for departments, for a user, and for the page of one row."""
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache, partial
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet, Value
+from django.db.models import Exists, OuterRef, QuerySet
 from django.db.models.functions import JSONObject
 
-from history.memo import Memo
+from common import municipality
+from history.memo import Memo, Probes
 from history.writing import Actor
 from organization import modules
 from organization import rules as permissions
 from organization.models import Role, User
 from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
 from registry.models import Dismissal
+from web.tasks.sources import USERS_A_DAY
 
-_SUSPECTS: Memo[set[str]] = Memo()
+_SUSPECTS = Probes(room=USERS_A_DAY)
+_FOUND: Memo[list[Misfit]] = Memo(room=USERS_A_DAY)
 _SIFTED: Memo[set[int]] = Memo()
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
     """The misfits among some of each rule's `rows`, dismissed ones too; a query a rule, and few for what it finds."""
-    found: list[Misfit] = []
-    for rule, rows in asked:
-        same = rule.model.objects.filter(pk=OuterRef("pk"))
-        is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
-        # A page's lookup may join a row more than once.
-        if read := list(dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))):
-            found += rule.misfits(read, day)
+    return _with_dismissals([one for rule, rows in asked for one in _misfits(rule, rows, day, reader)])
+
+
+def _misfits(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Misfit]:
+    same = rule.model.objects.filter(pk=OuterRef("pk"))
+    is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
+    # A page's lookup may join a row more than once.
+    read = list(dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk"))))
+    return list(rule.misfits(read, day)) if read else []
+
+
+def _with_dismissals(found: list[Misfit]) -> list[Misfit]:
     standing = Dismissal.objects.filter(rule__in={one.rule.code for one in found}, is_undone=False)
     dismissals = {(one.rule, one.case, one.fact): one for one in standing}
-    for one in found:
-        one.dismissal = None if one.is_blocking else dismissals.get(one.key)
-    return found
+    return [one if one.is_blocking else replace(one, dismissal=dismissals.get(one.key)) for one in found]
 
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    codes = _suspects(_asked(all_rules(), departments, day))
-    return _in_effect(_asked(codes, departments, day), day, reader)
-
-
-def _asked(codes: Collection[str], departments: Collection[int] | None, day: date) -> list[tuple[Rule, QuerySet]]:
-    asked = [(rule, _rows(rule, day)) for rule in all_rules().values() if rule.code in codes and _is_on(rule)]
-    if departments is None:
-        return asked
-    return [(rule, rows.filter(rule.model.owned_by(departments))) for rule, rows in asked]
-
-
-def _suspects(asked: list[tuple[Rule, QuerySet]]) -> set[str]:
-    """Most rules find nothing on most days: one narrow query says which of them are worth reading."""
-    parts = [rows.order_by().values_list(Value(rule.code), flat=True) for rule, rows in asked]
-    return set(parts[0].union(*parts[1:])) if parts else set()
-
-
-def _in_effect(asked: list[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
+    asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(day, {})]
     return [one for one in find(asked, day, reader) if one.since is not None]
 
 
-@lru_cache(maxsize=64)  # putting them together takes longer than the database's answer
+def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QuerySet:
+    return _rows(rule, day) if departments is None else _rows(rule, day).filter(rule.model.owned_by(departments))
+
+
+def _suspects(day: date, trail: dict[int, Any]) -> list[Rule]:
+    """Most rules find nothing on most days. Asked of the whole ward, so that all users share the answer."""
+    rows = {rule: _rows(rule, day) for rule in all_rules().values() if _is_on(rule)}
+    found = _SUSPECTS.with_rows(rows.values(), trail)
+    return [rule for rule, its in rows.items() if its in found]
+
+
+@lru_cache(maxsize=256)  # putting them together takes longer than the database's answer
 def _rows(rule: Rule, day: date) -> QuerySet:
     """Never evaluated itself: each caller filters a copy."""
     return rule.rows(day)
@@ -71,29 +70,20 @@ def _is_on(rule: Rule) -> bool:
     return modules.is_on(f"view_{rule.model._meta.model_name}")
 
 
-def of_user(user: User, day: date) -> list[Misfit]:
+def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[Misfit]:
     """All for the office and the auditor, else those of the user's departments; the newest first."""
-    sees_all = not user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR})
-    trail: dict[int, Any] = {}
-    asked = []
-    for rule, rows in _asked(_kept_suspects(day, trail), None if sees_all else own_departments(user), day):
-        if not rule.is_sifted:
-            asked.append((rule, rows))
-        elif keys := _SIFTED.get((day, rule.code), partial(rule.sift, _rows(rule, day), day), trail):
-            asked.append((rule, rows.filter(pk__in=keys)))
-    found = _in_effect(asked, day, user)
-    return sorted((one for one in found if one.is_visible), key=lambda one: one.since or day, reverse=True)
+    departments = own_departments(user) if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}) else None
+    trail = {} if trail is None else trail
 
+    def read(rule: Rule) -> list[Misfit]:
+        rows = _owned(rule, departments, day)
+        if rule.is_sifted:
+            rows = rows.filter(pk__in=_SIFTED.get((day, rule.code), partial(rule.sift, _rows(rule, day), day), trail))
+        return [one for one in _misfits(rule, rows, day, user) if one.since is not None and one.is_visible]
 
-def _kept_suspects(day: date, trail: dict[int, Any]) -> set[str]:
-    """Of the whole ward, so that all users share the answer."""
-    groups: dict[object, list[tuple[Rule, QuerySet]]] = defaultdict(list)
-    for rule, rows in _asked(all_rules(), None, day):
-        groups[rule.is_sifted, rule.model if rule.is_costly or rule.is_sifted else None].append((rule, rows))
-    codes: set[str] = set()
-    for asked in groups.values():
-        codes |= _SUSPECTS.get((day, *(rule.code for rule, _ in asked)), partial(_suspects, asked), trail)
-    return codes
+    whose = day, permissions.reach(user), municipality.last_read()
+    found = [one for rule in _suspects(day, trail) for one in _FOUND.get((rule, whose), partial(read, rule), trail)]
+    return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
 
 
 def own_departments(user: User) -> set[int]:

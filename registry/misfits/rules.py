@@ -110,7 +110,6 @@ class Rule:
     audited_in: str  # the `audits.models.Register` whose item shows it
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
-    is_costly = False  # it searches a large register, so a write to another one must not ask it again
     is_sifted = False  # most of its `rows` may fit, so the homes read only those that `sift` gives
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
     related: Sequence[str] = ()  # for `select_related`

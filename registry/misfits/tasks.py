@@ -41,7 +41,7 @@ class Misfits(TaskSource):
     def read(self, rows: QuerySet) -> list[Line]:
         own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today
         together: dict[tuple[bool, str], list[Misfit]] = defaultdict(list)
-        for one in queries.of_user(self.user, self.day):
+        for one in queries.of_user(self.user, self.day, self.shared("trail", dict)):
             if one.dismissal is None:
                 is_own = any(department.pk in own for department in one.departments)
                 is_own |= is_office and (one.for_office or not one.departments)

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.db.models.functions import ExtractYear
 
-from history.memo import Memo
+from history.memo import Memo, Probes
 from history.writing import SYSTEM
 from notices.models import Notice
 from notices.services import tell
@@ -44,6 +44,25 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
     assert memo.get("notices", Notice.objects.count) == 0
     tell(User.objects.get(), "お知らせ", "")  # no link says so
     assert memo.get("notices", Notice.objects.count) == 1
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_probes_ask_again_only_what_a_write_has_touched_and_an_enclosing_result_follows(django_assert_num_queries):
+    department, probes, outer = DepartmentFactory(), Probes(), Memo()
+    asked = sections, users, _ = Department.objects.all(), User.objects.all(), Assignment.objects.none()
+
+    def count():
+        return outer.get("count", lambda: len(probes.with_rows(asked, {})))
+
+    assert (probes.with_rows(asked, {}), count()) == ({sections}, 1)
+    with django_assert_num_queries(1):
+        probes.with_rows(asked, {})
+    person(Role.CLERK, department)
+    with django_assert_num_queries(2) as queries:
+        assert probes.with_rows(asked, {}) == {sections, users}
+    assert "organization_department" not in queries[1]["sql"]
+    assert count() == 2
 
 
 @pytest.mark.django_db(transaction=True)

@@ -184,6 +184,7 @@ def test_an_answer_that_has_its_sheet_costs_the_home_no_query(client):
             answer(proposal.records()[0], handover=handover)
             accept(proposal)
             end_transaction()
+            of_departments(None, timezone.localdate(), SYSTEM)  # which rules have rows is kept from now on
             return statements(lambda: of_departments(None, timezone.localdate(), SYSTEM))
 
     assert queries("line") == queries("paper")

@@ -7,11 +7,11 @@ from datetime import date
 from functools import partial
 from typing import Any, TypeVar
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
 from django.utils import timezone
 
 from common import municipality
-from history.memo import Memo
+from history.memo import Memo, Probes
 from organization import rules
 from organization.models import User
 from web.tasks.registry import sources_for
@@ -19,9 +19,8 @@ from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 
 T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
-_EMPTY: Memo[set[Hashable]] = Memo(room=USERS_A_DAY)
-_PROBES: Memo[list[Exists]] = Memo(room=USERS_A_DAY)  # putting them together takes as long as asking them
-_FEW = 4  # sources of a module that are not worth a query of their own
+_ANSWERS = Probes(room=USERS_A_DAY)
+_PROBES: Memo[dict[Hashable, QuerySet]] = Memo()  # putting them together takes as long as asking them
 
 
 @dataclass(frozen=True)
@@ -83,31 +82,22 @@ def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[Found]:
 
 def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]:
     """Those in which anything waits for anybody. Most are empty most of the time, and all users share the answer."""
+    sources = list(sources)
+    if not sources:
+        return {}
+    day, trail = sources[0].day, sources[0].shared("trail", dict)
+    probes = _PROBES.get((day, municipality.last_read()), partial(_probes, day), trail)
+    found = _ANSWERS.with_rows([probes[source.key] for source in sources if source.key in probes], trail)
     by_module: dict[str, list[TaskSource]] = defaultdict(list)
     for source in sources:
-        by_module[source.kept_with or type(source).__module__].append(source)
-    asked_together: dict[str, list[TaskSource]] = defaultdict(list)
-    for module, its in by_module.items():
-        asked_together[module if len(its) > _FEW else ""] += [source for source in its if source.has_rows]
-    empty: set[Hashable] = set()
-    for its in filter(None, asked_together.values()):
-        key = its[0].day, municipality.last_read(), *(source.key for source in its)
-        empty |= _EMPTY.get(key, partial(_empty, its, key), trail=its[0].shared("trail", dict))
-    left = {module: [source for source in its if source.key not in empty] for module, its in by_module.items()}
-    return {module: its for module, its in left.items() if its}
+        if source.key not in probes or probes[source.key] in found:
+            by_module[source.kept_with or type(source).__module__].append(source)
+    return by_module
 
 
-def _probes(sources: list[TaskSource]) -> list[Exists]:
-    """Built by copies that have no user and have read nothing yet."""
-    shared: dict[Any, Any] = {}
-    return [Exists(type(one)(User(), one.day, shared, **one.options).probe()) for one in sources]
-
-
-def _empty(sources: list[TaskSource], key: Hashable) -> set[Hashable]:
-    """Their keys, by one query."""
-    probes = _PROBES.get(key, partial(_probes, sources), trail=sources[0].shared("trail", dict))
-    (found,) = User.objects.order_by().values_list(*probes)[:1]
-    return {source.key for source, has_any in zip(sources, found, strict=True) if not has_any}
+def _probes(day: date) -> dict[Hashable, QuerySet]:
+    """By the key of their source."""
+    return {source.key: source.probe() for source in sources_for(User(), day) if source.has_rows and source.is_on()}
 
 
 def find_own(sources: list[TaskSource], *, ahead: bool = False) -> list[Found]:

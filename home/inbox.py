@@ -58,6 +58,11 @@ class Pile:
         return sum(row.size for row in self.rows) + self.more
 
     @property
+    def urls(self) -> list[tuple[str, str]]:
+        """Of each task that has a row of its own: its case's page, and its form."""
+        return [(row.task.url, row.task.step_url) for row in self.rows if row.size == 1]
+
+    @property
     def lists(self) -> dict[str, str]:
         """The titles of the lists that have the rest, by their URLs."""
         return {str(source.list_url): source.title for source in self.rest if source.list_url}

@@ -25,7 +25,7 @@ def home(request: SignedInRequest) -> HttpResponse:
         groups = by_department(user, today, code, request.GET.get("department", ""))
         return render(request, "home/tasks.html", {"groups": groups, "total": sum(len(rows) for _, rows in groups)})
     inbox = inbox_of(user, today, LONG if is_long else ROWS)
-    remember(request, inbox.counts())
+    remember(request, inbox.own.total, inbox.own.urls)
     # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
     context = {
@@ -43,9 +43,9 @@ def home(request: SignedInRequest) -> HttpResponse:
 @require_GET
 def menu_counts(request: SignedInRequest) -> HttpResponse:
     """The menu's count, for a page that has no recent one (static/js/counts.js)."""
-    counts = inbox_of(request.user, timezone.localdate()).counts()
-    remember(request, counts)
-    return JsonResponse(counts)
+    inbox = inbox_of(request.user, timezone.localdate())
+    remember(request, inbox.own.total, inbox.own.urls)
+    return JsonResponse(inbox.counts())
 
 
 def date_echo(request: HttpRequest) -> HttpResponse:

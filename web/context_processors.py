@@ -57,10 +57,9 @@ def _shell(request: HttpRequest) -> Shell:
     actor = request.user.acting_as()
     who = Who(actor.name, actor.department, actor.role)
     may_search = rules.may(request.user, "search")
-    counts = menu_counts.known(request)
     roles = frozenset(request.user.roles_today)
     route = request.resolver_match.url_name or "" if request.resolver_match else ""
-    off, count = modules.codes_off(), None if counts is None else counts.get("home", 0)
+    off, count = modules.codes_off(), menu_counts.known(request)
     nav = _navigation(roles, off, current_page(menu_of(roles, off), route), count)
     return Shell(timezone.localdate(), who, nav, may_search, connection.is_read_only)
 

@@ -315,7 +315,7 @@ PERMISSIONS_POLICY: dict[str, list[str]] = {
 SESSION_ENGINE = "signin.sessions"
 SESSION_COOKIE_AGE = 60 * 60 * 12
 VISIT_COOKIE_NAME = "last_visit"  # signin.visits
-COUNTS_COOKIE_NAME, WRITE_COOKIE_NAME = "menu_counts", "last_write"  # web.menu_counts
+COUNTS_COOKIE_NAME = "menu_counts"  # web.menu_counts
 SESSION_IDLE_SECONDS = env.number("SESSION_IDLE_MINUTES", 60) * 60
 # By one person, or by one address where nobody is signed in (signin.limits).
 REQUESTS_A_MINUTE = {"login": 60, "search": 120, "print": 60, "public": 300}

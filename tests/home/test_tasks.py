@@ -1,5 +1,6 @@
 """要対応 and the ways to start: one table of what waits, whose numbers the menu repeats on every page."""
 
+import re
 import time
 from datetime import date
 
@@ -20,6 +21,7 @@ from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
+from web.menu_counts import MAX_AGE
 from web.tasks import Task, TaskSource, queries, register
 from web.tasks.queries import Found
 from web.tasks.registry import sources_for
@@ -143,27 +145,30 @@ def test_the_menu_counts_what_the_dashboard_lists_and_a_case_that_waits_in_two_w
 
 
 @pytest.mark.django_db
-def test_the_counts_are_kept_for_a_minute_but_not_after_ones_own_write_or_for_another_role(monkeypatch):
+def test_the_count_of_the_last_home_is_kept_less_ones_own_steps_but_not_for_long_or_for_another_role(monkeypatch):
     department = files.section("収納課")
     clerk = person(Role.CLERK, department)
     draft, client = activity_draft(department), signed_in(clerk)
+    activity_draft(department, name="二つ目の業務")
 
     def shown():
         page = client.get(reverse("proposal_list")).text
-        return "fetched" if f'data-counts="{reverse("menu_counts")}"' in page else page.count("ホーム（要対応 1件）")
+        is_fetched = f'data-counts="{reverse("menu_counts")}"' in page
+        return "fetched" if is_fetched else int(re.search(r"ホーム（要対応 (\d+)件）", page)[1])
 
     assert shown() == "fetched"
     client.get(reverse("menu_counts"))
     activity_draft(department, name="他の人が作成した業務")
-    assert shown() == 1
+    assert shown() == 2
+    for _ in range(2):
+        client.post(reverse("submit_activity", args=[draft.pk]))
+        assert shown() == 1
     with monkeypatch.context() as later:
         now = time.time()
-        later.setattr(time, "time", lambda: now + 62)
+        later.setattr(time, "time", lambda: now + MAX_AGE + 1)
         assert shown() == "fetched"
-    client.post(reverse("submit_activity", args=[draft.pk]))
-    assert shown() == "fetched"
-    client.get(reverse("menu_counts"))
-    assert shown() != "fetched"
+    client.get(reverse("home"))
+    assert shown() == 2
     AssignmentFactory(user=clerk, department=department, role=Role.HEAD)
     assert shown() == "fetched"
 

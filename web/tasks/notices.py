@@ -12,8 +12,6 @@ from django.utils import timezone
 from notices.models import Notice
 from notices.services import mark_read
 from organization.models import User
-from organization.permissions import RULES
-from organization.permissions.grants import EDITS
 from web import menu_counts
 from web.tasks.registry import sources_for
 
@@ -48,12 +46,6 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
     return done
 
 
-def _is_step(request: HttpRequest) -> bool:
-    """Not a mere edit, which is frequent and seldom ends a task."""
-    rule = RULES.get(request.resolver_match.url_name or "") if request.resolver_match else None
-    return menu_counts.is_step(request) and rule is not None and rule.only is not EDITS
-
-
 class DoneNoticesMiddleware:
     """After a step: the user's own notices, and everybody's that lead to the same case. The hourly round does all."""
 
@@ -62,7 +54,7 @@ class DoneNoticesMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
-        if response.has_header("Location") and _is_step(request) and request.user.is_authenticated:
+        if menu_counts.is_step(request, response):
             own = Notice.objects.filter(user=request.user, read_at=None).exclude(tasks="")
             same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))
             read_done(timezone.localdate(), same_case)

@@ -33,10 +33,8 @@ class HomeConfig(AppConfig):
         housekeeping.register(caching.tidy, "古い印刷データの削除")
         # At night too, for the daily mail; and the legal ones by themselves, which no other source's fault may stop.
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
-        hourly.register(lambda now: reminders.send_hourly(localdate(now)), "要対応の通知")
-        hourly.register(
-            lambda now: reminders.send_deadlines(localdate(now), lambda source: source.is_legal), "法定の期限の通知"
-        )
+        hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知")
+        hourly.register(hourly.giving_way(reminders.send_legal), "法定の期限の通知")
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))

@@ -3,14 +3,16 @@
 Its entry comes after everything else that is due, so that what is just being caught up with is not taken for stuck.
 """
 
-from datetime import datetime, timedelta
+from collections.abc import Callable
+from datetime import date, datetime, timedelta
 
 from django.conf import settings
 from django.db import transaction
+from django.utils import timezone
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
-from notices import chores
+from notices import chores, queue
 from notices.tasks import run_hourly
 
 _works: list[str] = []
@@ -19,6 +21,16 @@ _works: list[str] = []
 def register(work: chores.Work, name: str = "") -> None:
     """Have `work` done each hour; called while the applications start."""
     _works.append(chores.define(work, name))
+
+
+def giving_way(work: Callable[[date, Callable[[], bool]], bool]) -> chores.Work:
+    """For long work that stops, and returns False, when a job or a mail waits. It is called again after those."""
+
+    def chore(now: datetime) -> None:
+        if not work(timezone.localdate(now), queue.is_waited_for):
+            plan(timezone.now())
+
+    return chore
 
 
 @transaction.atomic

@@ -134,6 +134,11 @@ def behind(now: datetime) -> QuerySet:
     return entries.filter(~Q(exception_class_path="") | is_late)
 
 
+def is_waited_for() -> bool:
+    """Whether a job or a mail is due, so that long regular work should give way."""
+    return bool(DBTaskResult.objects.ready().filter(task_path__in=[run_job.module_path, *_MAILS]).exists())
+
+
 def backlog(now: datetime) -> Backlog:
     """One query, and more where a mail was given up: that counts until a later one has gone out."""
     entries = behind(now).annotate(has_worker=signs().any_worker()).defer("traceback").order_by()

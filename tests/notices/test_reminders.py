@@ -5,12 +5,16 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 
 from common.wareki import format_date
 from home.inbox import inbox_of
 from notices import hourly
 from notices.models import Notice, Reminder
+from notices.tasks import run_hourly, send_text
 from organization.models import Role, User
 from registry.services import return_activity, submit_activity
 from tests.audits.factories import found, reported
@@ -164,6 +168,39 @@ def test_what_may_be_a_leak_does_not_wait_for_the_next_day(night):
     for _ in range(2):
         night(MONDAY, reminders.send_hourly)
     assert len(notices(officer, "ログの異常を確認する")) == 1
+
+
+def test_an_hour_without_news_reads_no_user_and_a_new_role_brings_its_tasks(night):
+    section = DepartmentFactory()
+    submitted_activity(section)
+    person(Role.CLERK, section)
+    night(MONDAY)
+    with CaptureQueriesContext(connection) as queries:
+        night(MONDAY, reminders.send_hourly)
+    assert not [one for one in queries if 'FROM "organization_user"' in one["sql"]]
+    officer = person(Role.OFFICE)
+    night(MONDAY, reminders.send_hourly)
+    assert len(notices(officer, "新しい要対応")) == 1
+
+
+def test_the_hourly_round_lets_a_waiting_mail_go_first_and_then_goes_on(night, settings):
+    settings.WATCH_OPERATION = True
+    officers = [person(Role.OFFICE), person(Role.OFFICE)]
+    night(MONDAY)
+    submitted_activity(DepartmentFactory())
+    Notice.objects.all().delete()
+    send_text.enqueue("mihon@example.jp", "件名", "本文")
+
+    def chore(day):
+        hourly.giving_way(reminders.send_hourly)(timezone.now())
+
+    night(MONDAY, chore)
+    assert [notices(one) for one in officers] == [[], []]
+    waiting = DBTaskResult.objects.ready().order_by("-priority")
+    assert [one.task_path for one in waiting][-2:] == [send_text.module_path, run_hourly.module_path]
+    waiting.delete()
+    night(MONDAY, chore)
+    assert [len(notices(one, "新しい要対応")) for one in officers] == [1, 1]
 
 
 def test_after_an_upgrade_only_legal_deadlines_still_ahead_are_sent_whatever_led_to_their_page(night):

@@ -1,7 +1,7 @@
 """Sends each alert once to each user, who gets one notice for all of a kind (docs/tasks.md)."""
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from datetime import date, datetime, timedelta
 from functools import cached_property
 
@@ -18,52 +18,103 @@ from organization.charge_holders import holders
 from organization.models import Role, User
 from web.tasks.alerts import Alert, Kind, alerts_of, key_of
 from web.tasks.notices import read_done
+from web.tasks.snapshots import Snapshot
 from web.tasks.sources import TaskSource, row_of
 
 NAMED = 3  # tasks of one source that a notice names; it names every legal deadline
 _KEPT = timedelta(days=366)  # so that a task that is settled and opened again does not remind twice
 _ONE_STEP = timedelta(minutes=1)  # a service may notify before it writes
-_swept: set[date] = set()  # the days on which this process has read every source
+Wanted = Callable[[TaskSource], bool]
 
 
 def send_all(day: date) -> None:
-    """The worker's round. What is urgent aside, a user gets one notice of a kind a day; the rest waits a day."""
-    _send(day, lambda source: True, is_round=True, is_complete=True)
-    _swept.add(day)
+    """The night's round. What is urgent aside, a user gets one notice of a kind a day; the rest waits a day."""
+    send_hourly.forget()
+    send_hourly(day)
 
 
-def send_hourly(day: date) -> None:
-    """Computed sources are most of the cost, so they are read once a day."""
-    if day in _swept:
-        _send(day, lambda source: not source.is_computed, is_round=True)
-    else:
-        send_all(day)
-
-
-def send_deadlines(day: date, is_wanted: Callable[[TaskSource], bool]) -> int:
+def send_deadlines(day: date, is_wanted: Wanted) -> int:
     """Only of the deadlines of these sources. Returns of how many tasks somebody was reminded."""
-    return len({alert.subject for alert in _send(day, is_wanted)})
-
-
-def _send(
-    day: date, is_wanted: Callable[[TaskSource], bool], *, is_round: bool = False, is_complete: bool = False
-) -> list[Alert]:
     municipality.current()  # a job has not read which modules are on
-    if is_round:
-        read_done(day)
-    deliveries = {user: _Delivery(user, day, is_round=is_round) for user in holders(Role, day)}
+    return len({alert.subject for alert in _Round(day, is_wanted).run() or ()})
 
-    def collect(user: User) -> None:
-        for recipient, alert in alerts_of(user, day, is_wanted):
-            if is_round or alert.deadline:
-                deliveries[recipient].alerts.append(alert)
-        deliveries[user].is_complete = is_complete
 
-    try:
-        failures.each(deliveries, collect)
-    finally:
-        sent = failures.each([one for one in deliveries.values() if one.alerts or one.is_complete], _Delivery.send)
-    return [alert for alerts in sent for alert in alerts]
+class _Hourly:
+    """A round that reads everything once a day, and afterwards the sources in which an open row is new or written."""
+
+    def __init__(self, is_watched: Wanted, *, deadlines_only: bool = False) -> None:
+        self.is_watched, self.is_round = is_watched, not deadlines_only
+        self.forget()
+
+    def forget(self) -> None:
+        """Have the next round read everything."""
+        self._seen: Snapshot | None = None
+        self._unfinished: tuple[_Round, Snapshot] | None = None
+
+    def __call__(self, day: date, gives_way: Callable[[], bool] = lambda: False) -> bool:
+        """False where `gives_way` has interrupted it; the next call goes on from there."""
+        municipality.current()  # a job has not read which modules are on
+        unfinished, self._unfinished = self._unfinished, None
+        its_round, rows = unfinished if unfinished and unfinished[0].day == day else self._next(day)
+        if its_round.run(gives_way) is None:
+            self._unfinished = its_round, rows
+            return False
+        self._seen = rows
+        return True
+
+    def _next(self, day: date) -> tuple["_Round", Snapshot]:
+        if self.is_round:
+            read_done(day)
+        rows = Snapshot.of(day, self.is_watched)
+        if self._seen is None or self._seen.day != day:
+            is_wanted = (lambda source: True) if self.is_round else self.is_watched
+            return _Round(day, is_wanted, is_round=self.is_round, is_complete=self.is_round), rows
+        changed = rows.changed_since(self._seen)
+        return _Round(day, (lambda source: source.key in changed) if changed else None, is_round=self.is_round), rows
+
+
+send_hourly = _Hourly(lambda source: not source.is_computed)  # computed sources are most of the cost
+send_legal = _Hourly(lambda source: source.is_legal, deadlines_only=True)
+
+
+class _Round:
+    """Collects the alerts user by user, and then sends them. With None for `is_wanted` it reads nobody."""
+
+    def __init__(
+        self, day: date, is_wanted: Wanted | None, *, is_round: bool = False, is_complete: bool = False
+    ) -> None:
+        self.day, self.is_wanted, self.is_complete = day, is_wanted or (lambda source: False), is_complete
+        self.unread = holders(Role, day) if is_wanted else []
+        self.deliveries: dict[User, _Delivery] = {}
+        self.is_round = is_round
+
+    def run(self, gives_way: Callable[[], bool] = lambda: False) -> list[Alert] | None:
+        """What was sent; None where it gave way. One user's fault does not keep the others' alerts back."""
+        try:
+            failures.each(self._users(gives_way), self._collect)
+        except Exception:
+            self._send()
+            raise
+        return None if self.unread else self._send()
+
+    def _users(self, gives_way: Callable[[], bool]) -> Iterator[User]:
+        while self.unread:
+            yield self.unread.pop(0)
+            if gives_way():
+                return
+
+    def _collect(self, user: User) -> None:
+        for recipient, alert in alerts_of(user, self.day, self.is_wanted):
+            if self.is_round or alert.deadline:
+                self._delivery(recipient).alerts.append(alert)
+        self._delivery(user).is_complete = self.is_complete
+
+    def _delivery(self, user: User) -> "_Delivery":
+        return self.deliveries.setdefault(user, _Delivery(user, self.day, is_round=self.is_round))
+
+    def _send(self) -> list[Alert]:
+        due = [one for one in self.deliveries.values() if one.alerts or one.is_complete]
+        return [alert for alerts in failures.each(due, _Delivery.send) for alert in alerts]
 
 
 class _Delivery:

@@ -12,6 +12,9 @@ from notices.services import mark_read, tell
 from organization.charge_holders import holders
 from organization.models import Role
 
+# No task source has this code: a round's task goes on with the next step, so its notice is marked as read here.
+_STEP = "assessment_step"
+
 
 @contextmanager
 def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
@@ -20,14 +23,10 @@ def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
     yield
     if (step := _step_of_the_office(row.pk, on)) == before:
         return
-    url = row.work.get_absolute_url()
-    # Its task goes on with the next step, so the notice of the last one would not be read by itself.
-    mark_read(
-        Notice.objects.filter(url=url, text__endswith=f"つぎの手順は、{before}です。").values_list("pk", flat=True)
-    )
+    mark_read(Notice.objects.filter(tasks=Notice.task_key(_STEP, row)).values_list("pk", flat=True))
     for user in holders([Role.OFFICE], on) if step and actor.pk else ():
         if user.pk != actor.pk:
-            tell(user, f"{row}のつぎの手順は、{step}です。", url)
+            tell(user, f"{row}のつぎの手順は、{step}です。", row.work.get_absolute_url(), [(_STEP, row)])
 
 
 def _step_of_the_office(pk: int, on: date) -> str:

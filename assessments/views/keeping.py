@@ -12,6 +12,7 @@ class CountAssessedWorkView(WorkFormView):
     form_class = CountWorkForm
     service = services.count_assessed_work
     heading = "対象人数・取扱者数の入力"
+    explanation = "しきい値判断には、両方の人数が必要です。入力済みの人数は、変わった場合にのみ入力します。"
     submit_label = "登録"
 
     def get_initial(self) -> dict[str, Any]:

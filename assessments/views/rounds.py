@@ -21,7 +21,7 @@ from assessments.services import assessing as services
 from assessments.services import past
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
-from assessments.standing import standings
+from assessments.standing import Standing, standings
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm
 
@@ -38,10 +38,16 @@ class StartAssessmentView(WorkFormView):
         occasion = self.request.GET.get("occasion") if self.is_assessed else Occasion.FIRST
         return {"judged_on": self.today, "occasion": occasion}
 
+    def get_explanation(self) -> str:
+        return f"本日の人数によるしきい値判断：{self.standing.threshold.words}"
+
     @cached_property
+    def standing(self) -> Standing:
+        return standings(AssessedWork.objects.filter(pk=self.object.pk), self.today)[0]
+
+    @property
     def is_assessed(self) -> bool:
-        (standing,) = standings(AssessedWork.objects.filter(pk=self.object.pk), self.today)
-        return standing.newest is not None
+        return self.standing.newest is not None
 
 
 class HearAssessmentView(AssessmentFormView):
@@ -60,6 +66,7 @@ class SubmitAssessmentView(AssessmentFormView):
     form_class = SubmissionForm
     service = services.submit_assessment
     heading = "評価書の提出"
+    explanation = "個人情報保護委員会へ評価書を提出した後に、その日を登録します。この画面からは送信されません。"
 
     def form_options(self) -> dict[str, Any]:
         day = {"name": "submitted_on", "label": "委員会へ提出した日", "on": self.today}
@@ -78,6 +85,7 @@ class PublishAssessmentView(AssessmentFormView):
     form_class = PublicationForm
     service = services.publish_assessment
     heading = "評価書の公表"
+    explanation = "公表した日を登録すると、評価が終了します。公表ページへの掲載も、ここで選択できます。"
 
     def form_options(self) -> dict[str, Any]:
         return {"name": "published_on", "label": "公表した日", "on": self.today}

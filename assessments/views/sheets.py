@@ -3,7 +3,7 @@
 from typing import Any
 
 from assessments.forms.rounds import SheetForm
-from assessments.models import AssessmentSheet
+from assessments.models import LEVELS, AssessmentSheet
 from assessments.services import sheets as services
 from assessments.views.base import AssessmentFormView, WorkFormView
 from web.forms import ReasonForm
@@ -12,8 +12,14 @@ from web.forms import ReasonForm
 class AttachAssessmentSheetView(AssessmentFormView):
     form_class = SheetForm
     service = services.attach_assessment_sheet
-    heading = "評価書の添付"
+    explanation = "第三者点検を受ける評価書は、PDFで添付すると会議の資料になります。"
     submit_label = "添付"
+
+    @property
+    def title(self) -> str:
+        """Two of these forms may follow each other, so the heading says which 評価書 is asked for."""
+        names = {str(level.value): words for level, words in LEVELS.items()}
+        return f"{names.get(self.request.GET.get('level', ''), '')}評価書の添付"
 
     def get_initial(self) -> dict[str, Any]:
         return {"level": self.request.GET.get("level", self.object.level), "dated_on": self.today}

@@ -13,10 +13,11 @@ from assessments.services.assessing import StepsMissing
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
 from common.protection import Level
-from councils.meetings.services.attendance import call_members
+from councils.meetings.services.convening import convene_meeting
 from files.forms import Upload
 from history.writing import SYSTEM
 from notices.models import Notice
+from notices.services import tell
 from organization.models import Role
 from tests.assessments.factories import (
     TODAY,
@@ -31,6 +32,7 @@ from tests.assessments.factories import (
     work,
 )
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
+from tests.councils.sittings import told as put_report
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -74,6 +76,17 @@ def test_a_far_round_is_the_departments_and_after_the_hearing_is_set_the_offices
     (task,) = tasks(office, "assessments")
     assert (task.is_awaited, task.day, task.button) == (False, date(2027, 5, 10), "会議の次第に追加")
     assert [one.text for one in Notice.objects.filter(user=office)] == [f"{row}のつぎの手順は、第三者点検です。"]
+
+
+def test_the_notice_of_a_step_is_read_with_the_step_whatever_it_says(people):
+    clerk, office, department = people
+    row = started(work(department, persons=350_000))
+    hear(clerk, row, DAY - timedelta(days=31), DAY - timedelta(days=1))
+    asking = Notice.objects.get(user=office)
+    other = tell(office, asking.text, asking.url)
+    Notice.objects.filter(pk=asking.pk).update(text="文言の異なるお知らせ")
+    reviewed(Assessment.objects.get(), DAY)
+    assert list(Notice.objects.filter(user=office, read_at=None)) == [other]
 
 
 def test_a_hearing_that_ends_after_the_day_of_publication_is_warned_of(people):
@@ -121,7 +134,8 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     for _ in range(3):
         AppointmentFactory(term=term)
     meeting = meeting_of(term, held_on=held_on)
-    call_members(meeting, actor=SYSTEM)
+    put_report(meeting)
+    convene_meeting(meeting, actor=SYSTEM)
 
     walk.home(clerk)
     walk.press("必要な手続を調べる*")
@@ -131,9 +145,10 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     walk.press("評価対象の事務を登録")
     walk.press("登録")
     walk.press("登録", persons="350000", handlers="600")
+    assert "しきい値判断：基礎項目評価および全項目評価" in walk.page.response.text
     walk.press("評価を開始")
     walk.press("評価書を添付*")
-    walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf()))
+    assert "基礎項目評価書の添付" in walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf())).response.text
     walk.press("添付", file=SimpleUploadedFile("基礎.pdf", pdf()))
     walk.press("保存", heard_from="R8.12.31", heard_until="R9.1.30")
 
@@ -142,15 +157,11 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     walk.press("次第に追加")
     set_day(held_on)
     meeting.refresh_from_db()
-    (item,) = meeting.items.all()
+    item = meeting.items.get(matter_kind="assessment")
     assert (item.consultation.number, item.papers.get().is_ready) == (1, True)
-    # The meeting itself takes the same pages with or without this item.
-    client = Visitor(office).client
-    for step in ("open_meeting", "record_all_present"):
-        client.post(reverse(step, args=[meeting.pk]))
     walk.home(office)
-    walk.page = walk.visitor.open(reverse("run_meeting", args=[meeting.pk]))
-    walk.loads.append(walk.page.url)
+    walk.press("記録*")
+    walk.press("全員出席で開会*")
     result = {"items": [item.pk], "method": "none", "result": "conditional", "conditions": "委託先を明記すること。"}
     walk.press("*結果を記録*", **result)
 

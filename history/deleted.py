@@ -8,7 +8,8 @@ from django.db.models import ForeignKey, Model
 
 def in_bulk(model: type[Model], keys: Collection[int]) -> dict[int, Model]:
     """As Django's; a deleted row is given as it last was, for reading only."""
-    found = model._base_manager.in_bulk(keys)
+    rows, named_with = model._base_manager.all(), getattr(model, "NAMED_WITH", ())  # the rows that its `__str__` reads
+    found = (rows.select_related(*named_with) if named_with else rows).in_bulk(keys)
     gone = set(keys) - found.keys() - {None}
     if gone and (history := getattr(model, "history", None)):
         last = {entry.id: entry.instance for entry in history.filter(id__in=gone, history_type="-")}

@@ -50,6 +50,8 @@ class Department(DepartmentScoped, Cancellable):
     課 in the sense of the rule also are centres, libraries and 「区立中学校」 as one (規則の「課」の定義, domain §1.1).
     """
 
+    NAMED_WITH = ("parent",)  # for `history.deleted.in_bulk`
+
     kind = models.CharField("段階", max_length=10, choices=DepartmentKind)
     name = models.CharField("名称", max_length=80)
     parent = models.ForeignKey(

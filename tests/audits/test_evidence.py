@@ -10,6 +10,8 @@ import pytest
 from django.urls import reverse
 
 from audits.trail import evidence
+from audits.trail.indexing import complete
+from bench.timing import statements
 from common.tables.reading import read_table
 from history.writing import SYSTEM
 from organization.models import Role
@@ -92,3 +94,14 @@ def test_more_than_a_file_takes_is_refused_with_the_way_out(auditor, department,
     monkeypatch.setattr(evidence, "MOST", 1)
     refused = auditor.get(reverse("change_evidence"))
     assert (refused.status_code, "絞り込んでください" in refused.content.decode()) == (422, True)
+
+
+def test_the_queries_of_an_evidence_file_follow_its_tables_and_not_its_rows(auditor):
+    def cost(more):
+        for _ in range(more):
+            DepartmentFactory()
+        end_transaction()
+        complete()
+        return statements(lambda: auditor.get(reverse("change_evidence"), {"register": "organization.department"}))
+
+    assert cost(1) == cost(5) <= 40

@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import pre_save
 
 
 class PublicConfig(AppConfig):
@@ -10,16 +11,21 @@ class PublicConfig(AppConfig):
     def ready(self) -> None:
         from common import counter, publication
         from history.signals import rows_written
+        from incidents.models import IncidentKind
         from public import incidents, setting
         from public.demo import load_policies
         from public.documents import register_documents
+        from public.services import keep_published_kind
         from public.site import changes, middleware, services
         from records.demo.demo import register_part
+        from reports import facts
 
         counter.register("hours", setting.request_hours)
         register_documents()
         incidents.register_documents()
         register_part(load_policies)
         publication.CHECKS.append(changes.is_pending)
+        facts.READABLE.append(changes.readable_on)
+        pre_save.connect(keep_published_kind, sender=IncidentKind)
         rows_written.connect(middleware.note_action)
         services.register_export()

@@ -14,6 +14,7 @@ from public.site import changes
 from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport
+from reports.provenance import Declarations
 from web.tasks import Task, TaskSource, register
 
 
@@ -39,7 +40,7 @@ class ReportsToPublish(TaskSource):
 
 @register
 class ReportsToCorrect(TaskSource):
-    """The newest public report, once the registers say something else. Each year costs a whole count."""
+    """Each public report of which the registers say something else. Each year costs a whole count."""
 
     code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
     verb, button = "運用状況の正誤表を掲載する", "確認"
@@ -53,7 +54,8 @@ class ReportsToCorrect(TaskSource):
         return AnnualReport.objects.as_of(self.day).filter(Exists(policy.filter(publishes_reports=True)) | by_itself)
 
     def read(self, rows: QuerySet) -> list[AnnualReport]:
-        return [row for row in rows[:1] if errata.unpublished(corrections(row), errata.standing(row))]
+        declarations = Declarations()
+        return [row for row in rows if errata.unpublished(corrections(row, declarations), errata.standing(row))]
 
     def task(self, row: AnnualReport) -> Task:
         return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))

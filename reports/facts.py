@@ -4,7 +4,7 @@ Stock is what was in force on March 31, by validity, never by the trail. None: n
 `Facts.provenance` has the totals as the report states them, carried-over ones included.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
@@ -15,6 +15,7 @@ from assessments import reading as assessments
 from assessments.reading import Reviewed
 from common import fiscal_year
 from common.municipality import current
+from common.repeated_reads import read_once
 from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
 from file_register.kinds import PublicRegister
@@ -33,6 +34,8 @@ STOCKS: Mapping[str, Any] = {
     "outsourcings": OutsourcingVersion,
     "linkages": LinkageVersion,
 }
+# Which published entries residents could read on a day; `public` adds its condition while it starts.
+READABLE: list[Callable[[date], Q]] = []
 
 
 @dataclass(frozen=True)
@@ -78,7 +81,8 @@ class Facts:
 
     def with_figures_of_the_act(self) -> Provenance:
         """`provenance` with the published ファイル簿 and the cases reported to the Commission; two queries."""
-        entries = PublicEntry.objects.as_of(self.last_day).filter(register=PublicRegister.ACT).count()
+        readable = [condition(self.last_day) for condition in READABLE]
+        entries = PublicEntry.objects.as_of(self.last_day).filter(*readable, register=PublicRegister.ACT).count()
         published = entries or (None if self.provenance.differs("files") or self._predates_files else 0)
         counted = {**self.provenance.counted, "published_files": published, "leak_reports": self.leak_reports()}
         return replace(self.provenance, counted=counted)
@@ -90,9 +94,7 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
     `as_recorded`: the incidents as the log is now, also where 表6 was issued.
     """
     declarations = declarations or Declarations()
-    table = YearlyTable.objects.of_year(year)
-    reviews = assessments.reviewed_in(year) or ([] if assessments.has_reviews_by(fiscal_year.last_day(year)) else None)
-    asked, persons = figures_of(year, even_empty=True)[year], surveys.totals(year)
+    table, reviews, asked, persons = _registers(year)
     incidents = yearly_table.as_it_stands(table) if as_recorded else yearly_table.values(table)
     # A year without a request may have a complaint about an earlier one.
     is_exhaustive = asked.appealed > 0 and "requests" in declarations.declared(year)
@@ -100,7 +102,7 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
         "requests": asked.requests.total or None,
         "requesters": asked.requesters.total or None,
         "appeals": asked.appealed if asked.requests.total or is_exhaustive else None,
-        **stocks(year)[year],
+        **stocks(year - 1, year)[year],  # as the page's comparison with the year before reads them
         "out_of_purpose_persons": persons.out_of_purpose,
         "provision_persons": persons.provision,
         "reviews": None if reviews is None else len(reviews),
@@ -123,6 +125,14 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
     )
 
 
+@read_once
+def _registers(year: int) -> tuple[YearlyTable, list[Reviewed] | None, Figures, Totals]:
+    """The page of an issued report counts its year twice: for its checks, and for 正誤."""
+    reviews = assessments.reviewed_in(year) or ([] if assessments.has_reviews_by(fiscal_year.last_day(year)) else None)
+    return YearlyTable.objects.of_year(year), reviews, figures_of(year, even_empty=True)[year], surveys.totals(year)
+
+
+@read_once
 def stocks(*years: int) -> dict[int, dict[str, int | None]]:
     """How many of each register were in force at the end of these years; one statement a register."""
     found = stocks_on(*map(fiscal_year.last_day, years))

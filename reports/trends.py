@@ -93,7 +93,7 @@ def marked_figures(found: Sequence[Line], place: int, mark: str) -> str:
 
 
 def _by_year(years: Sequence[int], declarations: Declarations) -> list[Provenance]:
-    found: dict[int, dict[str, Any]] = stocks(*years)
+    found: dict[int, dict[str, Any]] = {year: dict(counts) for year, counts in stocks(*years).items()}
     requests = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by().values("fiscal_year")
     for row in requests.annotate(requests=Count("pk"), requesters=Count("requester", distinct=True)):
         found[row.pop("fiscal_year")] |= row

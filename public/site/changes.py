@@ -4,11 +4,14 @@ from datetime import date
 from typing import NamedTuple
 
 from django.db import models
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
+from common import publication
 from common.repeated_reads import read_once
+from file_register.models import PublicEntry
 from history.memo import Memo
+from organization.models import Ward
 from public import setting
 from public.models import SiteExport
 from public.site import catalog
@@ -63,6 +66,19 @@ def pending(day: date) -> dict[str, Change]:
 def is_pending(url: str) -> bool:
     """For `common.publication`."""
     return url in pending(timezone.localdate())
+
+
+def readable_on(day: date) -> Q:
+    """For the entries of the ファイル簿: where files were carried out on `day`, those in the copy that was up then.
+
+    What was published before the municipality began here stood on its earlier site.
+    """
+    last_saved = Ward.history.filter(history_date__date__lte=day).order_by("-history_id").values("history_id")[:1]
+    carried_out = Ward.history.filter(history_id=Subquery(last_saved), publication_method=publication.FILES)
+    copy = uploads().filter(uploaded_at__date__lte=day).values("exported_at")[:1]
+    exported = PublicEntry.history.filter(id=OuterRef("pk"), history_date__lte=Subquery(copy))
+    moved_in = Ward.objects.filter(started_on__gt=OuterRef("published_on"))
+    return Q(~Exists(carried_out)) | Q(Exists(exported)) | Q(Exists(moved_in))
 
 
 def has_publications(day: date) -> bool:

@@ -4,16 +4,19 @@ An edit of what a page was made from leaves all public pages as they are and giv
 meant for it then changes that page, and the site's list of changes names it. Incidents have tests of their own.
 """
 
+import re
 from collections.abc import Callable
 from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import NamedTuple
 
 import pytest
+from django.db import models
 from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
+from administration.master_data.registry import all_masters
 from assessments.services.public_entries import show_assessment
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
@@ -22,6 +25,8 @@ from councils.models import Meeting
 from file_register.services import correct_file_entry
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
+from incidents.models import Incident, IncidentKind
+from incidents.publication.services.publishing import decide_publication
 from organization.models import Role
 from public import setting
 from public.models import PublicPolicy
@@ -33,10 +38,11 @@ from tests.assessments import factories as works
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
-from tests.home.dashboards import groups
+from tests.home.dashboards import groups, tasks
 from tests.incidents.factories import reported
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.factories import public_policy
+from tests.public.test_incidents import published as published_incident
 from tests.public.test_incidents import ward_with_criteria
 from tests.public.test_minutes import settled
 from tests.public.test_nothing_secret import ADDRESS
@@ -160,13 +166,65 @@ def test_every_kind_of_page_is_tried(w):
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=KINDS)
 def test_an_edit_changes_no_public_page_until_the_office_publishes_it(w, kind):
-    before, listed, tasks, url = pages(), listing(), open_tasks(w.office), kind.url(w)
+    before, listed, old_tasks, url = pages(), listing(), open_tasks(w.office), kind.url(w)
     kind.edit(w)
     assert [one for one, text in pages().items() if text != before.get(one)] == []
     assert listing() == listed
-    new_tasks = open_tasks(w.office) - tasks
+    new_tasks = open_tasks(w.office) - old_tasks
     assert bool(new_tasks) == kind.has_task
     kind.on_purpose(w)
     assert pages()[url] != before[url]
     assert listing()[url] != listed[url]
     assert not kind.has_task or new_tasks - open_tasks(w.office)
+
+
+# The masters whose words are meant for the public pages.
+SHOWN_AT_ONCE = {"ward", "publicpolicy", "synonymlist", "sheetlayout"}
+# The 業務登録簿 names each 課 as it is called today, and so does its picture beside a report.
+OF_THE_REGISTER = re.compile(r"/public/(activities|reports/\d+(/pictures/|\.csv|\.json))")
+
+
+def test_no_edit_of_a_master_reaches_what_was_published(w):
+    published_incident(department=w.department)
+    for model in {master.model for master in all_masters().values()}:
+        names = [one.name for one in model._meta.fields if type(one) is models.CharField and not one.choices]
+        for row in model.objects.all() if model._meta.model_name not in {*SHOWN_AT_ONCE, "user", "assignment"} else ():
+            for name in names:
+                setattr(row, name, f"〔{model._meta.model_name}〕")
+            if names and model.objects.filter(**{names[0]: getattr(row, names[0])}).exists():
+                setattr(row, names[0], f"{getattr(row, names[0])}{row.pk}")
+            row.save_as(SYSTEM, action="edit_reference")
+    found = {(name, url) for url, text in pages().items() for name in re.findall("〔([a-z]+)〕", text)}
+    assert found
+    assert [(name, url) for name, url in found if name != "department" or not OF_THE_REGISTER.match(url)] == []
+
+
+def test_a_renamed_kind_waits_for_the_correction_of_each_published_incident(w):
+    incident = published_incident(department=w.department)
+    url, before, name = reverse("public_entry", args=["incidents", incident.token]), pages(), incident.kind.name
+
+    def rename(to):
+        IncidentKind.objects.get(pk=incident.kind_id).store_as(
+            w.office, action="edit_reference", reason="改称", name=to
+        )
+        end_transaction()
+        return len(tasks(w.office, "publication_corrections"))
+
+    assert [rename("郵送の誤り"), rename(name), rename("送付の誤り")] == [1, 0, 1]
+    assert pages() == before
+    row = Incident.objects.get(pk=incident.pk)
+    kept = {name: getattr(row, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
+    decide_publication(row, names_checked=True, reason="改称", on=timezone.localdate(), actor=w.office, **kept)
+    assert "送付の誤り" in pages()[url]
+    assert tasks(w.office, "publication_corrections") == []
+
+
+def test_every_public_report_that_differs_is_a_task(w):
+    table_issued(YEAR - 1)
+    older = issued(YEAR - 1)
+    carried(YEAR - 1, activities=498)
+    end_transaction()
+    assert [one.title for one in tasks(w.office, "reports_to_correct")] == [str(older)]
+    publish_errata(YEAR - 1, chosen=corrections(older), on=TODAY, actor=SYSTEM)
+    end_transaction()
+    assert tasks(w.office, "reports_to_correct") == []

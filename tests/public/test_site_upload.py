@@ -15,6 +15,7 @@ from organization.permissions import RULES
 from organization.permissions.public import AFFECTING_THE_SITE
 from public.models import PublicPolicy
 from public.site import changes, services
+from reports.facts import facts_of
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
@@ -23,6 +24,7 @@ from tests.public.factories import listed_export, public_policy, publishing_by
 from tests.public.test_incidents import published as published_incident
 from tests.public.test_incidents import ward_with_criteria
 from tests.registry.factories import activity_draft, registered_activity
+from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
 from tests.writes import refused
@@ -135,3 +137,26 @@ def test_an_address_that_is_no_folder_is_refused(client, office, address):
     client.force_login(office)
     response = client.post(reverse("edit_site"), {"publication_method": "files", "public_url": address})
     assert (response.status_code, list(response.context["form"].errors)) == (422, ["public_url"])
+
+
+def test_the_report_counts_the_files_that_residents_could_read_at_the_end_of_its_year(office, monkeypatch):
+    def publish(day):
+        monkeypatch.setattr(timezone, "now", clock(day))
+        published(registered_file(DepartmentFactory()), on=day)
+
+    def count(year=2027):
+        return facts_of(year).with_figures_of_the_act().number("published_files")
+
+    publish(date(2028, 3, 1))
+    assert count() == 1
+    publishing_by(publication.FILES)
+    assert count() == 0
+    put_up()
+    publish(date(2028, 3, 30))
+    export = listed_export()
+    assert count() == 1
+    publish(date(2028, 4, 2))
+    services.record_site_upload(export, actor=SYSTEM)
+    assert (count(), count(2028)) == (1, 2)
+    publishing_by(publication.SERVER)
+    assert (count(), count(2028)) == (1, 3)

@@ -27,6 +27,7 @@ from reports.texts import FIGURES, WORDS, pieces, unknown_places
 from tests.file_register.factories import entry_of_old, registered_file
 from tests.printing.papers import fold, source, text_of
 from tests.registry.factories import registered_activity
+from tests.reports.factories import issued
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -194,3 +195,9 @@ def test_a_figure_in_a_sentence_is_its_number_with_the_unit():
     assert unknown_places("｛年度｝の件数は{結合件数") == ["{"]
     assert pieces("｛年度｝", values, {})[0].text == "令和3年度"
     assert not set(FIGURES) & set(WORDS)
+
+
+def test_the_page_of_an_issued_report_counts_its_year_once(ward):
+    office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+    issued(2021)
+    assert statements(lambda: office.get(f"{URL}?year=2021")) <= MOST_ON_THE_PAGE

@@ -13,7 +13,6 @@ _HANGS = "asks every register what hangs on the activity"
 _COMPARES = "composes the draft from the present facts, to show what has changed"
 # By route: the most queries that it takes on the demo, and why.
 MORE_QUERIES = {
-    "annual_report": (53, _COUNTS),
     "commission_answers": (42, _COUNTS),
     "audit_precheck": (47, "reads every register of the department"),
     "view_department": (57, "asks every register what the department holds"),

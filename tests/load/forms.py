@@ -4,8 +4,11 @@ from typing import Any
 
 WORDS = "約100人"  # a count, which any text field takes too
 DAY = "R29.4.1"  # so far ahead that no filing is late
-# Marked so, or a text area in view that is not marked as optional.
-NEEDED = ".//*[@class='req'] or (.//textarea and not(.//*[@class='opt'] or ancestor::details[not(@open)]))"
+# Marked so, the end of a period that has a beginning, or a text area in view that is not marked as optional.
+NEEDED = (
+    ".//*[@class='req'] or .//input[@name='period_to']"
+    " or (.//textarea and not(.//*[@class='opt'] or ancestor::details[not(@open)]))"
+)
 
 
 def primary_button(form: Any) -> Any:

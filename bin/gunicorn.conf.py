@@ -69,5 +69,6 @@ def when_ready(server: object) -> None:
         warm_up()
     close_connections()
     gc.freeze()  # what all processes share is neither copied nor taken apart by any of them
+    gc.set_threshold(10_000)  # looking for garbage every 700 objects takes a twentieth of a page
     if announcement := os.environ.get("ANNOUNCEMENT"):
         print(announcement, file=sys.stderr, flush=True)

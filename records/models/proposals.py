@@ -16,7 +16,7 @@ from organization.models import Department, User
 from organization.scoping import DepartmentScoped
 from records.models.record_versions import RecordVersion, taken_out
 from records.models.retention import RetentionPeriod
-from records.states import FINAL, UNDECIDED, WAITING, Route, Status
+from records.states import FINAL, UNDECIDED, WAITING, Status
 from registry.models import Activity
 
 
@@ -47,14 +47,6 @@ class ShownState(NamedTuple):
 
 class ProposalQuerySet(TrackedQuerySet):
     """Reads of the files."""
-
-    def awaiting_report(self) -> Self:
-        """報告待ち: accepted files with a record that has yet to be reported to the council."""
-        waiting = Q()
-        for kind in _KINDS.values():
-            rows = kind.model.objects.filter(status__in=WAITING, route=Route.REPORT)
-            waiting |= Exists(rows.filter(proposal=OuterRef("pk")).order_by())
-        return self.filter(waiting, status__in=WAITING)
 
     def with_unmet_conditions(self) -> Self:
         """Those with a condition of the council that nobody has reported as met."""

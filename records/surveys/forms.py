@@ -146,7 +146,3 @@ class ReturnSurveyForm(StepForm):
     """状況調査票の返却."""
 
     reason = text_box("理由", rows=4)
-
-    def arguments(self) -> dict[str, Any]:
-        """`reason`."""
-        return {"reason": self.cleaned_data["reason"]}

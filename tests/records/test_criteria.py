@@ -9,7 +9,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.models import Precedent, Proposal
+from records.models import Precedent
 from records.proposals.precedents import tables
 from records.proposals.services.criteria import CriteriaClosed, add_criterion
 from records.proposals.services.errors import RecordContradictory
@@ -21,7 +21,6 @@ from tests.records.factories import (
     accepted,
     awaiting_head,
     carry_on,
-    decided,
     draft,
     ensure_criteria,
     reported,
@@ -44,10 +43,8 @@ def shown(day, **of):
 def test_a_case_waits_for_its_report_and_becomes_a_precedent_with_it():
     proposal = accepted(OUT_OF_PURPOSE)
     using = the_record(proposal).activity_name
-    assert list(Proposal.objects.awaiting_report()) == [proposal]
     assert shown(date(2022, 1, 31)) == [(1, using, True, True)]
     carry_on(proposal, "reported")
-    assert list(Proposal.objects.awaiting_report()) == []
     precedent = Precedent.objects.get()
     assert (precedent.criterion.number, precedent.added_on) == (1, COUNCIL_DATE)
     assert (precedent.providing_name, precedent.using_name) == ("指導に関する業務", using)
@@ -101,12 +98,6 @@ class TestAReportedCase:
         assert (
             "この日までの事例は、登録されていません" in client.get(reverse("criterion_list"), {"as_of": "H20.4.1"}).text
         )
-
-
-def test_a_file_that_waits_for_the_council_waits_for_no_report():
-    decided()
-    accepted()
-    assert not Proposal.objects.awaiting_report().exists()
 
 
 @pytest.mark.parametrize(("day", "closed"), [(LAST_DAY, False), (FIRST_DAY, True)])

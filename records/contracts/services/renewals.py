@@ -58,7 +58,7 @@ def renew_contracts(
     contracts = {one.record.pk: one for one in yearly_contracts.contracts_of(department, today)}
     if not marks or not set(marks) <= set(contracts):
         raise RenewalRefused("年度更新の対象でない契約があります。表を確認して、もう一度操作してください。")
-    batch = _draft_of(department, lock, actor, today)
+    batch = _draft_of(department, lock, today)
     years = Counter(fiscal_year.of(contracts[pk].next_period[0]) for pk in marks if marks[pk].choice)
     batch.fiscal_year = years.most_common(1)[0][0] if years else fiscal_year.of(today + yearly_contracts.AHEAD)
     batch.written_by, batch.late_reason = actor, late_reason
@@ -67,7 +67,7 @@ def renew_contracts(
     return batch
 
 
-def _draft_of(department: Department, lock: int, actor: User, today: date) -> RenewalBatch:
+def _draft_of(department: Department, lock: int, today: date) -> RenewalBatch:
     found = yearly_contracts.open_batch(department, today)
     batch = found and RenewalBatch.objects.select_for_update().get(pk=found.pk)
     if batch is None:

@@ -68,10 +68,6 @@ class ConfirmForm(WithoutFieldsForm):
     note = text_box("意見", required=False)
 
 
-class ObjectForm(ReasonForm):
-    """提供課の異議."""
-
-
 class ReviseForm(ReasonForm):
     """記録の変更の起案."""
 

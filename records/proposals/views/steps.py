@@ -3,7 +3,7 @@
 from django.utils.functional import cached_property
 
 from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
-from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, ObjectForm, RejectForm, ReportForm
+from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
 from records.proposals.services import conditions, settling, steps, undoing
 from records.proposals.views.step_base import StepView
 from records.states import Status
@@ -146,7 +146,6 @@ class ConfirmProvisionView(ProviderStepView):
 
 class ObjectToProvisionView(ProviderStepView):
     service = steps.object_to_provision
-    form_class = ObjectForm
     submit_label = "異議の申出"
     is_destructive = True
     explanation = "提供する側の課として、異議とその理由を情報公開課に伝えます。"

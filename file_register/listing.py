@@ -8,7 +8,6 @@ from django.db.models import Q
 from file_register import duties
 from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import PersonalFileVersion
-from file_register.presenting import state_of
 from file_register.publication import Decision
 from history.versions import in_force_on
 from search.marking import Passage
@@ -68,4 +67,4 @@ def row(version: PersonalFileVersion, day: date, old: Passage | None = None) -> 
     """A row of `listed` with what the rule says of it, and the old text by which it was found; no statement."""
     decision, duty = duties.judged(version, day=day)
     register = PublicRegister(version.entry_register).label if version.entry_register else ""
-    return Row(version, state_of(version, day, version.file), decision, duty, register, old)
+    return Row(version, version.state_on(day), decision, duty, register, old)

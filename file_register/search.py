@@ -2,13 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from datetime import date
 
 from django.db.models import Q
 
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from file_register.presenting import state_of
 from organization.models import Department, Succession
 from registry.models import Activity
 from search.documents import DocumentKind, register
@@ -69,10 +67,6 @@ def _of_activities(rows: Sequence[Activity]) -> set[int]:
     return set(links.order_by().values_list("version__file", flat=True))
 
 
-def _state_of(version: PersonalFileVersion, day: date) -> tuple[str, str]:
-    return state_of(version, day, version.file)
-
-
 VERSIONS = Versioned(
     kind=KIND,
     model=PersonalFileVersion,
@@ -82,7 +76,7 @@ VERSIONS = Versioned(
     fields=FIELDS,
     texts=_texts,
     number=lambda version: "",
-    state_of=_state_of,
+    state_of=PersonalFileVersion.state_on,
     page="view_personalfile",
     related=["file", "department__parent"],
     long=["purpose", "items", "scope", "remarks"],

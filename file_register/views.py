@@ -154,7 +154,7 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
     asked, today = as_of(request), timezone.localdate()
     file = rules.find(with_marks(PersonalFile.objects.all(), today), request.user, "view_personalfile", pk=pk)
-    page = presenting.file_page(request.user, file, asked.day, today)
+    page = presenting.FilePage(request.user, file, asked.day, today)
     context = {"page": page, "as_of": asked, "misfits": marks(request.user, file, today)}
     return render(request, "file_register/personal_file.html", context)
 

@@ -22,7 +22,7 @@ from history.versions import in_force_on
 from organization import rules
 from organization.department_names import full_name_of
 from organization.models import Department
-from registry import presenting, statistics
+from registry import statistics
 from registry.count_columns import GROUP, count_columns
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.search import VERSIONS
@@ -147,7 +147,7 @@ class ActivityListView(BatchListView):
         return [("1", regime.on(self.day).sensitive_data)]
 
     def get_columns(self) -> list[Column]:
-        state = partial(presenting.state_of, day=self.day)
+        state = partial(ActivityVersion.state_on, day=self.day)
         return [
             Column(
                 "業務登録番号", lambda row: row.activity.number or row.number_as_printed, "num", heading=ASCENDING,

@@ -68,6 +68,18 @@ class FiledVersion(VersionModel):
         """What it asks for."""
         return "廃止" if self.ends_on else "変更" if self.replaces_id else "新規"
 
+    def state_on(self, day: date) -> tuple[str, str]:
+        """状態: a code for the look (template tag state_chip) and its words."""
+        if self.status == ActivityStatus.DRAFT and self.return_reason:
+            return "returned", "差戻し"
+        if self.status != ActivityStatus.REGISTERED:
+            return self.status, self.get_status_display()
+        if self.in_force(day):
+            return "in_force", "有効"
+        if self.valid_from > day:
+            return "scheduled", "効力発生前"
+        return "ended", "廃止" if self.ends_by_abolition else "終了"
+
 
 class Activity(DepartmentScoped, TrackedModel):
     """業務: what stays the same through every 変更; records and files point here."""
@@ -263,6 +275,11 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
         super().clean()
         if self.has_other_number:
             raise ValidationError({"number_as_printed": OTHER_NUMBER % self.activity.number})
+
+    @property
+    def ends_by_abolition(self) -> bool:
+        """Whether its entry ends with it."""
+        return self.abolished_on is not None
 
     @property
     def changed_on(self) -> date | None:

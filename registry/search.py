@@ -7,7 +7,6 @@ from django.db.models import Q
 from common.business_number import BusinessNumberError, parse
 from organization.models import Department, Succession
 from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm, with_forms
-from registry.presenting import state_of
 from search.documents import DocumentKind, register
 from search.versioned import Versioned
 
@@ -78,7 +77,7 @@ VERSIONS = Versioned(
     fields=FIELDS,
     texts=_texts,
     number=_number,
-    state_of=state_of,
+    state_of=ActivityVersion.state_on,
     page="view_activity",
     related=["activity", "department__parent"],
     prefetch=[with_forms()],

@@ -33,7 +33,7 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     today = timezone.localdate()
     activity = rules.find(with_marks(Activity.objects.all(), today), request.user, "view_activity", pk=pk)
     asked = as_of(request)
-    page = presenting.activity_page(request.user, activity, asked.day, today)
+    page = presenting.ActivityPage(request.user, activity, asked.day, today)
     context = {"page": page, "as_of": asked, "misfits": marks(request.user, activity, today)}
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))

@@ -180,6 +180,11 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
         return Q(status=FileStatus.REGISTERED)
 
     @property
+    def ends_by_abolition(self) -> bool:
+        """Whether its file ends with it."""
+        return self.valid_to is not None and self.valid_to == self.file.abolished_on
+
+    @property
     def activities(self) -> list[Activity]:
         """The businesses that the file serves, in the order of their numbers."""
         links = self.activity_links.filter(is_linked=True).select_related("activity")

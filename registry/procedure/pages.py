@@ -1,0 +1,95 @@
+"""What the page of an activity and the page of a file show alike."""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import date
+from typing import ClassVar, NamedTuple
+
+from django.db.models import Exists, F, QuerySet
+from django.urls import reverse
+
+from common import municipality
+from history.conflicts import Difference
+from organization import rules
+from organization.models import User
+from registry.coming import Version
+from registry.models import UNDECIDED, ActivityStatus
+from registry.procedure import menu
+from registry.procedure.registers import Register
+from registry.schedule import scheduled_abolition, scheduled_changes
+
+
+class Button(NamedTuple):
+    """A step that is open to this person now."""
+
+    label: str
+    look: str = "btn-n"
+    icon: str = "pen"
+    url: str = ""
+
+
+def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -> list[Button]:
+    """Those of `steps`, by action, that are `allowed`, each leading to its page for the row `pk`."""
+    return [one._replace(url=reverse(action, args=[pk])) for action, one in steps.items() if action in allowed]
+
+
+def in_sight(versions: QuerySet, user: User) -> QuerySet:
+    """Those of one entry's `versions` that `user` may see, newest first, those under way before all.
+
+    Each knows whether one is `under_way`, seen or not.
+    """
+    rows = versions.annotate(under_way=Exists(versions.filter(status__in=UNDECIDED)))
+    rows = rules.permitted(rows, user, f"view_{versions.model._meta.model_name}")
+    return rows.order_by(F("valid_from").desc(nulls_first=True), "-pk").select_related("department__parent")
+
+
+class EntryPage:
+    """An entry on a day: `shown` is the version in force then, else the newest registered, else the draft.
+
+    `pending` is the version under way, and `undecided` the same where it is a change. The buttons are those of today.
+    """
+
+    register: ClassVar[Register]
+    editors: ClassVar[Mapping[str, Button]]  # by action
+    compare: ClassVar[Callable[[Version, Version], list[Difference]]]
+
+    def __init__(self, user: User, versions: Sequence[Version], day: date, today: date) -> None:
+        register, compare = self.register, type(self).compare
+        self.pending = pending = next((one for one in versions if one.status in UNDECIDED), None)
+        self.registered = registered = [one for one in versions if one.status == ActivityStatus.REGISTERED]
+        in_force = next((one for one in registered if one.in_force(day)), None)
+        # A first draft that was withdrawn stays to be read by those who saw it.
+        self.shown = shown = in_force or next(iter(registered), pending or versions[0])
+        self.state = shown.state_on(day)
+        self.undecided = change = pending if registered else None
+        replaced = next((one for one in registered if change and one.pk == change.replaces_id), shown)
+        self.differences = compare(replaced, change) if change else []
+        self.scheduled = [
+            *scheduled_changes(shown, registered, today, differences=compare),
+            *scheduled_abolition(register.abolition(registered[0])[0] if registered else None, today),
+        ]
+        self.corrections = [
+            *menu.corrections(register, user, shown, registered),
+            *menu.undo_of_withdrawal(register, user, versions),
+        ]
+
+    @property
+    def steps(self) -> dict[str, Button]:
+        """By action, those of the pending version. A request for 廃止 has no words to edit."""
+        if self.pending is None:
+            return {}
+        return {
+            **({} if self.pending.ends_on else self.editors),
+            self.register.withdraw: Button("取下げ", icon="dash"),
+            self.register.send_back: Button("差戻し", "btn-d", "back"),
+            self.register.submit: Button(_submit_label(), "btn-p", "chev"),
+            self.register.approve: Button("確認して承認", "btn-p", "check"),
+            self.register.register: Button("登録", "btn-p", "check"),
+        }
+
+
+def _submit_label() -> str:
+    """An only officer hands nothing to their own office."""
+    town = municipality.last_read()
+    if town.has_one_officer:
+        return "内容を確定"
+    return "確認して提出" if town.head_approves_filings else municipality.localize("情報公開課へ提出")

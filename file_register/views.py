@@ -5,7 +5,7 @@ from copy import copy
 from functools import partial
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -33,6 +33,7 @@ from printing import sheets as printing
 from printing.answering import answer_pdf
 from registry.misfits.queries import marks, with_marks
 from registry.models import Activity
+from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from web.batches import BatchListView, print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.editing import ServiceFormView
@@ -94,7 +95,7 @@ class PersonalFileListView(BatchListView):
     department = "department"
     filters = [
         SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
-        ChipFilter("state", choices=[one for one in listing.STATES.items() if one[0] != listing.USUAL_STATE]),
+        ChipFilter("state", choices=[one for one in STATES.items() if one[0] != USUAL_STATE]),
         ChipFilter("register", choices=listing.REGISTERS.items()),
         ChipFilter("duty", choices=[("1", "要対応")]),
         LinkFilter("activity", queryset=Activity.objects.all(), describe="業務 {}".format),
@@ -109,18 +110,18 @@ class PersonalFileListView(BatchListView):
 
     @property
     def state(self) -> str:
-        return listing.STATES[self.values.get("state", listing.USUAL_STATE)]
+        return STATES[self.values.get("state", USUAL_STATE)]
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         """State and duty last: their chips count the rows that the other filters leave."""
         newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=FileStatus.WITHDRAWN)
         rows = duties.with_facts(rows.annotate(has_newer=Exists(newer)), self.day)
         self.found = self.apply_filters(rows, without=("state", "duty"))
-        self.conditions = {("state", code): listing.state_condition(code, self.day) for code in listing.STATES}
+        states = state_conditions(self.day, abolished=Q(file__abolished_on__lte=self.day, has_newer=False))
+        states[FileStatus.WITHDRAWN] &= Q(is_published_copy=False)
+        self.conditions = {("state", code): one for code, one in states.items()}
         self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
-        self.shown = (
-            ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", listing.USUAL_STATE))
-        )
+        self.shown = ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", USUAL_STATE))
         changes = PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED)
         in_sight = rules.permitted(changes, self.user, "view_personalfileversion")
         return self.found.filter(self.conditions[self.shown]).annotate(is_changing=Exists(in_sight))

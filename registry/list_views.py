@@ -18,13 +18,13 @@ from django.utils.functional import cached_property
 from common import fiscal_year, regime
 from common.paging import ListPage, page_of
 from history.memo import Memo
-from history.versions import in_force_on
 from organization import rules
 from organization.department_names import full_name_of
 from organization.models import Department
 from registry import statistics
 from registry.count_columns import GROUP, count_columns
-from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
+from registry.models import UNDECIDED, ActivityVersion
+from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from registry.search import VERSIONS
 from registry.sheets import BATCH
 from web.batches import BatchListView
@@ -33,16 +33,6 @@ from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
 from web.versions import found_by_old, state_chips, state_text
 
-_USUAL_STATE = "in_force"
-_STATES = {
-    _USUAL_STATE: "有効",
-    "coming": "効力発生前",
-    "submitted": "提出済",
-    "awaiting_head": "課長承認待ち",
-    "draft": "下書き",
-    "abolished": "廃止",
-    "withdrawn": "取下げ",
-}
 _MARKS = {"sensitive": Q(has_sensitive=True), "deceased": Q(has_deceased=True)}
 _NUMBER, _OWNER = Coalesce("activity__number", "number_as_printed"), full_name_of("department")
 _EXTRA = [
@@ -51,18 +41,6 @@ _EXTRA = [
 ]
 # The figures of the filters read the whole register, which seldom changes.
 _COUNTED: Memo[Any] = Memo()
-
-
-def _in_state(state: str, day: date) -> Q:
-    """The versions that stand under one filter of the list."""
-    registered = Q(status=ActivityStatus.REGISTERED)
-    if state == _USUAL_STATE:
-        return registered & in_force_on(day)
-    if state == "coming":
-        return registered & Q(valid_from__gt=day)
-    if state == "withdrawn":  # nobody withdrew the version of a reorganisation or a transfer that did not come about
-        return Q(status=state, moved=False, ends_on=None)
-    return registered & Q(abolished_on__lte=day) if state == "abolished" else Q(status=state)
 
 
 class ActivityListView(BatchListView):
@@ -104,13 +82,13 @@ class ActivityListView(BatchListView):
     def shown(self) -> str:
         if self.movement:
             return f"{fiscal_year.label(self.movement[1])}の{statistics.MOVEMENTS[self.movement[0]]}"
-        return _STATES[self.values.get("state", _USUAL_STATE)]
+        return STATES[self.values.get("state", USUAL_STATE)]
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         """State and marks last: their chips count the rows that the other filters leave."""
         self.found = self.apply_filters(rows, without=("movement", "year", "state", *_MARKS))
-        states = {code: _in_state(code, self.day) for code in _STATES}
-        state = statistics.movement(*self.movement) if self.movement else states[self.values.get("state", _USUAL_STATE)]
+        states = state_conditions(self.day, abolished=Q(abolished_on__lte=self.day))
+        state = statistics.movement(*self.movement) if self.movement else states[self.values.get("state", USUAL_STATE)]
         shown = Q(state, *(_MARKS[name] for name in _MARKS if name in self.values))
         self.conditions = {("state", code): one for code, one in states.items()} | {"shown": shown}
         self.conditions |= {(name, "1"): state & mark for name, mark in _MARKS.items()}
@@ -141,7 +119,7 @@ class ActivityListView(BatchListView):
         return page
 
     def state_choices(self) -> list[tuple[str, str]]:
-        return [one for one in _STATES.items() if one[0] != _USUAL_STATE and "movement" not in self.request.GET]
+        return [one for one in STATES.items() if one[0] != USUAL_STATE and "movement" not in self.request.GET]
 
     def sensitive_choices(self) -> list[tuple[str, str]]:
         return [("1", regime.on(self.day).sensitive_data)]

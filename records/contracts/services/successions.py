@@ -50,7 +50,7 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
     if partner in with_successors(successor):
         raise ValidationError({"successor": "この相手方とその承継元は、選択できません。別の相手方を選択してください。"})
     partner.successor, partner.succeeded_on = successor, on
-    _save(partner, "succeed_partner", reason, actor)
+    partner.store_as(actor, action="succeed_partner", reason=reason, lock=partner.lock + 1)
     notify_of_partner(partner, f"合併・承継が登録されました。{succession_words(partner)}", actor=actor)
     return partner
 
@@ -64,7 +64,7 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
     sheets = naming_successors(partner)
     partner.successor = partner.succeeded_on = None
-    _save(partner, "undo_partner_succession", reason, actor)
+    partner.store_as(actor, action="undo_partner_succession", reason=reason, lock=partner.lock + 1)
     notify_of_partner(partner, text, actor=actor, also=sheets)
     return partner
 
@@ -93,8 +93,3 @@ def name_before(partner: Any) -> str:
     former = set(names_of(partner)) - {partner.name}
     borne = partner.history.filter(name__in=former).order_by("-history_id")
     return borne.values_list("name", flat=True).first() or ""
-
-
-def _save(partner: Partner, action: str, reason: str, actor: Actor) -> None:
-    partner.lock += 1
-    partner.store_as(actor, action=action, reason=reason)

@@ -15,8 +15,8 @@ from records.proposals.services.locks import locked_record
 def attach_clauses(record: RecordVersion, *, upload: Upload, actor: Actor) -> Attachment:
     """The file takes the place of an earlier one, which stays in the trail. Raises FileRefused."""
     attachment = _attachment(record, "attach_clauses", actor)
-    attachment.file = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
-    return _save(attachment, "attach_clauses", actor)
+    file = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
+    return attachment.store_as(actor, action="attach_clauses", file=file, lock=attachment.lock + 1)
 
 
 @transaction.atomic
@@ -24,16 +24,10 @@ def remove_clauses(record: RecordVersion, *, actor: Actor) -> None:
     """The attachment loses its content; a paper that lists it keeps its line."""
     attachment = _attachment(record, "remove_clauses", actor)
     if attachment.file_id or attachment.text:
-        attachment.file, attachment.text = None, ""
-        _save(attachment, "remove_clauses", actor)
+        attachment.store_as(actor, action="remove_clauses", file=None, text="", lock=attachment.lock + 1)
 
 
 def _attachment(record: RecordVersion, action: str, actor: Actor) -> Attachment:
     record = locked_record(record, actor, action)
     stored = Attachment.objects.filter(proposal=record.proposal, name=NAME).order_by("-pk").first()
     return stored or Attachment(proposal=record.proposal, name=NAME)
-
-
-def _save(attachment: Attachment, action: str, actor: Actor) -> Attachment:
-    attachment.lock += 1
-    return attachment.store_as(actor, action=action)

@@ -12,7 +12,6 @@ from history.errors import DomainError
 from history.once import once
 from history.writing import Actor
 from notices.services import tell
-from organization import rules
 from organization.charge_holders import holders
 from organization.locks import locked
 from organization.models import Role
@@ -22,7 +21,6 @@ from records.models import Paper, Proposal
 from records.papers.layouts import unfinished
 from records.papers.services.papers import begin_paper
 from records.papers.sheets import PAPER
-from records.proposals.services.locks import lock_proposal
 from records.proposals.services.telling import tell_department
 
 
@@ -53,7 +51,7 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
     if due_on < timezone.localdate():
         raise DueInThePast
     if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
-        _save_request(proposal, due_on, text, actor, "request_paper")
+        proposal.store_as(actor, action="request_paper", paper_due_on=due_on, paper_request=text)
         words = f"の資料の提出依頼があります（{format_date(due_on)}まで）。"
         tell_department(proposal, words, actor=actor, task="requested_papers")
     return proposal
@@ -64,7 +62,7 @@ def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
     """End the request without a submission; what the department has written stays."""
     proposal = locked(proposal, actor, "cancel_paper_request")
     if proposal.paper_due_on is not None:
-        _save_request(proposal, None, "", actor, "cancel_paper_request")
+        proposal.store_as(actor, action="cancel_paper_request", paper_due_on=None, paper_request="")
         tell_department(proposal, "の資料の提出依頼が取り消されました。", actor=actor)
     return proposal
 
@@ -82,14 +80,13 @@ def supplement_paper(
 @transaction.atomic
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     """Answer the request and notify the secretariat. Raises NoPaperToSubmit, PaperUnfinished."""
-    proposal, today = lock_proposal(proposal), timezone.localdate()
-    rules.require(actor, "submit_papers", proposal)
+    proposal, today = locked(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:
         raise NoPaperToSubmit
     for paper in papers:
         _require_finished(paper, today)
-    _save_request(proposal, None, "", actor, "submit_papers")
+    proposal.store_as(actor, action="submit_papers", paper_due_on=None, paper_request="")
     url = reverse("view_proposal", args=[proposal.pk])
     for user in holders([Role.SECRETARIAT], today) or holders([Role.OFFICE], today):
         if user != actor:
@@ -102,7 +99,3 @@ def _require_finished(paper: Paper, today: date) -> None:
     keys = unfinished(wording, dict(paper.sections.values_list("key", "text")))
     if headings := [one["heading"].replace("\n", "") or "本文" for one in wording["sections"] if one["key"] in keys]:
         raise PaperUnfinished(paper, headings)
-
-
-def _save_request(proposal: Proposal, due_on: date | None, text: str, actor: Actor, action: str) -> None:
-    proposal.store_as(actor, action=action, paper_due_on=due_on, paper_request=text)

@@ -16,7 +16,7 @@ from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import Department
-from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
+from records.models import OutOfPurposeUseVersion, Proposal
 from records.planning.registrations import Unlinked, unlinked
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.locks import lock_proposal
@@ -110,13 +110,8 @@ def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
         number = sheet.activity_number.strip() or version.activity.number or ""
         values = {"activity": version.activity, "activity_number": number}
         if sheet.valid_from is None:
-            _fill_in(sheet, values, actor)
+            sheet.store_as(actor, action=ACTION, lock=sheet.lock + 1, **values)
         else:
             correct_record(
                 sheet, values=values, reason=f"業務登録「{version.name}」との関連付け", lock=sheet.lock, actor=actor
             )
-
-
-def _fill_in(sheet: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
-    sheet.lock += 1
-    sheet.store_as(actor, action=ACTION, **values)

@@ -20,6 +20,7 @@ from history.errors import DomainError
 from history.once import once, sent_before
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import locked
 from organization.models import Department, User
 from printing.models import SheetLayout
 from records.models import Paper, PaperAttachment, Proposal, RecordVersion
@@ -27,7 +28,6 @@ from records.papers.layouts import offered, sections_of
 from records.papers.services.paper_rows import keep_measures
 from records.papers.services.papers import create_paper
 from records.proposals.services.drafting import create_proposal
-from records.proposals.services.locks import lock_proposal
 from records.register.services.amending import add_change, require_latest
 from records.sheets.kinds import kind_of
 
@@ -64,8 +64,7 @@ def copy_proposal(
     `as_change`: records in force become 変更 (with `reason`), others new records. Raises NothingToChange,
     AlreadyChanged, Ended and ChangeUnderWay for a record that cannot be changed now, ReasonRequired.
     """
-    proposal = lock_proposal(proposal)  # the second click of two finds what the first made
-    rules.require(actor, ACTION, proposal)
+    proposal = locked(proposal, actor, ACTION)  # the second click of two finds what the first made
     existing: Proposal | None = sent_before(Proposal, token, {"title": title, "department": department})
     if existing is not None:
         return existing

@@ -2,7 +2,6 @@
 
 from django.db import transaction
 
-from history.errors import StaleEdit
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -15,10 +14,8 @@ def number_proposal(
 ) -> Proposal:
     """文書番号・保存年限の記入; the state stays as it is. Raises StaleEdit when somebody saved in between."""
     proposal = locked(proposal, actor, "number_proposal")
-    if lock != proposal.lock:
-        raise StaleEdit(proposal)
+    proposal.check_lock(lock)
     proposal.document_number, proposal.retention = document_number.strip(), retention
-    proposal.lock += 1
     return proposal.store_as(actor, action="number_proposal")
 
 

@@ -13,13 +13,13 @@ from records.states import WAITING, Status
 @transaction.atomic
 def schedule_proposal(proposal: Proposal, *, actor: Actor) -> Proposal:
     """付議: the records that wait for the council are on its agenda; what is settled already stays so."""
-    return _move(proposal, Status.SCHEDULED, "schedule_proposal", actor, "")
+    return _write(locked(proposal, actor, "schedule_proposal"), Status.SCHEDULED, "schedule_proposal", actor, "")
 
 
 @transaction.atomic
 def unschedule_proposal(proposal: Proposal, *, actor: Actor, reason: str = "") -> Proposal:
     """付議の取りやめ: off the agenda, or put off by the council; the file waits for another meeting."""
-    return _move(proposal, Status.ACCEPTED, "unschedule_proposal", actor, reason)
+    return _write(locked(proposal, actor, "unschedule_proposal"), Status.ACCEPTED, "unschedule_proposal", actor, reason)
 
 
 def follow_agenda(
@@ -31,11 +31,6 @@ def follow_agenda(
     if (after, deferred_on) != (proposal.status, proposal.deferred_on):
         proposal.deferred_on = deferred_on
         _write(proposal, after, action, actor, reason)
-
-
-def _move(proposal: Proposal, after: Status, action: str, actor: Actor, reason: str) -> Proposal:
-    proposal = locked(proposal, actor, action)
-    return _write(proposal, after, action, actor, reason)
 
 
 def _write(proposal: Proposal, after: Status, action: str, actor: Actor, reason: str) -> Proposal:

@@ -14,12 +14,12 @@ from django.utils import timezone
 
 from common import municipality
 from history import actions
-from history.errors import StaleEdit
 from history.once import once, sent_before
 from history.writing import Actor
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
+from organization.locks import locked
 from organization.models import Department, Role
 from organization.models.departments import heir_for
 from records.models import Proposal, RecordVersion
@@ -94,22 +94,20 @@ def end_activity_records(
     Raises as `end_record`.
     """
     # Locked, so that the second click of two finds what the first made.
-    rows = ActivityVersion.objects.select_for_update(of=("self",)).select_related("department__parent")
-    activity = rows.get(pk=activity.pk)
-    rules.require(actor, "end_activity_records", activity)
+    activity = locked(activity, actor, "end_activity_records", ["department__parent"])
     existing: Proposal | None = sent_before(Proposal, token, {"title": title})
     if existing is not None:
         return existing
-    locked = [lock_record(record) for record in records]
-    if not locked or any(record.activity_id != activity.activity_id for record in locked):
+    sheets = [lock_record(record) for record in records]
+    if not sheets or any(record.activity_id != activity.activity_id for record in sheets):
         raise NotInForce([str(record) for record in records] or [activity.name])
     if _answers_for_records(actor):
-        for record in locked:
+        for record in sheets:
             rules.require(actor, "end_record", record)
     department = department_of(activity, actor)
     action = "end_activity_records"
     proposal = begin_file(title=title, department=department, token=token, actor=actor, action=action, reason=reason)
-    _add_ends(proposal, locked, ends_on, reason, actor, action)
+    _add_ends(proposal, sheets, ends_on, reason, actor, action)
     if not rules.may_on(actor, "edit_proposal", proposal):  # the clerks learn of a draft that was begun for them
         words = f"{municipality.last_read().office}が、案件「{proposal.title}」の下書きを作成しました。"
         for user in holders([Role.CLERK], timezone.localdate(), proposal.department):
@@ -121,9 +119,8 @@ def end_activity_records(
 def edit_end(record: RecordVersion, *, ends_on: date, reason: str, lock: int, actor: Actor) -> RecordVersion:
     """終了の編集: its day and its reason. Raises StaleEdit, RecordContradictory."""
     record = locked_record(record, actor, "edit_end")
-    if lock != record.lock:
-        raise StaleEdit(record)
-    record.ends_on, record.end_reason, record.lock = ends_on, reason, record.lock + 1
+    record.check_lock(lock)
+    record.ends_on, record.end_reason = ends_on, reason
     record.replaces = timeline_of(record).base(record.replaces, ends_on)
     _require_fitting(record)
     return record.store_as(actor, action="edit_end")

@@ -5,9 +5,8 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 from records.models import RecordVersion
-from records.proposals.services.locks import lock_record
+from records.proposals.services.locks import locked_record
 from records.proposals.services.notifications import notify
 from records.register import facts
 from records.register.services.validity import put_into_force
@@ -23,8 +22,7 @@ class NotRefreshable(DomainError):
 @transaction.atomic
 def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
     """What a person wrote stays, and so does the approval. Raises NotRefreshable, SamePairInForce."""
-    record, today = lock_record(record), timezone.localdate()
-    rules.require(actor, ACTION, record)
+    record, today = locked_record(record, actor, ACTION), timezone.localdate()
     if record.valid_from is not None and record.valid_from <= today:
         raise NotRefreshable("効力が生じた記録票には、反映できません。変更の案件または正誤で修正してください。")
     (values,) = facts.outdated([record], today)

@@ -51,7 +51,7 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
             )
         require_latest(record.replaces, revived=record)
     record.status = Status.DRAFT
-    return _save(record, "undo_record_removal", reason, actor)
+    return record.store_as(actor, action="undo_record_removal", reason=reason, lock=record.lock + 1)
 
 
 @transaction.atomic
@@ -61,7 +61,7 @@ def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Act
     if use.confirmation == Confirmation.PENDING:
         raise NothingToReverse("回答")
     use.confirmation, use.confirmation_note = Confirmation.PENDING, ""
-    return _save(use, "undo_provider_answer", reason, actor)
+    return use.store_as(actor, action="undo_provider_answer", reason=reason, lock=use.lock + 1)
 
 
 @transaction.atomic
@@ -113,7 +113,7 @@ def _empty(record: Any, undo: str, names: Collection[str] | None, reason: str, a
         require_essentials(record)
     if kind.has_grounds:
         derive_criterion(record, kind.criterion_scope)
-    _save(record, undo, reason, actor)
+    record.store_as(actor, action=undo, reason=reason, lock=record.lock + 1)
     carry_into_change(record, [name for name in chosen if name in before], before, actor=actor, reason=reason)
     return record
 
@@ -127,7 +127,7 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
     record = locked_record(record, actor, "undo_migration")
     _require_unused(record)
     record.status, record.valid_from, record.valid_to = Status.WITHDRAWN, None, None
-    _save(record, "undo_migration", reason, actor)
+    record.store_as(actor, action="undo_migration", reason=reason, lock=record.lock + 1)
     record.proposal.status = Status.WITHDRAWN
     for row in (record.proposal, getattr(record, kind_of(record).identity)):
         row.token = uuid.uuid4()  # an import derives the token from the row, and would meet it again
@@ -146,8 +146,3 @@ def _require_unused(record: Any) -> None:
         raise NotReversible(
             f"電算結合「{linkage}」が、この外部委託を経由しています。先に、その記録票を修正してください。"
         )
-
-
-def _save(record: Any, action: str, reason: str, actor: Actor) -> Any:
-    record.lock += 1
-    return record.store_as(actor, action=action, reason=reason)

@@ -20,6 +20,7 @@ from records.models import RecordVersion, SupervisionEntry
 from records.models.supervision import SELECTION
 from records.proposals.services.locks import locked_record
 from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from registry.coming import timeline_of
 
 SUPERVISED = (LINKAGE, OUTSOURCING)
 FIELDS = ("kind", "on", "count", "by_whom", "text")
@@ -146,8 +147,7 @@ def _require_running(record: RecordVersion, entry: SupervisionEntry) -> None:
     on, today = entry.on, timezone.localdate()
     if on > today:
         raise NotYet
-    kind = kind_of(record)
-    versions = kind.model.objects.filter(**{kind.identity: getattr(record, kind.identity)})
+    versions = timeline_of(record).versions(record)
     if entry.kind == SELECTION and versions.filter(valid_from__isnull=False).exists():
         return
     if not (versions.as_of(on) | versions.as_of(today)).exists():

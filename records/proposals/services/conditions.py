@@ -13,8 +13,8 @@ from organization.models import Role
 from records.models import Proposal, RecordVersion
 from records.proposals.services.steps import handed_in_on
 from records.proposals.services.telling import tell_department, tell_roles
-from records.sheets.kinds import kind_of
 from records.states import Route
+from registry.coming import timeline_of
 
 _FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "report_conditions"}
 
@@ -55,8 +55,7 @@ def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
     """The conditions on this version and on those before it, each with its proposal; a query only for a 変更."""
     versions = [record]
     if record.is_change:
-        kind = kind_of(record)
-        same = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")}, pk__lte=record.pk)
+        same = timeline_of(record).versions(record).filter(pk__lte=record.pk)
         versions = list(same.select_related("proposal").order_by("pk"))
     return [(one.proposal, text) for one in versions if (text := conditions_of(one.proposal, one.route))]
 

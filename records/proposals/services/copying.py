@@ -30,6 +30,7 @@ from records.papers.services.papers import create_paper
 from records.proposals.services.drafting import create_proposal
 from records.register.services.amending import add_change, require_latest
 from records.sheets.kinds import kind_of
+from registry.coming import timeline_of
 
 ACTION = "copy_proposal"
 # Beside its dates, what a new record does not take over: the contract of the old one.
@@ -90,8 +91,7 @@ def copy_proposal(
 
 def _in_force(record: RecordVersion) -> RecordVersion | None:
     """The version of the same record that is in force today."""
-    kind = kind_of(record)
-    versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
+    versions = timeline_of(record).versions(record)
     return versions.as_of(timezone.localdate()).select_related("proposal__department__parent").first()
 
 

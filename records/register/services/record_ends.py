@@ -24,10 +24,10 @@ from organization.models import Department, Role
 from organization.models.departments import heir_for
 from records.models import Proposal, RecordVersion
 from records.proposals.services.drafting import begin_file, create_proposal
-from records.proposals.services.errors import NotInForce, RecordContradictory
+from records.proposals.services.errors import NotInForce
 from records.proposals.services.locks import lock_record, locked_record
 from records.register.services.amending import require_latest
-from records.register.services.validity import end_problems
+from records.register.services.validity import require_fitting_end
 from records.sheets.kinds import KINDS, kind_of
 from registry.coming import timeline_of
 from registry.models import ActivityVersion
@@ -46,7 +46,7 @@ def records_of_activity(activity: ActivityVersion, day: date, *, actor: Actor) -
     found: list[RecordVersion] = []
     for kind in KINDS.values():
         rows = kind.model.objects.as_of(day).filter(activity=activity.activity_id)
-        rows = rules.permitted(rows, actor, "end_record") if _answers_for_records(actor) else rows
+        rows = rules.permitted(rows, actor, "end_record") if rules.may(actor, "end_record") else rows
         found += rows.select_related("proposal__department__parent", *kind.related).order_by("pk")
     return found
 
@@ -54,10 +54,6 @@ def records_of_activity(activity: ActivityVersion, day: date, *, actor: Actor) -
 def department_of(activity: ActivityVersion, actor: Actor) -> Department:
     """Whose draft the file will be."""
     return heir_for(actor, activity.department, timezone.localdate())
-
-
-def _answers_for_records(actor: Actor) -> bool:
-    return rules.may(actor, "end_record")
 
 
 @once()
@@ -101,7 +97,7 @@ def end_activity_records(
     sheets = [lock_record(record) for record in records]
     if not sheets or any(record.activity_id != activity.activity_id for record in sheets):
         raise NotInForce([str(record) for record in records] or [activity.name])
-    if _answers_for_records(actor):
+    if rules.may(actor, "end_record"):
         for record in sheets:
             rules.require(actor, "end_record", record)
     department = department_of(activity, actor)
@@ -122,7 +118,7 @@ def edit_end(record: RecordVersion, *, ends_on: date, reason: str, lock: int, ac
     record.check_lock(lock)
     record.ends_on, record.end_reason = ends_on, reason
     record.replaces = timeline_of(record).base(record.replaces, ends_on)
-    _require_fitting(record)
+    require_fitting_end(record)
     return record.store_as(actor, action="edit_end")
 
 
@@ -145,7 +141,7 @@ def add_end(
     end = _copy(record)
     end.proposal, end.position, end.replaces = proposal, position, record
     end.ends_on, end.end_reason = ends_on, words
-    _require_fitting(end)
+    require_fitting_end(end)
     return end.store_as(actor, action=action, reason=reason)
 
 
@@ -157,8 +153,3 @@ def _copy(record: RecordVersion) -> RecordVersion:
     for name in blank:
         setattr(end, name, record._meta.get_field(name).get_default())
     return end
-
-
-def _require_fitting(record: RecordVersion) -> None:
-    if problems := end_problems(record):
-        raise RecordContradictory([f"{record}：{problem}" for problem in problems])

@@ -181,8 +181,7 @@ def _end_what_it_replaces(record: RecordVersion, *, actor: Actor, action: str, r
     """終了: the version before ends after `ends_on`; raises RecordContradictory when it does not hold on that day."""
     if other := timeline_of(record).versions(record).filter(end_in_effect()).exclude(pk=record.pk).first():
         raise Ended(other.ends_on)
-    if problems := end_problems(record):
-        raise RecordContradictory([f"{record}：{problem}" for problem in problems])
+    require_fitting_end(record)
     record.store_as(actor, action=action, reason=reason)
     realign(record, Write(actor, action, reason))
 
@@ -195,6 +194,12 @@ def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) 
     record.store_as(actor, action=action, reason=reason)
     if took_effect:
         realign(record, Write(actor, action, reason))
+
+
+def require_fitting_end(record: RecordVersion) -> None:
+    """Raise RecordContradictory with the `end_problems` of a 終了."""
+    if problems := end_problems(record):
+        raise RecordContradictory([f"{record}：{problem}" for problem in problems])
 
 
 def end_problems(record: RecordVersion) -> list[str]:

@@ -1,10 +1,11 @@
 """関連記録一覧のうち、個人情報ファイルとその提供先; and a file as a subject."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 
 from file_register.kinds import FileStatus
@@ -16,7 +17,7 @@ from registry.impact import (
     Group,
     Source,
     Subject,
-    SubjectKind,
+    name_on,
     named,
     period,
     register_source,
@@ -61,7 +62,7 @@ def register_impact() -> None:
     register_source(
         Source("files", (BUSINESSES, FILES, RECIPIENTS, OWN_FILES), _files, "view_personalfileversion", _entries)
     )
-    register_subject(SubjectKind("file", _file))
+    register_subject("file", _file)
 
 
 def of_file(file: PersonalFile, title: str, day: date) -> Subject:
@@ -82,10 +83,7 @@ def of_file(file: PersonalFile, title: str, day: date) -> Subject:
 
 def _file(user: User, pk: int, day: date) -> Subject:
     file = rules.find(PersonalFile.objects.all(), user, "view_personalfile", pk=pk)
-    versions = rules.permitted(file.versions.all(), user, "view_personalfileversion")
-    newest_first = list(versions.order_by(F("valid_from").desc(nulls_last=True), "-pk"))
-    shown = next((version for version in newest_first if version.in_force(day)), newest_first[0])
-    return of_file(file, shown.name, day)
+    return of_file(file, name_on(file.versions.all(), user, day), day)
 
 
 def _registered(day: date) -> QuerySet:
@@ -120,12 +118,13 @@ def _entries(rows: Sequence[Any], subject: Subject, day: date) -> Iterable[Seque
     places = _places(links.values()) if subject.kind == "file" else {}
     for version in rows:
         own = links.get(version.pk, [])
-        found = (
-            [_business_entry(version, link, places.get(link.section, "")) for link in own]
-            if subject.kind == "file"
-            else [_entry(version, own)]
-        )
-        yield [*found, _recipients_entry(version)] if version.recipients.strip() else found
+        if subject.kind == "file":
+            found = [_business_entry(version, link, places.get(link.section, "")) for link in own]
+        else:
+            group = FILES if version.is_shared else OWN_FILES
+            found = [_entry(version, group, version.department.full_name, "、".join(map(_business, own)))]
+        recipients = shortened(version.recipients)
+        yield [*found, _entry(version, RECIPIENTS, recipients)] if recipients else found
 
 
 def _links(rows: Sequence[Any], day: date) -> QuerySet:
@@ -151,39 +150,12 @@ def _business(link: Any) -> str:
     return named(link.activity.number or "", link.business_name)
 
 
+def _entry(version: PersonalFileVersion, group: Group, who: str, business: str = "") -> Entry:
+    """A line that leads to the file."""
+    url, data = reverse("view_personalfile", args=[version.file_id]), shortened(version.items)
+    return Entry(group.code, who, business, version.name, data, period(version), url, leads_to_source=True)
+
+
 def _business_entry(version: PersonalFileVersion, link: Any, section: str) -> Entry:
-    return Entry(
-        group=BUSINESSES.code,
-        who=section,
-        business=_business(link),
-        source=version.name,
-        data=shortened(version.items),
-        period=period(version),
-        url=reverse("view_activity", args=[link.activity_id]),
-    )
-
-
-def _entry(version: Any, links: Sequence[Any]) -> Entry:
-    return Entry(
-        group=(FILES if version.is_shared else OWN_FILES).code,
-        who=version.department.full_name,
-        business="、".join(_business(link) for link in links),
-        source=version.name,
-        data=shortened(version.items),
-        period=period(version),
-        url=reverse("view_personalfile", args=[version.file_id]),
-        leads_to_source=True,
-    )
-
-
-def _recipients_entry(version: PersonalFileVersion) -> Entry:
-    return Entry(
-        group=RECIPIENTS.code,
-        who=shortened(version.recipients),
-        business="",
-        source=version.name,
-        data=shortened(version.items),
-        period=period(version),
-        url=reverse("view_personalfile", args=[version.file_id]),
-        leads_to_source=True,
-    )
+    url = reverse("view_activity", args=[link.activity_id])
+    return replace(_entry(version, BUSINESSES, section, _business(link)), url=url, leads_to_source=False)

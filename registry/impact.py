@@ -1,6 +1,6 @@
 """関連記録一覧: who uses the data of a business, a file, a department or a partner on a day.
 
-The applications above register what they know (`Source`) and what can be asked about (`SubjectKind`) while they start,
+The applications above register what they know (`Source`) and what can be asked about (`Subject`) while they start,
 as for `registry.links`. What they answer are rows in force on the day; a row that the person may not see is
 counted, and neither named nor linked.
 """
@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.http import Http404
 
 from common import progress
@@ -53,14 +53,6 @@ class Subject:
     def heading(self) -> str:
         """What the uses by others are called; a partner holds nothing of its own here, it exchanges."""
         return f"{self.title}と授受しているもの" if self.kind == "partner" else f"{self.title}の情報を利用しているもの"
-
-
-@dataclass(frozen=True)
-class SubjectKind:
-    """対象の種類: `find(user, pk, day)` answers the subject; Http404 for one out of sight."""
-
-    code: str
-    find: Callable[[User, int, date], Subject]
 
 
 @dataclass(frozen=True)
@@ -157,7 +149,7 @@ class Report:
 
 
 _SOURCES: dict[str, Source] = {}
-_SUBJECTS: dict[str, SubjectKind] = {}
+_SUBJECTS: dict[str, Callable[[User, int, date], Subject]] = {}
 
 
 def register_source(source: Source) -> None:
@@ -165,16 +157,16 @@ def register_source(source: Source) -> None:
     _SOURCES[source.code] = source
 
 
-def register_subject(kind: SubjectKind) -> None:
-    """Make a kind of subject known under its code; a second one of the same code replaces it."""
-    _SUBJECTS[kind.code] = kind
+def register_subject(kind: str, find: Callable[[User, int, date], Subject]) -> None:
+    """対象の種類: `find(user, pk, day)` answers the subject, or raises Http404 for one out of sight."""
+    _SUBJECTS[kind] = find
 
 
 def subject(user: User, kind: str, pk: int, day: date) -> Subject:
     """The subject that an address names; Http404 for an unknown kind, and for what is out of sight."""
     if kind not in _SUBJECTS:
         raise Http404
-    return _SUBJECTS[kind].find(user, pk, day)
+    return _SUBJECTS[kind](user, pk, day)
 
 
 def report(user: User, asked: Subject, day: date) -> Report:
@@ -209,6 +201,13 @@ def _collect(
             is_dead = modules.codes_off() and entry.url and not may_follow(user, entry.url)
             shown = replace(entry, url="") if is_dead else entry
             found.setdefault(entry.group, ([], []))[0 if row.may_be_seen else 1].append(shown)
+
+
+def name_on(versions: QuerySet, user: User, day: date) -> str:
+    """What an activity or a file with these `versions` is called on `day`, else last, as far as `user` may see."""
+    seen = rules.permitted(versions, user, f"view_{versions.model._meta.model_name}")
+    newest_first = list(seen.order_by(F("valid_from").desc(nulls_last=True), "-pk"))
+    return next((version for version in newest_first if version.in_force(day)), newest_first[0]).name
 
 
 def period(version: VersionModel) -> str:

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.safestring import SafeString
@@ -11,14 +11,14 @@ from organization import effects, rules
 from organization.models import Department, User
 from organization.models.departments import with_predecessors
 from registry import impact, impact_paper
-from registry.impact import Subject, SubjectKind, register_subject
+from registry.impact import Subject, name_on, register_subject
 from registry.models import Activity, ActivityStatus, ActivityVersion
 
 
 def register_subjects() -> None:
     """Called once, while the application starts."""
-    register_subject(SubjectKind("activity", _activity))
-    register_subject(SubjectKind("department", _department))
+    register_subject("activity", _activity)
+    register_subject("department", _department)
     effects.register(_effect)
 
 
@@ -31,10 +31,7 @@ def of_activity(activity: Activity, title: str) -> Subject:
 
 def _activity(user: User, pk: int, day: date) -> Subject:
     activity = rules.find(Activity.objects.all(), user, "view_activity", pk=pk)
-    versions = rules.permitted(activity.versions.all(), user, "view_activityversion")
-    newest_first = list(versions.order_by(F("valid_from").desc(nulls_last=True), "-pk"))
-    shown = next((version for version in newest_first if version.in_force(day)), newest_first[0])
-    return of_activity(activity, shown.name)
+    return of_activity(activity, name_on(activity.versions.all(), user, day))
 
 
 def _department(user: User, pk: int, day: date) -> Subject:

@@ -20,7 +20,6 @@ from registry.impact import (
     Group,
     Source,
     Subject,
-    SubjectKind,
     named,
     period,
     place,
@@ -73,14 +72,10 @@ _PARTNER_KINDS = (LINKAGE, OUTSOURCING, PROVISION)
 def register_impact() -> None:
     """Called once, while the application starts."""
     register_source(Source("uses", (PROVIDED, USED), _uses, "view_outofpurposeuseversion", _use_entries))
-    register_source(
-        Source("linkages", (LINKAGES,), partial(_with_partner, LINKAGE), "view_linkageversion", _linkage_entries)
-    )
-    for kind, group in ((OUTSOURCING, OUTSOURCED), (PROVISION, GIVEN)):
-        rows, entries = partial(_with_partner, kind), partial(_partner_entries, group)
-        register_source(Source(group.code, (group,), rows, kind.view_page, entries))
-    for kind in _PARTNER_KINDS:
-        register_subject(SubjectKind(partner_slug(kind), partial(_partner, kind)))
+    for kind, group in zip(_PARTNER_KINDS, (LINKAGES, OUTSOURCED, GIVEN), strict=True):
+        entries = _linkage_entries if kind is LINKAGE else partial(_partner_entries, group)
+        register_source(Source(group.code, (group,), partial(_with_partner, kind), kind.view_page, entries))
+        register_subject(partner_slug(kind), partial(_partner, kind))
 
 
 def partner_slug(kind: RecordKind) -> str:

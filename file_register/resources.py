@@ -31,10 +31,10 @@ from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
 from exchange.rows import Record
 from exchange.versioned import ID, VersionedResource, is_number
-from file_register.defaults import organ_name
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart
 from file_register.migrating import FileWriter, count_faults
 from file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
+from file_register.services.renaming import names_of
 from registry.models import Activity, ActivityStatus
 
 MARK = "移行"
@@ -292,10 +292,7 @@ class PersonalFileResource(VersionedResource):
         if not (draft.is_new and department and absent):
             return
         if department.pk not in self._names_by_department:
-            self._names_by_department[department.pk] = {
-                "organ_name": organ_name(department),
-                "section_name": department.full_name,
-            }
+            self._names_by_department[department.pk] = names_of(department)
         for name in absent:
             text = draft.values[name] = self._names_by_department[department.pk][name]
             draft.remarks.append(Remark(self.fields[name].label, f"ファイルに列がないため、「{text}」としました。"))

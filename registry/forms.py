@@ -31,7 +31,7 @@ NUMBER_HELP = with_example_lazy("例：1309-14。未定の場合は空欄で構�
 YES_NO = [("True", "あり"), ("False", "なし")]
 
 
-def _number_as_typed(text: str) -> str:
+def checked_number(text: str) -> str:
     """業務登録番号 in any spelling, kept as typed; blanks alone are no number. ValidationError when it is none."""
     if not text.strip():
         return ""
@@ -95,7 +95,7 @@ class ActivityForm(WardModelForm):
 
     def clean_number_as_printed(self) -> str:
         """Any of the four spellings."""
-        return _number_as_typed(self.cleaned_data["number_as_printed"])
+        return checked_number(self.cleaned_data["number_as_printed"])
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""
@@ -190,7 +190,7 @@ class FilingRegistrationForm(RegistrationForm):
 
     def clean_number(self) -> str:
         """Any of the four spellings."""
-        return _number_as_typed(self.cleaned_data["number"])
+        return checked_number(self.cleaned_data["number"])
 
 
 class NumberForm(StepForm):

@@ -24,6 +24,12 @@ class Scheduled(NamedTuple):
     link: str = ""
 
 
+def version_name(version: VersionModel) -> str:
+    """How a message tells the versions of one 業務 or file apart: 「「収納に関する業務」の令和8年4月1日からの版」."""
+    when = f"{format_date(version.valid_from)}から" if version.valid_from else "手続中"
+    return f"「{version}」の{when}の版"
+
+
 def on_its_day(version: VersionModel) -> str:
     """The URL of a version, on a page that takes a 基準日."""
     return f"?as_of={format_date(version.valid_from, 'short')}" if version.valid_from else "?"

@@ -17,7 +17,7 @@ from registry.procedure import effects
 from registry.procedure.effects import Effect
 from registry.procedure.registers import PARTS, Register
 from registry.procedure.steps import Status, empty_fields, give_way, store
-from registry.version_names import version_name
+from registry.schedule import version_name
 
 _BY_MOVE = "この版は、組織改正、移管または一括反映によるものです。前の版を訂正するか、元の操作を取り消してください。"
 _NOT_ABOLISHED = "廃止されていません。廃止が既に取り消されていないか、確認してください。"

@@ -9,7 +9,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from registry.models import UNDECIDED, CollectingForm
-from registry.version_names import version_name
+from registry.schedule import version_name
 
 ACTION = "edit_purpose_notice"
 

@@ -11,10 +11,11 @@ from django.views.decorators.http import require_POST
 
 from common.boxes import typed_in
 from common.text import row_number
-from common.views import answer_form
+from common.views import answer_form, go_to
 from organization import rules
 from organization.models import User
 from records.models import Proposal
+from records.proposals.views.base import PROPOSALS
 from records.review.checks import RULES
 from records.review.checks.comparing import comparisons
 from records.review.checks.places import Place, places
@@ -36,7 +37,7 @@ class CheckCard:
 
 def proposal_checks(request: HttpRequest, pk: int) -> HttpResponse:
     """提出前の点検; `?number=` answers only how many are open, for the file's own page."""
-    proposal = rules.find(_proposals(), request.user, "proposal_checks", pk=pk)
+    proposal = rules.find(PROPOSALS, request.user, "proposal_checks", pk=pk)
     if "number" in request.GET:
         return render(request, "records/_checks_number.html", {"checks": check_file(proposal)})
     return render(request, "records/proposal_checks.html", _context(request.user, proposal))
@@ -47,15 +48,15 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     """該当なしの答え: written, or the page once more with what was typed."""
     form = _form(_known(rule), data=request.POST)
     try:
-        proposal = rules.find(_proposals(), request.user, "answer_check", pk=pk)
+        proposal = rules.find(PROPOSALS, request.user, "answer_check", pk=pk)
     except rules.NotPermitted as refusal:
-        row = _proposals().get(pk=pk)
+        row = PROPOSALS.get(pk=pk)
         return answer_closed(request, row, "点検への回答", row, refusal, typed_in(form))
     if form.is_valid():
         with refusals_in(form):
             services.answer_check(proposal, rule=rule, actor=request.user, **form.cleaned_data)
             messages.success(request, f"「{RULES[rule].name}」に該当なしと回答しました。")
-            return _back(proposal, rule)
+            return _back(request, proposal, rule)
     context = _context(request.user, proposal, {rule: form})
     return answer_form(request, "records/proposal_checks.html", context, invalid=True)
 
@@ -63,12 +64,12 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
 @require_POST
 def take_back_answer(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     """答えの取消し."""
-    proposal = rules.find(_proposals(), request.user, "take_back_answer", pk=pk)
+    proposal = rules.find(PROPOSALS, request.user, "take_back_answer", pk=pk)
     lock = row_number(request.POST.get("lock", ""))
     with refusals_as_message(request):
         services.take_back_answer(proposal, rule=_known(rule), lock=-1 if lock is None else lock, actor=request.user)
         messages.success(request, f"「{RULES[rule].name}」への回答を取り消しました。")
-    return _back(proposal, rule)
+    return _back(request, proposal, rule)
 
 
 def _context(user: User, proposal: Proposal, typed: dict[str, AnswerCheckForm] | None = None) -> dict[str, Any]:
@@ -101,11 +102,5 @@ def _known(rule: str) -> str:
     return rule
 
 
-def _back(proposal: Proposal, rule: str) -> HttpResponse:
-    response = HttpResponse(status=303)
-    response.headers["Location"] = f"{reverse('proposal_checks', args=[proposal.pk])}#check-{rule}"
-    return response
-
-
-def _proposals() -> Any:
-    return Proposal.objects.select_related("department__parent")
+def _back(request: HttpRequest, proposal: Proposal, rule: str) -> HttpResponse:
+    return go_to(request, f"{reverse('proposal_checks', args=[proposal.pk])}#check-{rule}")

@@ -21,8 +21,9 @@ from records.sheets.forms.parts import (
     PeriodForm,
     with_criterion,
 )
-from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, checked_number, date_boxes, typed_fields
+from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import OUT_OF_PURPOSE
+from registry.forms import checked_number
 from web.forms import area
 
 

@@ -6,7 +6,6 @@ from typing import Any
 
 from django import forms
 
-from common.business_number import validate_business_number
 from common.forms import WardModelForm
 from common.rows import RowsWidget
 from common.validators import reason_text
@@ -18,6 +17,7 @@ from records.sheets.forms.data_categories import ask_for_categories
 from records.sheets.forms.folding import Fold
 from records.sheets.kinds import RecordKind, kind_of
 from records.sheets.kinds.base import find_activity
+from registry.forms import checked_number
 from web.forms import ECHO, area
 
 NUMBER_BOX = {"class": "num-in", "inputmode": "text"}
@@ -159,10 +159,3 @@ class RecordForm(WardModelForm):
 def locks_text(records: Iterable[RecordVersion]) -> str:
     """The locks of several sheets as the hidden field carries them: "pk:lock,pk:lock"."""
     return ",".join(f"{record.pk}:{record.lock}" for record in records)
-
-
-def checked_number(text: str) -> str:
-    """業務登録番号 as typed; ValidationError for what is none."""
-    if text.strip():
-        validate_business_number(text)
-    return text

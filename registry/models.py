@@ -52,6 +52,19 @@ class FiledVersion(VersionModel):
 
     class Meta(VersionModel.Meta):
         abstract = True
+        constraints = [
+            *VersionModel.Meta.constraints,
+            models.CheckConstraint(
+                name="%(class)s_registered_has_start",
+                condition=~Q(status=ActivityStatus.REGISTERED) | Q(valid_from__isnull=False),
+                violation_error_message="登録には、効力発生日が必要です。",
+            ),
+            models.CheckConstraint(
+                name="%(class)s_withdrawn_never_was",
+                condition=~Q(status=ActivityStatus.WITHDRAWN) | Q(valid_from__isnull=True),
+                violation_error_message="取り下げた登録には、効力発生日を設定できません。",
+            ),
+        ]
 
     @property
     def matter(self) -> str:
@@ -228,22 +241,12 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
             )
         ]
         constraints = [
-            *VersionModel.Meta.constraints,
+            *FiledVersion.Meta.constraints,
             models.UniqueConstraint(
                 name="activity_one_undecided_version",
                 fields=["activity"],
                 condition=Q(status__in=UNDECIDED),
                 violation_error_message="この業務には手続中の変更があります。",
-            ),
-            models.CheckConstraint(
-                name="activityversion_registered_has_start",
-                condition=~Q(status=ActivityStatus.REGISTERED) | Q(valid_from__isnull=False),
-                violation_error_message="登録には、効力発生日が必要です。",
-            ),
-            models.CheckConstraint(
-                name="activityversion_withdrawn_never_was",
-                condition=~Q(status=ActivityStatus.WITHDRAWN) | Q(valid_from__isnull=True),
-                violation_error_message="取り下げた登録には、効力発生日を設定できません。",
             ),
             models.CheckConstraint(
                 name="activityversion_abolished_is_over",
@@ -474,14 +477,8 @@ class Dismissal(TrackedModel):
         return self.subject
 
 
-class ActivityScan(DepartmentScoped, Scan):
-    """業務登録の写し: a scan of the paper on which a version of the registration stands."""
-
-    version = models.ForeignKey(ActivityVersion, models.PROTECT, related_name="scans", verbose_name="業務登録")
-
-    class Meta:
-        verbose_name = "業務登録の写し"
-        verbose_name_plural = "業務登録の写し"
+class OfVersion(DepartmentScoped):
+    """For a row whose `version` is one of either register."""
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
@@ -492,6 +489,16 @@ class ActivityScan(DepartmentScoped, Scan):
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """As the version that it hangs on."""
         return Q(version__status=ActivityStatus.REGISTERED)
+
+
+class ActivityScan(OfVersion, Scan):
+    """業務登録の写し: a scan of the paper on which a version of the registration stands."""
+
+    version = models.ForeignKey(ActivityVersion, models.PROTECT, related_name="scans", verbose_name="業務登録")
+
+    class Meta:
+        verbose_name = "業務登録の写し"
+        verbose_name_plural = "業務登録の写し"
 
 
 class CollectingFormQuerySet(TrackedQuerySet):

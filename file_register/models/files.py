@@ -13,7 +13,7 @@ from history.models import TrackedModel
 from history.versions import VersionModel, VersionQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from registry.models import Activity, ActivityVersion, FiledVersion
+from registry.models import Activity, ActivityVersion, FiledVersion, OfVersion
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):
@@ -141,7 +141,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
             models.Index(name="personalfile_in_force", fields=["valid_from", "valid_to"])
         ]
         constraints = [
-            *VersionModel.Meta.constraints,
+            *FiledVersion.Meta.constraints,
             models.UniqueConstraint(
                 name="personalfile_one_undecided_version",
                 fields=["file"],
@@ -153,16 +153,6 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
                 fields=["replaces"],
                 condition=Q(replaces__isnull=False, status=FileStatus.REGISTERED),
                 violation_error_message="この内容は、既に変更されています。",
-            ),
-            models.CheckConstraint(
-                name="personalfileversion_registered_has_start",
-                condition=~Q(status=FileStatus.REGISTERED) | Q(valid_from__isnull=False),
-                violation_error_message="登録には、効力発生日が必要です。",
-            ),
-            models.CheckConstraint(
-                name="personalfileversion_withdrawn_never_was",
-                condition=~Q(status=FileStatus.WITHDRAWN) | Q(valid_from__isnull=True),
-                violation_error_message="取り下げた登録には、効力発生日を設定できません。",
             ),
             models.CheckConstraint(
                 name="personalfileversion_withheld_with_reason",
@@ -200,7 +190,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
         return lead.persons if counted.split() == lead.replaces.persons.split() else ""
 
 
-class PersonalFileScan(DepartmentScoped, Scan):
+class PersonalFileScan(OfVersion, Scan):
     """個人情報ファイルの写し: a scan of the paper on which a version of the registration stands."""
 
     version = models.ForeignKey(
@@ -210,16 +200,6 @@ class PersonalFileScan(DepartmentScoped, Scan):
     class Meta:
         verbose_name = "個人情報ファイルの写し"
         verbose_name_plural = "個人情報ファイルの写し"
-
-    @classmethod
-    def owned_by(cls, departments: Iterable[int]) -> Q:
-        """As the version that it hangs on."""
-        return Q(version__department__in=departments)
-
-    @classmethod
-    def shared_with(cls, departments: Iterable[int]) -> Q:
-        """As the version that it hangs on."""
-        return Q(version__status=FileStatus.REGISTERED)
 
 
 class FileActivity(TrackedModel):

@@ -2,19 +2,17 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import Any, Self
+from typing import Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from common import regime
 from common.business_number import LONGEST, BusinessNumberError, parse, validate_business_number
 from common.fields import PartialDateField
 from common.persons import validate_persons
 from common.validators import reason_text
-from common.wareki import format_date
 from files.models import Scan
 from history.locking import CountedSaves
 from history.models import TrackedModel, TrackedQuerySet
@@ -328,153 +326,6 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
     def collected_from_labels(self) -> list[str]:
         """本人から／本人以外から, as ticked."""
         return [choice.label for choice in Collection if choice.value in self.collected_from]
-
-
-class ActivityTransferQuerySet(TrackedQuerySet):
-    """Reads of 移管."""
-
-    def standing(self) -> Self:
-        """Those that were not undone."""
-        return self.filter(is_undone=False)
-
-    def completed(self) -> Self:
-        """Those that stand, and whose rows have moved."""
-        return self.standing().exclude(completed_on=None)
-
-    def due(self, day: date) -> Self:
-        """Those whose day has come and whose rows are still to move; not of a business abolished by then."""
-        gone = ActivityVersion.objects.filter(
-            activity=models.OuterRef("activity"), abolished_on__lte=models.OuterRef("on")
-        )
-        return self.standing().filter(~models.Exists(gone), completed_on=None, on__lte=day)
-
-
-class ActivityTransfer(TrackedModel):
-    """移管: one business goes to another 課 on a day (registry.transfers)."""
-
-    activity = models.ForeignKey(Activity, models.PROTECT, related_name="transfers", verbose_name="業務")
-    source = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="移管元の課")
-    target = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="移管先の課")
-    on = models.DateField("移管日")
-    reason = models.TextField("移管の理由", blank=True)
-    former_responsible = models.CharField("移管前の個人情報保護管理責任者", max_length=100, blank=True)
-    # The day on which what hangs on the business was moved, and what an undo needs to know of that.
-    completed_on = models.DateField("実施日", null=True, blank=True)
-    undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
-    is_undone = models.BooleanField("取消し", default=False)
-
-    objects = ActivityTransferQuerySet.as_manager()
-
-    class Meta:
-        verbose_name = "業務の移管"
-        verbose_name_plural = "業務の移管"
-        ordering = ["on", "pk"]
-
-    def __str__(self) -> str:
-        return f"{self.source.name}から{self.target.name}への移管"
-
-
-class EntryUpdateQuerySet(TrackedQuerySet):
-    """Reads of 一括反映."""
-
-    def due(self, day: date) -> Self:
-        """Those whose day has come and whose entries are still to be written, the earliest first."""
-        return self.filter(is_undone=False, completed_on=None, on__lte=day).order_by("on", "pk")
-
-
-class EntryUpdate(TrackedModel):
-    """変更の一括反映: one change of a source, written onto the entries that copied it (registry.copies)."""
-
-    cause = models.CharField("変更の識別子", max_length=60)
-    title = models.TextField("変更")
-    on = models.DateField("効力発生日")
-    reason = models.TextField("理由", blank=True)
-    chosen = models.JSONField("反映する登録", default=list, blank=True, editable=False)
-    kept = models.JSONField("対応不要とした登録", default=list, blank=True, editable=False)
-    completed_on = models.DateField("実施日", null=True, blank=True)
-    undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
-    is_undone = models.BooleanField("取消し", default=False)
-
-    objects = EntryUpdateQuerySet.as_manager()
-
-    class Meta:
-        verbose_name = "変更の一括反映"
-        verbose_name_plural = "変更の一括反映"
-
-    def __str__(self) -> str:
-        return f"{self.title}の反映"
-
-    def get_absolute_url(self) -> str:
-        """The list is its page."""
-        return reverse("entry_update_list")
-
-    @property
-    def entries(self) -> list[dict[str, Any]]:
-        """What was written onto each."""
-        return list(self.undo_log.get("entries", ()))
-
-    @property
-    def outcome(self) -> str:
-        """Where it stands, in a sentence."""
-        if self.is_undone:
-            return "一括反映を取り消しました。"
-        done = f"{len(self.entries):,}件に反映しました。"
-        coming = f"{format_date(self.on)}に、{len(self.chosen):,}件に反映します。"
-        words = (done if self.completed_on else coming) if self.chosen else ""
-        return words + (f"{len(self.kept):,}件を対応不要としました。" if self.kept else "")
-
-
-class PlanChange(DepartmentScoped, TrackedModel):
-    """予定の変更: a request to move what is accepted for `day`, or to call its end off (registry.plans)."""
-
-    department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
-    status = models.CharField("状態", max_length=16, choices=ActivityStatus)
-    title = models.TextField("件名")
-    day = models.DateField("予定の日")  # of an end, the first without force
-    on = models.DateField("変更後の日", null=True, blank=True)  # None: the end is called off
-    due_on = models.DateField("受理の期限")  # afterwards it would change a day that is past
-    # Keys and no foreign keys, since most of the tables are of apps above this one. The first was asked about.
-    members = models.JSONField("対象の予定", default=list, editable=False)
-    reason = models.TextField("理由", validators=[reason_text])
-    return_reason = models.TextField("差戻し・取下げ・取消しの理由", blank=True)
-
-    class Meta:
-        verbose_name = "予定の変更"
-        verbose_name_plural = "予定の変更"
-
-    def __str__(self) -> str:
-        return self.title
-
-    def get_absolute_url(self) -> str:
-        """Its page."""
-        return reverse("view_planchange", args=[self.pk])
-
-    @classmethod
-    def shared_with(cls, departments: Iterable[int]) -> Q:
-        """What was accepted is open to all staff, as its entries are."""
-        return Q(status=ActivityStatus.REGISTERED)
-
-
-class Dismissal(TrackedModel):
-    """対応不要: one misfit needs no action. It holds only while `fact` is that of the misfit (registry.misfits)."""
-
-    rule = models.CharField("点検の種類", max_length=40)
-    # A number and no foreign key: the rule names the table, which may be of an app above this one.
-    case = models.PositiveBigIntegerField("対象の番号")
-    fact = models.CharField("元になった事実のハッシュ値", max_length=64)
-    subject = models.TextField("対象")
-    words = models.TextField("点検の内容")
-    reason = models.TextField("対応不要とした理由", validators=[reason_text])
-    on = models.DateField("対応不要とした日")
-    is_undone = models.BooleanField("取消し", default=False)
-
-    class Meta:
-        verbose_name = "対応不要とした事項"
-        verbose_name_plural = "対応不要とした事項"
-        constraints = [models.UniqueConstraint(name="dismissal_once", fields=["rule", "case", "fact"])]
-
-    def __str__(self) -> str:
-        return self.subject
 
 
 class OfVersion(DepartmentScoped):

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cached_property
-from itertools import groupby
+from itertools import count, groupby
 
 from django.db.models import Model
 
@@ -71,10 +71,11 @@ class Story:
 
     @cached_property
     def chapters(self) -> list[Chapter]:
-        """Newest first. Only versions that took effect are numbered, so every reader has the same numbers."""
+        """Newest first. Only versions that are in force on some day are numbered, so all readers count alike."""
+        numbers = count(1)
         found, last = [], {write.row: write.after for write in reversed(self.writes)}
         last_by_key = {version.pk: last.get(version) for version in self.versions}
-        for number, version in enumerate(self.versions, start=1):
+        for version in self.versions:
             if not (writes := self.writes_of(version)[::-1]):
                 continue  # put in around the application, which the verification reports
             replaced = version.serializable_value("replaces")
@@ -82,7 +83,11 @@ class Story:
             reason = getattr(version, "end_reason", "") or writes[0].typed_reason
             before = last_by_key.get(replaced)
             changed = changes.of_row(version, before, last[version], _PROCEDURAL) if before else []
-            name = f"第{number}版" if version.valid_from else unnumbered
+            name = (
+                f"第{next(numbers)}版" if version.valid_from and version.valid_from != version.valid_to else unnumbered
+            )
+            if getattr(version, "is_superseded", False):
+                name += "（効力発生前に変更）"
             if getattr(version, "is_called_off", False):
                 name += "（取りやめ）"
             found.append(Chapter(name, version, reason, _procedure(writes), changed))

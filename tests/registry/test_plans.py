@@ -12,6 +12,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from file_register import services as file_services
 from history.errors import DomainError
+from history.stories import Story
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
@@ -538,3 +539,13 @@ def test_a_first_day_that_moves_is_the_same_in_the_later_versions(ward):
     lead.refresh_from_db()
     replan(ward, lead, FEBRUARY, APRIL)
     assert on(MAY, lead).started_on.start == APRIL
+
+
+@pytest.mark.parametrize("code", ["activity", "linkage"])
+def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
+    row = entry(ward, code)
+    change(ward, row, APRIL, responsible="四月の課長")
+    change(ward, row, FEBRUARY, purpose="二月の目的")
+    chapters = Story(timeline_of(row).versions(row)).chapters
+    assert [one.name for one in chapters if one.period] == ["第3版", "第2版", "第1版"]
+    assert [one.name[:3] for one in chapters if not one.period] == ["変更案"]

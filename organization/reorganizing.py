@@ -81,14 +81,14 @@ def reorganize(
     before = list(Department.objects.select_for_update(of=("self",)).filter(pk__in=[one.pk for one in before]))
     check(before, after, on=on)
     had_administrator = _has_administrator(on)
-    change = _Change(on, actor, reason)
-    with undo_log.recorded(_record(before, after, on), Write(actor, ACTION, reason)):
+    change, record = _Change(on, actor, reason), _record(before, after, on)
+    with undo_log.recorded(record, Write(actor, ACTION, reason)):
         created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
         _succeed(before, created, change)
         _reassign(change, choices or {})
     if had_administrator and not _has_administrator(on):
         raise LastAdministrator
-    work_moved.send(None, write=Write(actor, ACTION, reason))
+    work_moved.send(None, write=Write(actor, ACTION, reason), entered_at=undo_log.entered_at(record))
     return created
 
 

@@ -2,5 +2,6 @@
 
 from django.dispatch import Signal
 
-work_moved = Signal()  # write, and for a transfer `activity`; after it or a reorganization is entered or undone
+# After a transfer or a reorganization is entered or undone: write, entered_at, and for a transfer `activity`.
+work_moved = Signal()
 cancellation_shown = Signal()  # change, user; a receiver returns a sentence for the page, or ""

@@ -20,7 +20,7 @@ from organization.models import Assignment, ChangeKind, Department, HandOver, Or
 from organization.moves.followers import followers
 from organization.moves.services import lock_organization
 from organization.moves.staff import Staff
-from organization.moves.undo_log import entries, values_of
+from organization.moves.undo_log import entered_at, entries, values_of
 from organization.signals import work_moved
 
 # (the ids of each ended department's successors, by its id; the day; the write): puts a higher app's rows back.
@@ -68,7 +68,7 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
     _cancel(HandOver.objects.filter(pk__in=entries(change, HandOver)), write)
     if change.kind == ChangeKind.REORGANIZATION:
         _restore_departments(change, write)
-        work_moved.send(None, write=write)
+        work_moved.send(None, write=write, entered_at=entered_at(change))
     saved = change.undo_log.get("followers", {})
     for follower in followers():
         if follower.code in saved:

@@ -4,10 +4,12 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Max
+from django.utils import timezone
+from django.utils.dateparse import parse_datetime
 from django.utils.text import Truncator
 
 from history.writing import Write
@@ -34,6 +36,7 @@ def recorded(change: OrganizationChange, write: Write) -> Iterator[None]:
     """Save `change` after the block, with the block's writes as its `undo_log`. Call it inside a transaction."""
     written: dict[Any, Counter[int]] = defaultdict(Counter)
     last = Assignment.objects.aggregate(last=Max("pk"))["last"] or 0
+    change.undo_log["entered_at"] = timezone.now().isoformat()
     token = _written.set(written)
     try:
         yield
@@ -42,6 +45,11 @@ def recorded(change: OrganizationChange, write: Write) -> Iterator[None]:
     change.undo_log |= _log(written) | {"last_assignment": last}
     change.title, change.reason = Truncator(change.title).chars(200), write.reason.strip()
     change.save_as(write.actor, action=write.action, reason=write.reason)
+
+
+def entered_at(change: OrganizationChange) -> datetime | None:
+    """The moment before its first write; None for one of an earlier release."""
+    return parse_datetime(change.undo_log.get("entered_at", ""))
 
 
 def entries(change: OrganizationChange, model: Any) -> dict[int, dict[str, Any]]:

@@ -37,17 +37,20 @@ _UNDOS = ("undo_", "cancel_")
 _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_address"}
 
 
-def outdated(sheets: Sequence[RecordVersion], day: date) -> list[Values]:
-    """For each sheet, saved or not and all of one kind, the new values of its outdated fields; five queries at most."""
+def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW) -> list[Values]:
+    """For each sheet, saved or not and all of one kind, the new values of its outdated fields; five queries at most.
+
+    Only what had been entered at `moment` counts.
+    """
     firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):
         return [{} for _ in sheets]
     sources, found = _Sources(sheets), []
     for sheet, first in zip(sheets, firsts, strict=True):
-        values = sources.compare(sheet, first, NOW) if first else {}
+        values = sources.compare(sheet, first, moment) if first else {}
         if values and first and first <= day:
             # One that has begun may bear today's names too, and what was entered after it took effect is no fault.
-            others = [sources.compare(sheet, day, NOW)]
+            others = [sources.compare(sheet, day, moment)]
             if sheet.valid_from:
                 others.append(sources.compare(sheet, first, timezone.make_aware(datetime.combine(first, time.min))))
             values = {name: value for name, value in values.items() if all(name in one for one in others)}

@@ -1,6 +1,6 @@
 """業務の移管: one business goes to another 課."""
 
-from datetime import date
+from datetime import date, datetime
 from typing import Self
 
 from django.db import models
@@ -52,3 +52,9 @@ class ActivityTransfer(TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.source.name}から{self.target.name}への移管"
+
+    @property
+    def entered_at(self) -> datetime:
+        """When it was saved first, which is before all that it has moved."""
+        moment: datetime = self.history.earliest("history_id").history_date
+        return moment

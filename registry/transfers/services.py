@@ -93,7 +93,7 @@ def transfer_activity(
         _complete(transfer, write)
     else:
         _notify(transfer, "は、{day}に{source}から{target}へ移管されます。", actor)
-    work_moved.send(None, write=write, activity=activity)
+    work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
     return transfer
 
 
@@ -181,7 +181,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
         responsible = former if is_retitled else version.responsible
         store(version, write, department=transfer.source, responsible=responsible)
     realign(activity, on, write)
-    work_moved.send(None, write=write, activity=activity)
+    work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
     _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
     return transfer
 

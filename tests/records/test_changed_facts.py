@@ -25,6 +25,7 @@ from records.importing.businesses import Business
 from records.misfits import ChangedFacts
 from records.models import OutsourcingVersion
 from records.proposals.services import settling, steps
+from records.register import facts
 from records.register.services import amending
 from records.register.services.refreshes import NotRefreshable, refresh_record
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
@@ -411,3 +412,14 @@ def test_the_undo_of_a_renaming_lists_the_sheets_that_keep_the_wrong_name(ward, 
     assert undo.xpath("//*[@aria-labelledby='h-remainders']//a/@href") == [sheet.get_absolute_url()]
     successions.undo_partner_rename(ward.old, reason=WHY, lock=fresh(ward.old).lock, actor=ward.office)
     assert (fresh(sheet).partner_name, [*tasks(ward.clerk)]) == ("見本丙株式会社", [sheet.get_absolute_url()])
+
+
+@pytest.mark.parametrize("moved", ["own", "other"])
+def test_a_cancelled_reorganization_leaves_a_sheet_as_it_was_also_where_that_was_outdated(ward, moved):
+    sheet = renew(ward, "change")
+    fresh(ward.own).store_as(SYSTEM, action="edit_organization", head_title="収納担当課長")
+    before, new = printed(sheet), NewDepartment("納税課", ward.own.parent, "納税課長")
+    reorganize([getattr(ward, moved)], [new], on=NEXT, actor=SYSTEM, reason=WHY)
+    assert printed(sheet)[1] == ("納税課長" if moved == "own" else before[1])
+    cancel(ward)
+    assert (printed(sheet), facts.outdated([fresh(sheet)], TODAY)) == (before, [{"responsible": "収納担当課長"}])

@@ -110,7 +110,7 @@ def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
 def _give_back(transfer: ActivityTransfer, write: Write) -> None:
     """What has come to the new department since the transfer was entered, and is in no undo log."""
     activity, takers = transfer.activity_id, with_successors(transfer.target)
-    entered = transfer.history.earliest("history_id").history_date
+    entered = transfer.entered_at
     givers = line_of(transfer.source, timezone.localdate())
     filed = _naming(activity).filter(department__in=takers)
     rows = [(one, "department_id") for one in filed if not carries_another(one, activity, takers, transfer.on)]

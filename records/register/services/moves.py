@@ -2,7 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from datetime import datetime, timedelta
 from itertools import pairwise, product
+from types import SimpleNamespace as Row
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -27,12 +29,14 @@ ACTION = "follow_move"
 _FIELDS = {"department_name", "responsible", "providing_department_name"}
 
 
-def follow_move(write: Write, activity: int | None = None, **kwargs: object) -> None:
+def follow_move(
+    write: Write, activity: int | None = None, entered_at: datetime | None = None, **kwargs: object
+) -> None:
     """Receives `work_moved`. Each department whose sheets change is notified once."""
     changed = defaultdict(list)
     for kind in KINDS.values():
         if sheets := _coming(naming_businesses(kind, [activity]) if activity else kind.model.objects.all()):
-            for sheet, values in _new_values(sheets):
+            for sheet, values in _new_values(sheets, entered_at):
                 row = lock_record(sheet)
                 vars(row).update(values, lock=row.lock + 1)
                 changed[sheet.owner].append(row.save_as(write.actor, action=ACTION, reason=write.reason))
@@ -65,16 +69,32 @@ def _coming(rows: QuerySet) -> list[RecordVersion]:
     return [sheet for sheet in rows if (facts.first_day(sheet, today) or today) > today]
 
 
-def _new_values(sheets: list[RecordVersion]) -> Iterator[tuple[RecordVersion, facts.Values]]:
-    """Compared as people left them, so that an undo gives their own wording back."""
-    kind = kind_of(sheets[0])
+def _new_values(
+    sheets: list[RecordVersion], entered_at: datetime | None
+) -> Iterator[tuple[RecordVersion, facts.Values]]:
+    """Compared as people left them, so that an undo gives their own wording back.
+
+    A field that was outdated in the same way before the move was entered is not its matter, and says what it said then.
+    """
+    kind, today = kind_of(sheets[0]), timezone.localdate()
     names = _FIELDS.intersection(kind.editable)
     stored = [{name: getattr(sheet, name) for name in names} for sheet in sheets]
     trail = Trail(kind.model.history.filter(id__in=[sheet.pk for sheet in sheets]), "action", *names)
     for sheet, name in product(sheets, names):
-        steps = [pair for pair in pairwise(trail.rows[sheet.pk]) if getattr(pair[0], name) != getattr(pair[1], name)]
-        while steps and steps[-1][1].action == ACTION:
-            setattr(sheet, name, getattr(steps.pop()[0], name))
-    for sheet, was, found in zip(sheets, stored, facts.outdated(sheets, timezone.localdate()), strict=True):
+        setattr(sheet, name, getattr(_typed(trail.rows[sheet.pk], name), name))
+    outdated = facts.outdated(sheets, today)
+    if entered_at and any(outdated):
+        eve = entered_at - timedelta.resolution
+        for sheet, found, before in zip(sheets, outdated, facts.outdated(sheets, today, eve), strict=True):
+            for name in names & found.keys():
+                if found[name] == before.get(name) and _typed(trail.rows[sheet.pk], name).history_date <= eve:
+                    found[name] = getattr(trail.at(sheet.pk, eve), name)
+    for sheet, was, found in zip(sheets, stored, outdated, strict=True):
         if (values := {name: found.get(name, getattr(sheet, name)) for name in names}) != was:
             yield sheet, values
+
+
+def _typed(rows: list[Row], name: str) -> Row:
+    """The history row in which a person last wrote the field."""
+    writes = [new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name) and new.action != ACTION]
+    return [rows[0], *writes][-1]

@@ -31,7 +31,7 @@ class EntryUpdate(TrackedModel):
     undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
     is_undone = models.BooleanField("取消し", default=False)
 
-    objects = EntryUpdateQuerySet.as_manager()
+    objects = EntryUpdateQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         verbose_name = "変更の一括反映"

@@ -43,7 +43,7 @@ class ActivityTransfer(TrackedModel):
     undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
     is_undone = models.BooleanField("取消し", default=False)
 
-    objects = ActivityTransferQuerySet.as_manager()
+    objects = ActivityTransferQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         verbose_name = "業務の移管"

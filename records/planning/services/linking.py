@@ -108,7 +108,7 @@ def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
         raise NeedsCorrection
     for sheet in group.sheets:
         number = sheet.activity_number.strip() or version.activity.number or ""
-        values = {"activity": version.activity, "activity_number": number}
+        values: dict[str, Any] = {"activity": version.activity, "activity_number": number}
         if sheet.valid_from is None:
             sheet.store_as(actor, action=ACTION, lock=sheet.lock + 1, **values)
         else:

@@ -113,4 +113,4 @@ def _known_on(case: Incident) -> PartialDate:
     """When the 実施機関 itself knew. A contractor's earlier day would end the year too soon, so it comes last."""
     own_notice = case.noticed_on if case.actor == ActorKind.WARD else BLANK
     filed = PartialDate.of(case.filed_on) if case.filed_on else BLANK
-    return case.department_knew_on or own_notice or case.office_knew_on or case.noticed_on or filed
+    return case.knew_first_on or own_notice or case.office_knew_on or case.noticed_on or filed

@@ -21,6 +21,7 @@ from councils.models import (
     Attendance,
     BlockKind,
     BodyKind,
+    Distribution,
     FollowUp,
     FollowUpStatus,
     Meeting,
@@ -33,6 +34,7 @@ from councils.models import (
 )
 from councils.models.votes import NO_DECISION
 from councils.papers import readiness
+from councils.papers.packet_contents import OUTDATED, is_outdated
 from dispatches.models import Dispatch
 from dispatches.models import Status as DispatchStatus
 from organization.charge_holders import SECTION_STAFF
@@ -79,7 +81,7 @@ class MeetingsAhead(Secretariats):
     actions, counted_in = ("arrange_agenda",), "meeting_list"
     due = "held_on"
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
-    related = ["body"]
+    related = ["body", "convocation"]
     queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -87,6 +89,7 @@ class MeetingsAhead(Secretariats):
         kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
         counted = rows.annotate(
             reply_by=F("convocation__reply_by"),
+            has_packet=Exists(Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)),
             asked=Count("items", filter=kept & is_asked),
             told=Count("items", filter=kept & ~is_asked),
             bare=Count("items", filter=kept & Q(~Exists(paper))),
@@ -99,6 +102,10 @@ class MeetingsAhead(Secretariats):
         detail = f"諮問 {row.asked}件　報告 {row.told}件{missing}{late}"
         is_due = row.status == MeetingStatus.OPEN or row.held_on <= self.day
         step = {"verb": "会議の結果を記録する", "button": "記録"} if is_due else {}
+        if not is_due and (moved := next(readiness.moved_since(row), None)):
+            detail, step = moved.words, {"verb": "開催通知を再発出する", "button": "再発出"}
+        elif not is_due and row.has_packet and is_outdated(row.distributions.filter(paper=None).first()):
+            detail, step = OUTDATED, {"verb": "資料一式を再作成する", "button": "再作成"}
         # A meeting is held on its day, also on a closed one.
         return self.line(row, detail=detail, countdown=Countdown((row.held_on - self.day).days), **step)
 

@@ -160,6 +160,9 @@ class CorrectFileEntryView(FileStepView):
     explanation = "公表している記載を、その日に効力のある登録の内容に修正したことを記録します。"
     success_message = "修正を記録しました。"
 
+    def get_initial(self) -> dict[str, Any]:
+        return {"on": self.today}
+
 
 class RemoveFileEntryView(FileStepView):
     form_class = RemoveEntryForm

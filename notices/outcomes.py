@@ -38,7 +38,7 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
         return [user for one in _departments(subject, row) for user in staff(roles_for(row), today, one)]
 
     def concerned(subject: Subject, row: TrackedModel) -> list[User]:
-        return list(dict.fromkeys([*members(subject, row), *_asker(subject, row)]))
+        return list(dict.fromkeys([*members(subject, row), *_asker(subject, row), *_handlers(outcome, row)]))
 
     for row in (one for one in rows if _has_happened(outcome, one)):
         notified = concerned(*lead) if (lead := _joint_lead(outcome.subject, row)) else []
@@ -83,6 +83,13 @@ def _asker(subject: Subject, row: TrackedModel) -> list[User]:
         return []
     asked = row.history.filter(action=subject.request).order_by("-history_id").values("history_user_id")[:1]
     return [user for user in User.objects.filter(pk=asked) if rules.may_on(user, f"view_{row._meta.model_name}", row)]
+
+
+def _handlers(outcome: Outcome, row: TrackedModel) -> list[User]:
+    if not outcome.handlers:
+        return []
+    former = row.history.exclude(status=row.serializable_value("status")).order_by("-history_id")
+    return holders(outcome.handlers.get(former.values_list("status", flat=True).first(), ()), timezone.localdate())
 
 
 def _text(outcome: Outcome, row: TrackedModel) -> str:

@@ -82,16 +82,19 @@ def on_department(user: User, department: Department, day: date) -> list[Touched
     return [group for group in groups if group.total]
 
 
-def on_move(user: User, person: User, on: date) -> list[Touched]:
+def on_move(user: User, person: User, on: date, *, has_successor: bool = True) -> list[Touched]:
     """異動でうごくもの: the charges that end and the open work of `person` under them."""
     charges = list(ending_charges(person, on).select_related("department__parent", "stands_in_for").order_by("pk"))
     titles = [f"{charge.department.full_name}　{charge.title}" for charge in charges]
-    groups = [Touched("終了する担当", "この日から後任の担当になります（代理は終了します）", len(titles), titles, 0)]
+    charges_go, work_goes = "この日から後任の担当になります（代理は終了します）", "この日から後任が引き継ぎます"
+    if not has_successor:
+        charges_go, work_goes = "この日から担当ではなくなります", "後任が未定のため、所管課に残ります"
+    groups = [Touched("終了する担当", charges_go, len(titles), titles, 0)]
     departments = {charge.department_id for charge in charges}
     for work in reassignment.open_work():
         rows = work.rows(person.writer_ids_today, departments)
         group = _read(user, rows, work.view, work.text)
-        groups.append(Touched(work.label, "この日から後任が引き継ぎます", *group))
+        groups.append(Touched(work.label, work_goes, *group))
     return [group for group in groups if group.total]
 
 

@@ -4,7 +4,7 @@ Proposals to be accepted count down to a meeting, so `councils.tasks` declares t
 """
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -15,6 +15,7 @@ from django.utils.text import Truncator
 
 from common.wareki import format_date
 from organization import modules, rules
+from organization.charge_holders import unstaffed
 from organization.models import Department, Role
 from organization.models.departments import heir_for
 from records import models
@@ -167,12 +168,19 @@ class ProposalDrafts(Proposals, Drafts):
 
 @register
 class OwnDrafts(ProposalDrafts):
-    """A head's own: the clerks' drafts do not wait for the head yet."""
+    """A head's own: the clerks' drafts do not wait for the head, unless no clerk is left to hand them in."""
 
     code, order, actions, list_url = "own_drafts", 72, ("submit_proposal",), ""
 
     def own_rows(self) -> QuerySet:
-        return super().own_rows().filter(written_by__in=self.user.writer_ids_today)
+        is_left = Proposal.owned_by(unstaffed([Role.CLERK], self.day))
+        return super().own_rows().filter(Q(written_by__in=self.user.writer_ids_today) | is_left)
+
+    def task(self, row: Any) -> Task:
+        if row.written_by_id in self.user.writer_ids_today:
+            return self.line(row)
+        detail = "課に担当のアカウントがないため、承認依頼ができません。管理者に利用者の登録を依頼してください。"
+        return replace(self.line(row), verb="担当の登録を依頼する", detail=detail, button="確認", step_url="")
 
 
 @register

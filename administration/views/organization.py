@@ -144,7 +144,8 @@ def hand_over(request: HttpRequest) -> HttpResponse:
     step = request.POST.get("step", "")
     if form.is_valid() and step != "edit":
         person, on = form.cleaned_data["user"], form.cleaned_data["on"]
-        context["touched"] = presenting.on_move(request.user, person, on)
+        has_successor = bool(form.cleaned_data["successor"])
+        context["touched"] = presenting.on_move(request.user, person, on, has_successor=has_successor)
         move = {name: value for name, value in form.arguments().items() if name != "reason"}
         context |= {"plan": staffing.plan_hand_over(actor=request.user, **move), "is_final": on <= timezone.localdate()}
         if step == "carry_out":

@@ -8,7 +8,7 @@ from django.db.models import F, Q
 
 from common.pages import HasPage
 from common.validators import MAX_REASON, MAX_TEXT
-from disclosures.models.choices import ENDINGS, OutcomeKind, Revision, SpecialBasis, Unheard
+from disclosures.models.choices import ENDINGS, OutcomeKind, RequestStatus, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from history.locking import CountedSaves
@@ -99,6 +99,11 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return f"{self.case.number}の照会（{self.department.name}）"
+
+    @property
+    def is_needless(self) -> bool:
+        """回答不要: the request was decided or has ended before the answer came."""
+        return self.answered_on is None and self.case.status != RequestStatus.OPEN
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:

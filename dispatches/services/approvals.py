@@ -264,9 +264,12 @@ def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
 @transaction.atomic
 def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
     """決裁依頼の取下げ: the paper is a mere draft again. Raises OtherStage."""
-    dispatch, _ = locked(dispatch, actor, "withdraw_dispatch")
+    dispatch, row = locked(dispatch, actor, "withdraw_dispatch")
     if dispatch.status != Status.DRAFT:
         raise OtherStage("下書きではないため、決裁依頼は取り下げられません。")
+    if Dispatch.objects.to_approve().filter(pk=dispatch.pk).exists():
+        for user in (one for one in approvers(dispatch, row, timezone.localdate()) if one.pk != actor.pk):
+            notify(user, "決裁の依頼が取り下げられました", dispatch)
     reset(dispatch)
     return save(dispatch, actor, "withdraw_dispatch")
 

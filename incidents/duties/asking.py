@@ -119,11 +119,10 @@ def _by_proof(incident: Incident) -> Knowing:
 
 def _recorded(incident: Incident) -> list[tuple[str, PartialDate]]:
     """The days of knowing in the order in which they follow each other (`Incident.clean`)."""
-    return [
-        ("発覚日", incident.noticed_on),
-        ("所管課が知った日", incident.department_knew_on),
-        (str(_OFFICE_KNEW), incident.office_knew_on),
-    ]
+    days = [("所管課が知った日", incident.department_knew_on), (str(_OFFICE_KNEW), incident.office_knew_on)]
+    if incident.knew_first_on != incident.department_knew_on:
+        days.reverse()
+    return [("発覚日", incident.noticed_on), *days]
 
 
 def _earliest(incident: Incident, day: PartialDate) -> date:

@@ -293,7 +293,13 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     @property
     def first_known_on(self) -> PartialDate:
         """知った日: the first recorded day on which anybody of the ward, or who works for it, noticed or knew."""
-        return self.noticed_on or self.department_knew_on or self.office_knew_on
+        return self.noticed_on or self.knew_first_on or self.office_knew_on
+
+    @property
+    def knew_first_on(self) -> PartialDate:
+        """The department's day of knowing, or the office's if that is earlier: a resident may call the office first."""
+        is_earlier = _is_before(self.office_knew_on, self.department_knew_on)
+        return self.office_knew_on if is_earlier else self.department_knew_on
 
     def clean(self) -> None:
         """The days in the order of things: occurred, noticed, known, published (ValidationError)."""
@@ -303,7 +309,6 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
             ("department_knew_on", self.department_knew_on, "noticed_on", self.noticed_on),
             ("office_knew_on", self.office_knew_on, "occurred_on", self.occurred_on),
             ("office_knew_on", self.office_knew_on, "noticed_on", self.noticed_on),
-            ("office_knew_on", self.office_knew_on, "department_knew_on", self.department_knew_on),
             ("reported_on", self.reported_on, "occurred_on", self.occurred_on),
             ("reported_on", self.reported_on, "noticed_on", self.noticed_on),
             ("reported_on", self.reported_on, "department_knew_on", self.department_knew_on),

@@ -28,6 +28,7 @@ from incidents.models import (
     Strand,
     Telling,
 )
+from incidents.models.choices import Harm
 from incidents.publication.wording import LETTER_TITLE, public_title, public_words
 from incidents.statements import citing
 from incidents.statements.facts import Facts
@@ -90,7 +91,7 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
     """The sections of a sheet of `kind`, as its layout lists them; one without facts has the layout's own words."""
     facts, found = replace(facts, law=law), []
     for spec in wording["sections"]:
-        text = _text(facts, law, spec, wording)
+        text = "" if spec["key"] == "advice" and not _may_have_leaked(facts) else _text(facts, law, spec, wording)
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
         if not text and law and is_item and spec["heading"] and facts.incident.status == IncidentStatus.CANCELLED:
             text = WITHDRAWN
@@ -304,6 +305,11 @@ def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
     is_sentence = wording.get("letterhead") and incident.secondary_damage
     said = _DAMAGE[incident.secondary_damage] if is_sentence else incident.get_secondary_damage_display()
     return "\n".join(filter(None, [said, incident.secondary_damage_note]))
+
+
+def _may_have_leaked(facts: Facts) -> bool:
+    """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
+    return not facts.incident.harm_words or facts.incident.leakage not in ("", Harm.NO)
 
 
 def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:

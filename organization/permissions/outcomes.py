@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from common.publication import PENDING
+from organization.permissions.states import SUBMITTED, WAITING
+from organization.roles import Role
 
 
 @dataclass(frozen=True)
@@ -32,6 +34,7 @@ class Outcome:
     `changes` (to the value `to`, if given); without `changes`, any.
 
     `task` is the code of the task that the row has become for its department; the notice is read once that is done.
+    `handlers` are the roles whose task it was, by the state that it leaves; they hear of it too.
     """
 
     subject: Subject
@@ -41,6 +44,7 @@ class Outcome:
     to: str = ""
     task: str = ""
     before_upload: str = ""  # in place of `words` where the public pages are carried out as files
+    handlers: Mapping[str, tuple[Role, ...]] = field(default_factory=dict)
 
 
 _ACTIVITY = Subject(
@@ -84,6 +88,7 @@ _ENTERED = f"の公表が登録されました。{PENDING}"
 _LISTED = Outcome(_ENTRY, "が公表されました。", {"公表日": "published_on"}, changes="", before_upload=_ENTERED)
 _PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="published_on", before_upload=_ENTERED)
 _DAY = {"予定日": "planned_on"}
+_REVIEWERS = {SUBMITTED: (Role.OFFICE,), **dict.fromkeys(WAITING, (Role.OFFICE, Role.SECRETARIAT))}
 
 OUTCOMES: dict[str, Outcome] = {
     "approve_activity": Outcome(_ACTIVITY, "を課長が承認し、情報公開課に提出しました。"),
@@ -95,13 +100,17 @@ OUTCOMES: dict[str, Outcome] = {
         to="registered",
     ),
     "undo_activity_registration": Outcome(_ACTIVITY, _UNREGISTERED, to="submitted"),
+    "withdraw_activity": Outcome(_ACTIVITY, "が取り下げられました。", handlers=_REVIEWERS),
+    "withdraw_personal_file": Outcome(_FILE, "が取り下げられました。", handlers=_REVIEWERS),
     "approve_personal_file": Outcome(_FILE, "を課長が承認し、情報公開課に提出しました。"),
     "return_personal_file": Outcome(_FILE, "が差し戻されました。", task="file_drafts"),
     "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
     "undo_file_registration": Outcome(_FILE, _UNREGISTERED, to="submitted"),
     "approve_plan_change": Outcome(_PLAN, "を課長が承認し、情報公開課に提出しました。"),
     "accept_plan_change": Outcome(_PLAN, "が受理されました。"),
-    "withdraw_plan_change": Outcome(_PLAN, "は、差戻しまたは取下げにより終了しました。予定は変わりません。"),
+    "withdraw_plan_change": Outcome(
+        _PLAN, "は、差戻しまたは取下げにより終了しました。予定は変わりません。", handlers=_REVIEWERS
+    ),
     "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),
     "publish_file_entry": _LISTED,
     "publish_migrated_files": _LISTED,
@@ -115,7 +124,7 @@ OUTCOMES: dict[str, Outcome] = {
     "send_back_proposal": Outcome(_PROPOSAL, "を課長が差し戻しました。", task="drafts"),
     "return_proposal": Outcome(_PROPOSAL, "を情報公開課が差し戻しました。", task="drafts"),
     "accept_proposal": Outcome(_PROPOSAL, "が受理されました。", to="accepted"),
-    "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。"),
+    "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。", handlers=_REVIEWERS),
     "schedule_proposal": Outcome(_PROPOSAL, "が、審議会の会議の議題になりました。"),
     "unschedule_proposal": Outcome(_PROPOSAL, "は、会議の議題から外れ、付議待ちに戻りました。"),
     "confirm_provision": Outcome(_USE, "の目的外利用を、提供課が確認しました。", changes="confirmation"),
@@ -149,6 +158,7 @@ OUTCOMES: dict[str, Outcome] = {
     "edit_audit": Outcome(_AUDIT, "の予定日が変更されました。", _DAY, changes="planned_on"),
     "drop_audit": Outcome(_AUDIT, "は、取りやめになりました。"),
     "reopen_audit": Outcome(_AUDIT, "の結果の確定が取り消されました。"),
+    "withdraw_finding": Outcome(_FINDING, "は、取り消されました。"),
     "confirm_improvement": Outcome(_FINDING, "の改善が確認されました。"),
     "undo_improvement_confirmation": Outcome(_FINDING, "の改善の確認が取り消されました。"),
     "return_improvement": Outcome(_FINDING, "の改善の報告が差し戻されました。", task="audit_findings"),

@@ -12,12 +12,15 @@ from councils.meetings.services.attendance import name_ward_side
 from councils.meetings.services.outcomes import settle_items
 from councils.members.services.members import hold_office
 from councils.models import Convocation, Meeting, MeetingStatus, Restart
+from councils.papers.services import distribute
 from files.services import content_of
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting
+from tests.files.conftest import pdf
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.records.factories import accepted
@@ -276,3 +279,14 @@ def test_the_holder_of_the_office_takes_the_chair_where_one_is_known(secretary):
     assert f"会長（{first}）" in words
     secretary.post(page("take_chair", meeting), {"office": "chair", "attendance": "", "from_item": ""})
     assert meeting.chairings.get().attendance == first
+
+
+def test_an_outdated_notice_or_packet_is_the_secretariats_task(staff):
+    meeting = planned()
+    meeting.store_as(SYSTEM, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=timezone.localdate())
+    told = {"told_day": meeting.held_on, "told_time": meeting.starts_at, "told_place": "別の会議室"}
+    notice = Convocation(meeting=meeting, **told).save_as(SYSTEM, action="convene_meeting")
+    distribute(meeting, pdf(), actor=SYSTEM, source_digest="0" * 64)
+    assert [one.verb for one in tasks(staff, "meetings")] == ["開催通知を再発出する"]
+    notice.store_as(SYSTEM, action="convene_meeting", told_place=meeting.place)
+    assert [one.verb for one in tasks(staff, "meetings")] == ["資料一式を再作成する"]

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.rows import RowTakenBack, WrongDay
+from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.execution.forms.afterwards import ListRecipientsForm
 from disclosures.execution.recipients import Recipient, recipients_of
 from disclosures.execution.services.executing import LateApplication, NotExecutable, pay_fee
@@ -78,9 +79,18 @@ def test_a_copy_on_paper_is_sent_without_a_file(outcome):
     assert executed(outcome, method="sending").copy_digest == ""
 
 
-def test_a_fee_is_not_paid_before_the_decision(outcome):
-    with pytest.raises(ValidationError, match="決定した日より前"):
-        executed(outcome, paid_on=ON - DAY)
+def test_a_fee_may_have_come_with_the_request(outcome):
+    day = outcome.case.received_on
+    assert executed(outcome, paid_on=day).paid_on == day < outcome.decided_on
+
+
+def test_a_referral_of_a_withdrawn_request_is_no_longer_awaited(case, client):
+    (referral,) = asked(case)
+    withdraw_request(case, withdrawn_on=ON, on=ON, actor=SYSTEM)
+    client.force_login(person(Role.OFFICE))
+    for row in (case, referral):
+        page = client.get(row.get_absolute_url()).text
+        assert ("回答不要" in page, "回答待ち" in page) == (True, False)
 
 
 @pytest.mark.parametrize(

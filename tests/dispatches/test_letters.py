@@ -250,3 +250,9 @@ def test_a_number_in_use_is_questioned_but_not_of_a_released_post(desk):
     assert clerk.post(url, form | {"number_checked": "on"}).status_code == 303
     assert (notified_on(second), dispatch_of(second).way) == (day, "letter")
     assert clerk.get(reverse("dispatch_list")).text.count("文書番号の重複") == 2
+
+
+def test_the_approver_hears_that_the_request_was_withdrawn(desk):
+    choose()
+    withdraw_dispatch(submitted(desk.letter, desk), actor=desk.clerk)
+    assert Notice.objects.filter(user=desk.head, text__startswith="決裁の依頼が取り下げられました").count() == 1

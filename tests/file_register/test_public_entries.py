@@ -332,3 +332,9 @@ def test_a_removal_written_for_a_later_day_has_not_happened_and_can_be_written_a
     with refused(ValidationError):
         publish_file_entry(entry.file, register="act", on=LATER, actor=SYSTEM)
     assert take("remove_file_entry", entry.file, ward.people["情報公開課"]).removed_on == LATER
+
+
+def test_a_correction_is_offered_for_today(ward, client):
+    client.force_login(ward.people["情報公開課"])
+    page = client.get(reverse("correct_file_entry", args=[ready_for("correct_file_entry", ward).pk]))
+    assert page.context["form"]["on"].initial == timezone.localdate()

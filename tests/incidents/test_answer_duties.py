@@ -79,6 +79,7 @@ def test_the_fifth_head_is_asked_while_an_ordinance_of_the_ward_names_it():
         ({"noticed_on": "R6.5.2", "department_knew_on": "", "office_knew_on": "R6.5.18"}, date(2024, 5, 2)),
         ({"noticed_on": "R6.5.2", "department_knew_on": "R6.5.10"}, date(2024, 5, 2)),
         ({"department_knew_on": "R6.5.10", "office_knew_on": "R6.5.12"}, DAY),
+        ({"department_knew_on": "R6.5.10", "office_knew_on": "R6.5.8"}, date(2024, 5, 8)),  # a resident called it
         ({"department_knew_on": "", "office_knew_on": "R6.5.12"}, date(2024, 5, 12)),
         ({"noticed_on": "令和6年5月", "department_knew_on": "R6.5.2"}, date(2024, 5, 2)),  # not before it happened
     ],

@@ -198,7 +198,6 @@ DAYS = [
     ("department_knew_on", {"noticed_on": "R6.5.10"}),
     ("office_knew_on", {"occurred_on": "R6.5.10"}),
     ("office_knew_on", {"noticed_on": "R6.5.10"}),
-    ("office_knew_on", {"department_knew_on": "R6.5.10"}),
     ("reported_on", {"occurred_on": "R6.5.10"}),
     ("reported_on", {"noticed_on": "R6.5.10"}),
     ("reported_on", {"department_knew_on": "R6.5.10"}),

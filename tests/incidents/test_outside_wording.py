@@ -41,6 +41,9 @@ _rows, people = shared(_people)
         ("受信者に削除を依頼", "受信者に削除を依頼しました。"),
         ("受信者から連絡", "受信者から連絡がありました。"),
         ("調査中", "調査中です。"),
+        ("文書管理が不十分", "文書管理が不十分でした。"),
+        ("宛先の確認漏れ", "宛先の確認漏れがありました。"),
+        *((text, text) for text in ("設定が原因", "手順が古い", "確認せず", "件数が多く", "全員を対象", "研修を予定")),
         *((text, text) for text in ("確認しました。", "なし", "不明（理由：解析中）", "電話 1234", "")),
     ],
 )
@@ -85,6 +88,11 @@ def test_the_letter_says_what_to_watch_for_and_what_is_being_done(people):
     letter = texts(drafted(incident, LETTER, day=TODAY))
     assert (letter["cause"], letter["after"]) == ("確認不足によるものです。", "2人で宛先を確認します。")
     assert ("クレジットカード" in letter["advice"], "不審な電話" in letter["advice"]) == (True, True)
+
+
+def test_the_letter_warns_of_no_misuse_where_nothing_leaked(people):
+    incident = leak(leakage="no", loss="yes", **WORDED)
+    assert not texts(drafted(incident, LETTER, day=TODAY)).get("advice")
 
 
 def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(people):

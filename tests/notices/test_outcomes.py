@@ -21,6 +21,8 @@ from notices.models import Notice
 from organization.models import Role
 from organization.permissions import RULES
 from organization.permissions.outcomes import OUTCOMES
+from records.proposals.services.steps import withdraw_proposal
+from records.sheets.kinds import OUT_OF_PURPOSE
 from registry.procedure import filings
 from registry.services import register_activity, request_activity_abolition, return_activity, submit_activity
 from safeguards.services.plans import send_self_checks
@@ -28,6 +30,7 @@ from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
+from tests.records import factories as proposals
 from tests.registry.factories import activity_draft
 from tests.safeguards import factories as safeguards
 
@@ -149,3 +152,14 @@ def test_no_service_notifies_a_department_without_naming_the_actor():
     ]
     assert calls
     assert [(name, call.lineno) for name, call in calls if "actor" not in ast.unparse(call)] == []
+
+
+def test_whoever_had_a_task_on_it_hears_of_a_withdrawal(section):
+    officer, proposal = person(Role.OFFICE), proposals.submitted(OUT_OF_PURPOSE)
+    provider = person(Role.CLERK, proposals.the_record(proposal).providing_department)
+    for one in (proposal, proposals.draft(department=section)):
+        withdraw_proposal(one, reason="中止", actor=person(Role.CLERK, one.department))
+    assert heard(officer) == heard(provider) == [f"案件「{proposal.title}」が取り下げられました。"]
+    version = submit_activity(activity_draft(section, name="収納"), actor=officer)
+    filings.withdraw(version, reason="中止", actor=person(Role.CLERK, section))
+    assert [text[:6] for text in heard(officer)[1:] if "取り下げ" in text] == ["業務「収納」"]

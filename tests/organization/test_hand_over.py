@@ -149,3 +149,8 @@ def test_page_says_what_is_wrong_and_keeps_what_was_typed(department, sign_in):
     assert REASON in page
     answer = client.post(reverse("hand_over"), form_data(UserFactory(), step="carry_out"))
     assert "終了できる担当がありません" in answer.content.decode()
+
+
+def test_page_names_no_successor_where_there_is_none(department, sign_in):
+    page = sign_in(person(Role.ADMIN)).post(reverse("hand_over"), form_data(person(Role.CLERK, department))).text
+    assert ("この日から後任" in page, "課長の要対応に表示します" in page) == (False, True)

@@ -281,3 +281,8 @@ def test_both_kinds_stand_in_one_file_with_others():
     assert [type(record) for record in proposal.records()[1:]] == [OutsourcingVersion, ProvisionVersion]
     steps.request_approval(proposal, actor=SYSTEM)
     assert {record.status for record in proposal.records()} == {"awaiting_head"}
+
+
+def test_a_subcontract_may_be_permitted_before_the_outsourcing_begins():
+    row = {"name": "見本データ株式会社", "work": "入力", "permitted_on": "H30.1.12"}
+    assert contradictions(the_record(draft(OUTSOURCING, subcontracts=[row]))) == []

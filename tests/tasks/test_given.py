@@ -82,3 +82,23 @@ def test_the_office_never_approves_for_a_department_but_has_a_head_registered(wa
     assert not rules.may_on(ward.office, "approve_proposal", proposal)
     person(Role.HEAD, department)
     assert tasks(ward.office, "to_approve") == []
+
+
+def test_a_clerks_draft_is_the_heads_task_while_the_department_has_no_clerk(ward):
+    department = DepartmentFactory()
+    head, proposal = person(Role.HEAD, department), proposals.draft(department=department)
+    (task,) = tasks(head, "own_drafts")
+    assert (task.url, task.verb, task.is_awaited) == (proposal.get_absolute_url(), "担当の登録を依頼する", False)
+    person(Role.CLERK, department)
+    assert tasks(head, "own_drafts") == []
+
+
+def no_clerks(w):
+    for user in User.objects.filter(assignments__role=Role.CLERK):
+        user.store_as(SYSTEM, action="edit_organization", is_active=False)
+
+
+def test_the_head_does_what_is_a_clerks_task_while_the_department_has_no_clerk(ward):
+    cases = [one for one in CASES if one.source in ("records.UnregisteredProposals", "records.Endings")]
+    cases = [replace(one, start=Start(no_clerks, one.start, None), owner="head") for one in cases]
+    assert (len(cases) >= 2, faults_of(cases, ward)) == (True, [])

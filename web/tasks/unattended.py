@@ -1,4 +1,4 @@
-"""The tasks that no account of their 課 can take. They are the office's, and say why."""
+"""The tasks of a 課 that lacks an account: the head's without a clerk, and the office's if nobody can take them."""
 
 from copy import copy
 from dataclasses import replace
@@ -7,12 +7,25 @@ from typing import Any
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Value
 
 from organization import rules
+from organization.charge_holders import unstaffed
 from organization.models import Role
 from organization.permissions.given import STOOD_IN_FOR
 from web.tasks.sources import Task, TaskSource
 
 IN_ITS_PLACE = "担当する課にアカウントがないため、代わりに入力します。"
 NOBODY_MAY = "担当する課に、この処理ができるアカウントがありません。管理者に利用者の登録を依頼してください。"
+
+
+class FallsToHead(TaskSource):
+    """`register` puts it before each source whose `roles` name the clerk but not the head."""
+
+    def is_offered(self) -> bool:
+        is_head = Role.HEAD in self.user.roles_today and self.user.roles_today.isdisjoint(self.except_roles)
+        return super().is_offered() or (is_head and self.may(self.actions))
+
+    def own_rows(self) -> QuerySet:
+        rows = super().own_rows()
+        return rows if super().is_offered() else rows.filter(rows.model.owned_by(unstaffed([Role.CLERK], self.day)))
 
 
 class FallsToOffice(TaskSource):
@@ -59,7 +72,10 @@ class FallsToOffice(TaskSource):
 
 
 def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:
-    """`source` under its own name, with that class if it needs it. A computed one says itself whose its tasks are."""
-    if source.is_computed or STOOD_IN_FOR.isdisjoint(actions):
+    """`source` under its own name, with those classes that it needs. A computed one says itself whose its tasks are."""
+    bases: list[type[TaskSource]] = [] if STOOD_IN_FOR.isdisjoint(actions) else [FallsToOffice]
+    if Role.CLERK in source.roles and Role.HEAD not in source.roles:
+        bases.append(FallsToHead)
+    if source.is_computed or not bases:
         return source
-    return type(source.__name__, (FallsToOffice, source), {"__module__": source.__module__})
+    return type(source.__name__, (*bases, source), {"__module__": source.__module__})

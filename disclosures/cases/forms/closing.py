@@ -14,7 +14,8 @@ class CloseForm(CaseForm):
         min_value=1,
         max_value=MOST_YEARS,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
-        help_text="翌年度の4月1日から起算します。経過後は、氏名、住所および請求の内容を消去できます。",
+        help_text="翌年度の4月1日から起算します。経過後は、氏名、住所および請求の内容を消去できます。"
+        "同じ種類の請求を終了したことがあれば、前回の年数を表示します。",
         error_messages={
             "min_value": "保存年限は、1年からです。",
             "max_value": f"保存年限は、{MOST_YEARS}年までです。",

@@ -242,5 +242,5 @@ def _letters(
 
 def _state(referral: Referral) -> str:
     if referral.answered_on is None:
-        return "回答待ち"
+        return "回答不要" if referral.is_needless else "回答待ち"
     return "保有あり" if referral.is_held else "保有なし"

@@ -230,6 +230,3 @@ def _check_payment(row: Outcome | Execution, fee: int, paid_on: date | None, on:
     if not fee:
         raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
     require_day(row.case, "費用の受領日", paid_on, on)
-    outcome = row if isinstance(row, Outcome) else row.outcome
-    if paid_on < outcome.decided_on:
-        raise ValidationError({"paid_on": "費用の受領日が、開示を決定した日より前です。"})

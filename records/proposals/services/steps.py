@@ -10,7 +10,7 @@ from history.writing import Actor
 from organization import paper_approvals
 from organization.locks import locked
 from organization.models import Role
-from records.models import Confirmation, OutOfPurposeUseVersion, Proposal, RecordVersion
+from records.models import Confirmation, OutOfPurposeUseVersion, Party, Proposal, RecordVersion
 from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import AlreadySettled, NotRevisable, WrittenByAnother
 from records.proposals.services.locks import locked_record
@@ -85,6 +85,12 @@ def handed_in_on(proposal: Proposal) -> date:
     return min(filter(None, [on_paper, proposal.form_date]), default=date.min)
 
 
+def _tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words: str, actor: Actor) -> None:
+    """Without a link: they do not see a draft."""
+    asked = [one.providing_department for one in records if isinstance(one, OutOfPurposeUseVersion) and not one.is_end]
+    notify(set(asked) - {proposal.department, None}, words, "", actor=actor)
+
+
 def _submit(proposal: Proposal, *, actor: Actor, action: str, on: date | None, late_reason: str) -> Proposal:
     proposal.late_reason = late_reason.strip() or proposal.late_reason
     day = on or timezone.localdate()
@@ -121,10 +127,8 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
         _leave_council(proposal)
     proposal.return_reason = reason
     records = proposal.records()
-    asked = [one.providing_department for one in records if isinstance(one, OutOfPurposeUseVersion) and not one.is_end]
-    # Without a link: they do not see a draft.
     words = f"案件「{proposal.title}」が差し戻されました。提供課の確認は、再提出の後に改めて依頼します。"
-    notify(set(asked) - {proposal.department, None}, words, "", actor=actor)
+    _tell_providers(proposal, records, words, actor)
     return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason, records=records)
 
 
@@ -157,6 +161,10 @@ def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Propo
     records = proposal.records()
     if any(record.status in [*SETTLED, Status.REJECTED] for record in records):
         raise AlreadySettled
+    if proposal.status == Status.SUBMITTED:
+        _tell_providers(proposal, records, f"案件「{proposal.title}」が取り下げられました。", actor)
+    if proposal.inquiries.filter(waits_for=Party.IT).exists():
+        tell_roles(proposal, [Role.IT], "が取り下げられました。照会への回答は不要です。", actor=actor)
     for record in records:
         record.status = Status.WITHDRAWN
         take_out_of_force(record, actor=actor, action="withdraw_proposal", reason=reason)

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from django.db.models import Q
 
-from common.rows import date_in
 from records.models import Outsourcing, OutsourcingVersion
 from records.sheets.kinds.base import (
     NAMES,
@@ -42,11 +41,6 @@ def has_backward_contract(record: OutsourcingVersion) -> bool:
 def _contradictions(record: OutsourcingVersion) -> Iterator[str]:
     if has_backward_contract(record):
         yield CONTRACT_BACKWARDS
-    first, _ = _period(record)
-    for number, row in enumerate(record.subcontracts, start=1):
-        permitted = date_in(row, "permitted_on").end
-        if permitted is not None and first is not None and permitted < first and record.replaces_id is None:
-            yield f"再委託{number}「{row['name']}」の承諾日が、委託の開始日より前になっています。"
 
 
 def _same_pair(record: OutsourcingVersion) -> Q | None:

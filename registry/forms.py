@@ -144,7 +144,7 @@ class FilingRegistrationForm(RegistrationForm):
         label="記録票の終了の手続区分", required=False, widget=forms.RadioSelect(attrs={"class": "boxes-v"})
     )
     publish = forms.BooleanField(
-        label="個人情報ファイル簿に、本日付けで反映する",
+        label="効力が生じていれば、個人情報ファイル簿に本日付けで反映する",
         required=False,
         initial=True,
         help_text="掲載の要否に従い、公表、修正または消除を記録します。公表した事実は取り消せません。"

@@ -44,11 +44,6 @@ class Accident:
         return known if known and known <= day else self.incident.occurred_on.start
 
 
-def accidents_before(day: date) -> list[Accident]:
-    """Those of `accidents_until` that count in a しきい値判断 of `day`."""
-    return [accident for accident in accidents_until(day) if accident.is_recent]
-
-
 def accidents_until(day: date) -> list[Accident]:
     """The 重大事故 up to `day`, and the possible ones of its last year; at most three queries."""
     year_ago = months_before(day, 12)

@@ -13,11 +13,6 @@ from incidents.publication import told
 IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"  # released
 
 
-def table_of(year: int) -> YearlyTable:
-    """年度の表 of the fiscal year."""
-    return YearlyTable.objects.of_year(year)
-
-
 def texts(table: YearlyTable) -> Sequence[Mapping[str, Any]]:
     """The rows as they were issued; before that, as the facts are now."""
     return yearly_table.values(table)["rows"]

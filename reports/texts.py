@@ -114,11 +114,6 @@ def _of_the_count(said: re.Match[str], figures: Mapping[str, int | None]) -> str
     return f"{count or 'の数'}{particle}{place}{'である' if past else ''}"
 
 
-def plain(text: str, values: Mapping[str, Any]) -> str:
-    """The same as one text."""
-    return "".join(piece.text for piece in pieces(text, values, {}))
-
-
 def _figure(number: int | None, unit: str, mark: str, url: str) -> list[Piece]:
     if number is None:
         return [Piece(UNKNOWN)]

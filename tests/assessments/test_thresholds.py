@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from assessments.accidents import accidents_before
+from assessments.accidents import accidents_until
 from assessments.models import AssessedWork
 from assessments.standing import standings
 from common.protection import Level
@@ -98,7 +98,7 @@ def test_a_file_that_has_grown_since_counts_at_once():
 def test_a_grave_accident_of_the_last_year_counts_for_every_work():
     work(persons=100_000)
     case = reported(occurred_on="令和5年10月2日", has_my_number=True, figures="101名分")
-    (accident,) = accidents_before(TODAY)
+    (accident,) = accidents_until(TODAY)
     assert (accident.incident, accident.is_settled) == (case, True)
     assert judged().level == Level.ALL
     assert judged(date(2023, 10, 1)).has_accident is False
@@ -119,5 +119,5 @@ def test_what_the_log_does_not_settle_is_shown_but_not_counted():
     ]:
         with rolled_back((has_my_number, figures, found)):
             reported(occurred_on="令和6年5月", has_my_number=has_my_number, figures=figures)
-            assert [accident.is_settled for accident in accidents_before(TODAY)] == found
+            assert [accident.is_settled for accident in accidents_until(TODAY)] == found
             assert judged().has_accident is (True in found)

@@ -110,9 +110,3 @@ class MinutesFileForm(WardForm):
         help_text=f"Word文書（.docx）またはテキスト（.txt）。1回の会議ごとに、{LIMIT // MEGABYTE}MBまで。",
         error_messages={"empty": "ファイルが空です。"},
     )
-
-
-class ConfirmImportForm(WardForm):
-    """取込みの確定."""
-
-    add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)

@@ -6,8 +6,8 @@ from typing import Any
 
 from django import forms
 
+from common.forms import WardForm
 from common.wareki import format_date
-from councils.minutes.forms.minutes import ConfirmImportForm
 from councils.minutes.importing.plans import Plan
 from councils.minutes.importing.review import alike, values_of
 from councils.minutes.importing.roles import Answers, Role, Value
@@ -24,13 +24,14 @@ def _line_number(label: str) -> forms.IntegerField:
     return forms.IntegerField(label=label, required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"}))
 
 
-class ReviewForm(ConfirmImportForm):
+class ReviewForm(WardForm):
     """Whatever is sent and differs from `plan` is an answer; a field that is not sent changes nothing.
 
     `original`: the plan without typed values. `then` is the button: "accept:KEY" or "ROLE:KEY" answers a question and
     its like, "line:N" and "edit:N" lead to a line, and none imports.
     """
 
+    add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)
     then = forms.CharField(required=False, max_length=60)
     first = _line_number("範囲の最初の行")
     last = _line_number("範囲の最後の行")

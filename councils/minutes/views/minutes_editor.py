@@ -1,11 +1,11 @@
 """The page of a 会議要録: one editor for all of it while it is written, and the sheet once it is settled."""
 
-from typing import Any, cast
+from typing import Any
 
 from django.contrib import messages
 from django.core.paginator import Page, Paginator
 from django.db.models import Exists, OuterRef
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
 
@@ -24,6 +24,7 @@ from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
 from dispatches.views.mixins import ask_approval
 from organization import rules
+from organization.http import SignedInRequest
 from organization.models import User
 from web.refusals import refusals_as_message, refusals_in
 from web.sheets import sheet_html
@@ -41,20 +42,20 @@ _ACTIONS = [
 
 
 @require_GET
-def view_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+def view_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """会議要録."""
-    return _page(request, _find(request, "view_minutes", pk))
+    return _page(request, rules.find(MINUTES, request.user, "view_minutes", pk=pk))
 
 
 @require_POST
-def save_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """Saves the editor, and then does what the pressed button says: move an utterance, send or settle."""
-    minutes = _find(request, "save_minutes", pk)
+    minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
     page = _utterances(request, minutes)
     form = MinutesEditorForm(request.POST, minutes=minutes, utterances=list(page), first=page.start_index())
     if form.is_valid():
         with refusals_in(form):
-            added = minutes_editing.save_minutes(minutes, actor=_user(request), **form.arguments())
+            added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
             return go_to(request, _go_on(request, minutes, page, _report(request, form, added)))
     return _page(request, minutes, form)
 
@@ -68,15 +69,7 @@ def sent_message(sender: User) -> str:
     return f"確認依頼をしました。{reached}委員には通知されません。"
 
 
-def _user(request: HttpRequest) -> User:
-    return cast("User", request.user)
-
-
-def _find(request: HttpRequest, action: str, pk: int) -> Minutes:
-    return cast("Minutes", rules.find(MINUTES, _user(request), action, pk=pk))
-
-
-def _report(request: HttpRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
+def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
     """Say what became of the transcript; returns whether somebody has to look at it."""
     if not added:
         return False
@@ -92,25 +85,25 @@ def _report(request: HttpRequest, form: MinutesEditorForm, added: list[Utterance
     return bool(doubts)
 
 
-def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool) -> str:
+def _go_on(request: SignedInRequest, minutes: Minutes, page: Page, has_doubts: bool) -> str:
     here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
     then, _, key = request.POST.get("then", "").partition("-")
     moved = next((row for row in page.object_list if str(row.pk) == key), None)
     with refusals_as_message(request):
         if then in ("up", "down") and moved and minutes.utterances.filter(pk=moved.pk, is_removed=False).exists():
-            move_utterance(moved, up=then == "up", actor=_user(request))
+            move_utterance(moved, up=then == "up", actor=request.user)
             return f"{here}#said-{moved.pk}"
         if then in ("send", "settle") and has_doubts:
             messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
-            services.send_minutes(minutes, actor=_user(request))
-            messages.success(request, sent_message(_user(request)))
+            services.send_minutes(minutes, actor=request.user)
+            messages.success(request, sent_message(request.user))
         elif then == "settle":
             minutes.refresh_from_db()
             # What has changed is refused here, on the page that has 最新の内容を反映.
             if (services.needs_reason(minutes) or services.lacks_ward_side(minutes)) and not minutes_changes(minutes):
                 return reverse("settle_minutes", args=[minutes.pk]) + ("?then=submit" if key == "submit" else "")
-            services.settle_minutes(minutes, actor=_user(request))
+            services.settle_minutes(minutes, actor=request.user)
             messages.success(request, "会議要録を確定しました。")
             if key == "submit":
                 ask_approval(request, services.PAPER_KIND, minutes)
@@ -119,18 +112,18 @@ def _go_on(request: HttpRequest, minutes: Minutes, page: Page, has_doubts: bool)
     return here
 
 
-def _utterances(request: HttpRequest, minutes: Minutes) -> Page:
+def _utterances(request: SignedInRequest, minutes: Minutes) -> Page:
     rows = list(minutes.utterances.filter(is_removed=False).select_related("item"))
     return Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
 
 
-def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = None) -> HttpResponse:
-    may = rules.allowed(_user(request), _ACTIONS, minutes)
+def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None = None) -> HttpResponse:
+    may = rules.allowed(request.user, _ACTIONS, minutes)
     correction = (
         editions.pending_correction(minutes) if minutes.has_corrections and "unpublish_minutes" in may else None
     )
     context: dict[str, Any] = {
-        **meeting_frame(minutes.meeting, _user(request), SECTION),
+        **meeting_frame(minutes.meeting, request.user, SECTION),
         "minutes": minutes,
         "may": may,
         "correction": correction,
@@ -149,7 +142,7 @@ def _page(request: HttpRequest, minutes: Any, form: MinutesEditorForm | None = N
         "form": form or MinutesEditorForm(minutes=minutes, utterances=list(page), first=page.start_index()),
         "page": page,
         "has_speech": not all(is_drafted(row.text) for row in page.paginator.object_list),
-        "may_note": rules.may_on(_user(request), "create_followup", minutes.meeting),
+        "may_note": rules.may_on(request.user, "create_followup", minutes.meeting),
         "marks": services.marks_left(minutes),
     }
     return answer_form(request, "councils/minutes_editor.html", context, invalid=form is not None)

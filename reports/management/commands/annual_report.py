@@ -12,6 +12,7 @@ from common import fiscal_year
 from common.commands import ProjectCommand
 from common.tables.writing import csv_bytes
 from history.errors import DomainError
+from incidents.models import YearlyTable
 from printing import catalog, checks, output
 from printing.errors import MissingGlyphs
 from registry import statistics
@@ -83,7 +84,7 @@ class Command(ProjectCommand):
 def _csv(year: int) -> str:
     """個人情報に係る事務処理ミス as CSV, UTF-8 with BOM; figures of different units stand apart in one cell."""
     rows = []
-    for row in incident_table.texts(incident_table.table_of(year)):
+    for row in incident_table.texts(YearlyTable.objects.of_year(year)):
         data = incident_table.data_of(row)
         told = [str(row["number"]), row["kind"], data["month"] or "", data["actor"] or ""]
         rows.append([*told, "、".join(row["departments"]), "、".join(row["figures"])])

@@ -1,8 +1,8 @@
 """The meeting's lock, under which its agenda, papers and attendance are written."""
 
-from councils.models import Meeting
+from councils.models import Meeting, Minutes
 from history.writing import Actor
-from organization import rules
+from organization.locks import locked
 
 
 def lock_meeting(meeting: Meeting) -> Meeting:
@@ -12,6 +12,9 @@ def lock_meeting(meeting: Meeting) -> Meeting:
 
 def locked_meeting(meeting: Meeting, actor: Actor, action: str) -> Meeting:
     """`lock_meeting`, for an `action` that `actor` may take on it. Raises NotPermitted."""
-    meeting = lock_meeting(meeting)
-    rules.require(actor, action, meeting)
-    return meeting
+    return locked(meeting, actor, action, ["body", "term"])
+
+
+def locked_minutes(minutes: Minutes, actor: Actor, action: str) -> Minutes:
+    """The same for a meeting's minutes."""
+    return locked(minutes, actor, action, ["meeting__body", "meeting__term"])

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from common.publication import PENDING, is_carried_out
 from councils.meetings import notifications
+from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
 from councils.minutes.changes import minutes_changes, outdated_chairs, outdated_headings
@@ -94,8 +95,7 @@ def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
 @transaction.atomic
 def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Minutes:
     """見出しの編集: `values` of HEADINGS. Raises StaleEdit, ValidationError."""
-    minutes = locked(minutes)
-    rules.require(actor, "edit_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "edit_minutes")
     minutes.check_lock(lock)
     return minutes.store_as(actor, action="edit_minutes", **{name: values[name] for name in HEADINGS})
 
@@ -103,8 +103,7 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
 @transaction.atomic
 def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     """Headings and chairs that nobody typed follow the meeting. Settled minutes are returned, to be checked again."""
-    minutes = locked(minutes)
-    rules.require(actor, "refresh_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "refresh_minutes")
     if (found := minutes_changes(minutes)) and minutes.settled_on:
         minutes = return_minutes(minutes, reason=summary(found)[:500], actor=actor)
     for row, speaker in outdated_chairs(minutes).items():
@@ -118,8 +117,7 @@ def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 @transaction.atomic
 def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     """案 → 確認中: those who may settle it are notified. Raises NothingSaid."""
-    minutes = locked(minutes)
-    rules.require(actor, "send_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "send_minutes")
     if not minutes.utterances.filter(is_removed=False).exists():
         raise NothingSaid
     notifications.request_review(minutes, actor)
@@ -132,8 +130,7 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_sid
 
     Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
     """
-    minutes = locked(minutes)
-    rules.require(actor, "settle_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "settle_minutes")
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
         raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
     require_unchanged(minutes_changes(minutes))
@@ -157,8 +154,7 @@ def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars 
 
     Minutes that were taken down and changed are marked with the day of the correction, without a note.
     """
-    minutes = locked(minutes)
-    rules.require(actor, "publish_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "publish_minutes")
     if minutes.is_being_corrected:
         raise DomainError("訂正には説明が必要です。会議要録のページの「訂正を公開」から公開してください。")
     return publish(minutes, "", "publish_minutes", actor, particulars)
@@ -193,8 +189,7 @@ def _publish(minutes: Minutes, note: str, action: str, actor: Actor, today: date
 @transaction.atomic
 def return_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     """差戻し. It takes published minutes down; that of a correction leaves them online. Raises ReasonRequired."""
-    minutes = locked(minutes)
-    rules.require(actor, "return_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "return_minutes")
     if minutes.status == MinutesStatus.PUBLISHED:
         return take_down(minutes, reason, "return_minutes", actor)
     minutes.settled_on, minutes.return_reason = None, reason

@@ -4,8 +4,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from councils.meetings import notifications
+from councils.meetings.locks import locked_minutes
 from councils.minutes import editions
-from councils.minutes.services.minutes import PAPER_KIND, begin_correction, locked, publish, take_down
+from councils.minutes.services.minutes import PAPER_KIND, begin_correction, publish, take_down
 from councils.minutes.sheets import CODE
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
 from dispatches.services import approvals
@@ -13,14 +14,12 @@ from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import issued
 from history.errors import DomainError
 from history.writing import Actor
-from organization import rules
 
 
 @transaction.atomic
 def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     """公開 → 案, while the public goes on reading what was published. Raises ReasonRequired."""
-    minutes = locked(minutes)
-    rules.require(actor, "correct_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "correct_minutes")
     begin_correction(minutes, reason).store_as(actor, action="correct_minutes", reason=reason)
     minutes.status, minutes.settled_on, minutes.return_reason = MinutesStatus.DRAFT, None, ""
     return minutes.store_as(actor, action="correct_minutes", reason=reason)
@@ -31,8 +30,7 @@ def republish_minutes(
     minutes: Minutes, *, note: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
 ) -> Minutes:
     """The settled correction replaces what was published, with today's date and `note`, which everybody reads."""
-    minutes = locked(minutes)
-    rules.require(actor, "republish_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "republish_minutes")
     if not editions.changes(_pending(minutes)):
         raise DomainError(
             "公開した内容から変更がないため、訂正として公開できません。会議要録のページに戻ってください。"
@@ -44,8 +42,7 @@ def republish_minutes(
 def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     """The minutes are again what is online, with their days and their kept PDF. Raises ReasonRequired."""
     action = "abandon_minutes_correction"
-    minutes = locked(minutes)
-    rules.require(actor, action, minutes)
+    minutes = locked_minutes(minutes, actor, action)
     correction = _pending(minutes)
     if correction.status == CorrectionStatus.OFFLINE:
         raise DomainError("公開を停止しているため、訂正前の内容には戻せません。内容を確定してから、公開してください。")
@@ -69,8 +66,7 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
 @transaction.atomic
 def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
     """公開停止: at once nothing of them is public, and they are a draft. Raises ReasonRequired."""
-    minutes = locked(minutes)
-    rules.require(actor, "unpublish_minutes", minutes)
+    minutes = locked_minutes(minutes, actor, "unpublish_minutes")
     if minutes.published_on is None:
         raise DomainError("この会議要録は公開していないため、公開を停止する必要はありません。")
     return take_down(minutes, reason, "unpublish_minutes", actor)
@@ -79,8 +75,7 @@ def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes
 @transaction.atomic
 def edit_correction_note(correction: MinutesCorrection, *, note: str, reason: str, actor: Actor) -> MinutesCorrection:
     """Reword the public note of a correction; its day stays. Raises ReasonRequired."""
-    minutes = locked(correction.minutes)
-    rules.require(actor, "edit_correction_note", minutes)
+    locked_minutes(correction.minutes, actor, "edit_correction_note")
     correction = MinutesCorrection.objects.get(pk=correction.pk)
     if correction.status != CorrectionStatus.PUBLISHED:
         raise DomainError("公開していない訂正です。説明は、訂正を公開するときに入力してください。")

@@ -6,6 +6,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from common.text import name_key
+from councils.meetings.locks import locked_minutes
 from councils.minutes.services.minutes import locked
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from history.errors import DomainError
@@ -53,8 +54,7 @@ def add_utterance(
 
     Raises MemberNamed, AlreadySent, ValidationError.
     """
-    minutes = locked(minutes)
-    rules.require(actor, "add_utterance", minutes)
+    minutes = locked_minutes(minutes, actor, "add_utterance")
     given = {"minutes": minutes, "speaker": _label(speaker), "text": _lines(text), "item": item, "remark": remark}
     if token is not None and (there := sent_before(Utterance, token, given)) is not None:
         return there

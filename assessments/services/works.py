@@ -57,8 +57,7 @@ def register_assessed_work(
     if (there := sent_before(AssessedWork, token, values)) is not None:
         return there
     work = AssessedWork(token=token, **values)
-    work.full_clean()
-    work.save_as(actor, action="register_assessed_work")
+    work.store_as(actor, action="register_assessed_work")
     share = WorkDepartment(work=work, department=department, name=department.name)
     share.store_as(actor, action="register_assessed_work")
     _require_free_number(work)

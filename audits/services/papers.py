@@ -63,8 +63,7 @@ def draft_audit_paper(*, fiscal_year: int, paper_day: date, token: UUID, actor: 
     paper.title, paper.issuer = layout.title, _issuer(actor)
     for fact in facts_of(paper):
         setattr(paper, fact.name, fact.value)
-    paper.full_clean()
-    paper.save_as(actor, action="draft_audit_paper")
+    paper.store_as(actor, action="draft_audit_paper")
     approvals.note_facts(paper.PAPER_KIND, paper, actor=actor, action="draft_audit_paper")
     return paper
 
@@ -113,8 +112,7 @@ def edit_audit_paper(
     row.check_lock(lock)
     row.title, row.issuer, row.paper_day = title, issuer, paper_day
     row.overview, row.results = overview, results
-    row.full_clean()
-    row.save_as(actor, action="edit_audit_paper")
+    row.store_as(actor, action="edit_audit_paper")
     approvals.void(row.PAPER_KIND, row, actor=actor, action="edit_audit_paper")
     return row
 
@@ -175,8 +173,7 @@ def draft_correction(old: AuditPaper, sentence: str, on: date, actor: Actor) -> 
     kept = {name: getattr(old, name) for name in ("fiscal_year", "issuer", "results")}
     title, overview = f"{old.title.removesuffix('（訂正）')[:196]}（訂正）", f"{sentence}\n{old.overview}"
     paper = AuditPaper(**kept, title=title, overview=overview, paper_day=on, token=uuid4())
-    paper.full_clean()
-    inherit_facts(paper.PAPER_KIND, old, paper.save_as(actor, action="draft_audit_paper"), actor)
+    inherit_facts(paper.PAPER_KIND, old, paper.store_as(actor, action="draft_audit_paper"), actor)
     return paper
 
 

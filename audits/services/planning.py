@@ -48,8 +48,7 @@ def plan_audit(
     if (there := sent_before(Audit, token, given)) is not None:
         return there
     audit = Audit(**given, with_security=with_security, name=department.full_name, token=token)
-    audit.full_clean()
-    return audit.save_as(actor, action="plan_audit")
+    return audit.store_as(actor, action="plan_audit")
 
 
 @transaction.atomic

@@ -5,7 +5,7 @@ import uuid
 from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 
@@ -14,13 +14,10 @@ from councils.follow_ups.services import create_followup
 from councils.minutes.services.importing import import_minutes, keep_file
 from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.models import Appointment, Body, BodyRule, Member, Minutes, OutcomePhrase, Term
-from history.models import TrackedModel
 from history.writing import SYSTEM
 from organization import rules
-from organization.demo import field_labels, source_note
+from organization.demo import field_labels, source_note, write
 from records.demo.demo import DemoWard
-
-Row = TypeVar("Row", bound=TrackedModel)
 
 
 def load_council(ward: DemoWard) -> None:
@@ -40,23 +37,23 @@ def load_council(ward: DemoWard) -> None:
 
 def _load_body(item: Mapping[str, Any], sources: Mapping[str, str]) -> Body:
     note = source_note(item, sources, field_labels(Body))
-    body = _write(
+    body = write(
         Body(**{name: item[name] for name in ("key", "name", "short_name", "kind", "office")}, source_note=note)
     )
-    _write(BodyRule(body=body, **item["rule"]))
+    write(BodyRule(body=body, **item["rule"]))
     for position, phrase in enumerate(item["phrases"]):
-        _write(OutcomePhrase(body=body, position=position, **phrase))
+        write(OutcomePhrase(body=body, position=position, **phrase))
     for term in item["terms"]:
         _load_term(body, term, f"出典：{sources[item['source']]}。{term['note']}")
     return body
 
 
 def _load_term(body: Body, item: Mapping[str, Any], note: str) -> None:
-    term = _write(Term(body=body, number=item["number"], source_note=note))
+    term = write(Term(body=body, number=item["number"], source_note=note))
     for position, name in enumerate(item["members"]):
         surname, _, mark = name.partition("（")  # 中村（三）
-        member = _write(Member(body=body, surname=surname, distinction=mark.removesuffix("）"), source_note=note))
-        _write(Appointment(member=member, term=term, position=position, source_note=note))
+        member = write(Member(body=body, surname=surname, distinction=mark.removesuffix("）"), source_note=note))
+        write(Appointment(member=member, term=term, position=position, source_note=note))
 
 
 def _load_amendment(item: Mapping[str, Any], sources: Mapping[str, str]) -> None:
@@ -100,7 +97,3 @@ def _load_follow_up(minutes: Minutes, item: Mapping[str, Any], ward: DemoWard, n
         source_note=note if named else f"{note}。所管課（{item['section']}）は、見本の組織に含まれない",
         actor=SYSTEM,
     )
-
-
-def _write(row: Row) -> Row:
-    return row.store_as(SYSTEM, action="load_demo")

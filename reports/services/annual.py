@@ -66,8 +66,7 @@ def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor:
         raise ValidationError(faults)
     hidden = {key: text for key, text in report.texts.items() if not modules.is_on(key)}
     report.texts = hidden | {key: text for key, text in given.items() if text != usual[key]}
-    report.full_clean()
-    report.save_as(actor, action="edit_annual_report")
+    report.store_as(actor, action="edit_annual_report")
     approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
     return report
 

@@ -160,11 +160,7 @@ def create_meeting(
         token=token,
         source_note=source_note,
     )
-    try:
-        return meeting.store_as(actor, action="create_meeting")
-    except IntegrityError as refusal:
-        # Two secretaries at the same moment: the first has written.
-        raise ValidationError({"number": "この回の会議は既にあります。別の回にしてください。"}) from refusal
+    return save_meeting(meeting, actor, "create_meeting")
 
 
 @transaction.atomic

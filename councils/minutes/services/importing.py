@@ -168,8 +168,7 @@ def _write_meeting(plan: Plan, stored: StoredFile | None, note: str, actor: Acto
     _write_roster(plan, meeting, items, actor)
     meeting.status, meeting.ends_at = MeetingStatus.CLOSED, text.ends_at
     meeting.observers = _count(text.observers)
-    meeting.full_clean()
-    meeting.save_as(actor, action="import_minutes", reason=reason)
+    meeting.store_as(actor, action="import_minutes", reason=reason)
     _write_outcomes(plan, meeting, items, actor)
     return _write_minutes(plan, meeting, items, stored, note, reason, actor)
 
@@ -290,8 +289,7 @@ def _write_minutes(
         imported_from=stored,
         source_note=note,
     )
-    minutes.full_clean()
-    minutes.save_as(actor, action="import_minutes", reason=reason)
+    minutes.store_as(actor, action="import_minutes", reason=reason)
     doubts: dict[int, list[str]] = defaultdict(list)
     for doubt in plan.doubts:
         doubts[doubt.line].append(f"{doubt.words[:80]}：{doubt.question}")
@@ -309,8 +307,7 @@ def _write_minutes(
         if stored is None:  # the review page asks after every answer, and long minutes have thousands
             row.clean_fields(exclude=["minutes", "item"])
         else:
-            row.full_clean()
-            row.save_as(actor, action="import_minutes", reason=reason)
+            row.store_as(actor, action="import_minutes", reason=reason)
     return minutes
 
 

@@ -64,10 +64,6 @@ def _files_of(rows: QuerySet, setting: Setting, place: Place) -> QuerySet:
     return rows.filter(version__section_name=place.section) if place.section else rows
 
 
-def _file_entries(rows: list[Any], setting: Setting) -> list[Entry]:
-    return [files.entry(row) for row in rows]
-
-
 def _files_updated(rows: list[Any], setting: Setting) -> Mapping[UUID, date]:
     days = files.updated(rows, setting)
     return {row.entry.file.token: days[row.entry_id] for row in rows if row.entry_id in days}
@@ -91,7 +87,7 @@ def _file_register(register: PublicRegister, about: str, citation: str) -> Regis
         places=_file_places,
         organs=_file_organs,
         narrowed=_files_of,
-        entries=_file_entries,
+        entries=lambda rows, setting: [files.entry(row) for row in rows],
         updated=_files_updated,
     )
 
@@ -117,10 +113,6 @@ def _activities_of(rows: QuerySet, setting: Setting, place: Place) -> QuerySet:
         if place.organ in ("", organ) and place.section in ("", section)
     ]
     return rows.filter(department__in=wanted)
-
-
-def _activity_entries(rows: list[Any], setting: Setting) -> list[Entry]:
-    return [activities.entry(row, setting) for row in rows]
 
 
 def _never(rows: list[Any], setting: Setting) -> Mapping[UUID, date]:
@@ -159,7 +151,7 @@ REGISTERS = {
             places=_activity_places,
             organs=_activity_organs,
             narrowed=_activities_of,
-            entries=_activity_entries,
+            entries=lambda rows, setting: [activities.entry(row, setting) for row in rows],
             updated=_never,
         ),
         Register(

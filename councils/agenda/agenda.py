@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef
 
+from common.wareki.eras import WIDE_DIGITS
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome
 from records.models import Paper
 
@@ -70,7 +71,7 @@ def read(meeting: Meeting) -> list[Part]:
 
 def fullwidth(number: int) -> str:
     """１２: as the agenda prints numbers."""
-    return str(number).translate(str.maketrans("0123456789", "０１２３４５６７８９"))
+    return str(number).translate(WIDE_DIGITS)
 
 
 def with_unnumbered_papers(items: Any, meeting: Meeting) -> Any:

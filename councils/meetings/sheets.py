@@ -10,6 +10,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.wareki import format_date
+from common.wareki.eras import WIDE_DIGITS
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import read
 from councils.models import BlockKind, Convocation, Meeting
@@ -20,7 +21,6 @@ from printing.letterhead import NO_SEAL, SEAL, letterhead
 from printing.sheets import Sheet, register
 
 CODE = "convocation"
-_FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 
 
 def values(meeting: Meeting) -> Mapping[str, Any]:
@@ -47,7 +47,7 @@ def notice_values(
     )
     return {
         "head": head,
-        "meeting": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}",
+        "meeting": f"{meeting.numbering.translate(WIDE_DIGITS)}{meeting.body.name}",
         "body": meeting.body.name,
         "office": meeting.body.office,
         "convened": format_date(sent_on) if sent_on else "",

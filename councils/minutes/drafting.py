@@ -6,6 +6,7 @@ from datetime import time
 from typing import Any
 
 from common.wareki import format_date
+from common.wareki.eras import WIDE_DIGITS
 from councils.agenda import agenda
 from councils.agenda.agenda import Line, fullwidth
 from councils.agenda.numbering import rule_of
@@ -16,7 +17,6 @@ from councils.models.meetings import WRITTEN
 from councils.models.votes import APPROVALS
 from organization.models import Department
 
-_FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 _RESULT = re.compile(
     r"(諮問第|（)[^。]*(については、.*でよろしいでしょうか。＜|の採決をとりたいと思います。|については、書面による回答の結果、)"
 )
@@ -29,7 +29,7 @@ def headings_of(meeting: Meeting) -> dict[str, str]:
     roster = [row.member for row in meeting.attendances.seated().select_related("appointment__member")]
     titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
     return {
-        "title": f"{meeting.numbering.translate(_FULL)}{meeting.body.name}会議要録",
+        "title": f"{meeting.numbering.translate(WIDE_DIGITS)}{meeting.body.name}会議要録",
         "when": _when(meeting) + ("（定足数に満たないため流会）" if meeting.lacked_quorum else ""),
         "place": meeting.place,
         "members": "、".join(f"{name}委員" for name in names_of(present, among=roster))

@@ -203,7 +203,8 @@ def put_on_agenda(
         presenter=proposal.department.name,
         proposal=proposal,
     )
-    _schedule(proposal, actor)
+    if proposal.status == Status.ACCEPTED:
+        schedule_proposal(proposal, actor=actor)
     return item
 
 
@@ -283,8 +284,10 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "") -> A
         paper.save_as(actor, action="remove_agenda_item", reason=reason)
     item.is_removed = True
     item.save_as(actor, action="remove_agenda_item", reason=reason)
-    if item.proposal is not None and not _stands_elsewhere(item):
-        _unschedule(Proposal.objects.get(pk=item.proposal_id), actor, reason)
+    if item.proposal_id and not any(standing(kind).filter(proposal=item.proposal_id).exists() for kind in ROUTES):
+        proposal = Proposal.objects.get(pk=item.proposal_id)
+        if proposal.status == Status.SCHEDULED:
+            unschedule_proposal(proposal, actor=actor, reason=reason)
     return item
 
 
@@ -414,17 +417,3 @@ def _behind(rows: QuerySet) -> int:
 def _is_settled(item: AgendaItem) -> bool:
     outcome = getattr(item, "outcome", None)
     return outcome is not None and not outcome.is_undone
-
-
-def _stands_elsewhere(item: AgendaItem) -> bool:
-    return any(standing(kind).filter(proposal=item.proposal_id).exists() for kind in ROUTES)
-
-
-def _schedule(proposal: Proposal, actor: Actor) -> None:
-    if proposal.status == Status.ACCEPTED:
-        schedule_proposal(proposal, actor=actor)
-
-
-def _unschedule(proposal: Proposal, actor: Actor, reason: str) -> None:
-    if proposal.status == Status.SCHEDULED:
-        unschedule_proposal(proposal, actor=actor, reason=reason)

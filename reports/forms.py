@@ -1,20 +1,17 @@
 """運用状況の入力らん: the words of a year, its issue, and the correspondence with the commission."""
 
-import uuid
 from collections.abc import Mapping, Sequence
-from datetime import date
 from typing import Any
 
 from django import forms
 
-from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.validators import long_text
 from organization import modules
-from reports.models import CommissionMatter, MatterKind
+from reports.models import MatterKind
 from reports.services.annual import DoesNotAddUp
 from reports.texts import BLOCKS, FIGURES, WORDS, shown_text, stored_text
-from web.forms import ECHO, CaseForm, LockedForm, area, day_box, text_box
+from web.forms import CaseForm, LockedForm, area, day_box, text_box, token_field
 
 
 class EditReportForm(CaseForm):
@@ -43,7 +40,7 @@ class EditReportForm(CaseForm):
 class IssueReportForm(CaseForm):
     """運用状況の発行."""
 
-    issued_on = WholeDateField(label="発行日", widget=forms.TextInput(attrs=ECHO))
+    issued_on = day_box("発行日")
     remark = text_box(
         "注記",
         required=False,
@@ -61,20 +58,16 @@ class IssueReportForm(CaseForm):
 class MatterForm(CaseForm):
     """個人情報保護委員会対応の記入."""
 
+    VALUES = ("kind", "subject", "received_on", "due_on", "number", "needs_answer", "text")
+
     kind = forms.ChoiceField(label="種類", choices=[("", "選択してください"), *MatterKind.choices])
     subject = forms.CharField(label="件名", max_length=200)
     received_on = day_box("受けた日", help_text=localize_lazy("区から届け出るときは、届け出ることになった日。"))
-    due_on = WholeDateField(label="期限", required=False, widget=forms.TextInput(attrs=ECHO))
+    due_on = day_box("期限", required=False)
     number = forms.CharField(label="文書番号", required=False, max_length=60)
     needs_answer = forms.BooleanField(label="回答・提出が必要", required=False, initial=True)
     text = forms.CharField(label="内容", required=False, widget=area(5), validators=[long_text])
-    token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = dict(self.cleaned_data)
-        apart = {name: given.pop(name) for name in ("token", "lock") if name in given}
-        return {"values": given, **apart}
+    token = token_field()
 
 
 class EditMatterForm(MatterForm, LockedForm):
@@ -86,10 +79,5 @@ class EditMatterForm(MatterForm, LockedForm):
 class AnswerMatterForm(LockedForm):
     """回答・提出の記入."""
 
-    answered_on = WholeDateField(label="回答・提出した日", widget=forms.TextInput(attrs=ECHO))
+    answered_on = day_box("回答・提出した日")
     answer = forms.CharField(label="回答の内容", widget=area(6), validators=[long_text])
-
-    @classmethod
-    def fresh(cls, matter: CommissionMatter, today: date) -> dict[str, Any]:
-        """As `of`, with today where nothing was answered yet."""
-        return {**cls.of(matter), "answered_on": matter.answered_on or today}

@@ -18,7 +18,7 @@ from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from incidents.models import Incident
 from organization import modules
-from web.forms import area, text_box, token_field
+from web.forms import RowForm, area, text_box, token_field
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [
@@ -65,21 +65,13 @@ class ItemForm(WardForm):
         return given | {"is_public": not given.pop("is_closed")}
 
 
-class EditItemForm(ItemForm):
+class EditItemForm(ItemForm, RowForm):
     """議題の編集."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, item: AgendaItem) -> dict[str, Any]:
         """What the boxes show of an item that is there."""
-        return {
-            "title": item.title,
-            "presenter": item.presenter,
-            "is_closed": not item.is_public,
-            "closed_ground": item.closed_ground,
-            "lock": item.lock,
-        }
+        return super().of(item) | {"is_closed": not item.is_public}
 
 
 class IncidentField(forms.ModelChoiceField):

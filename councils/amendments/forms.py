@@ -9,10 +9,10 @@ from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.amendments.services import EDITABLE, texts_of
 from councils.models import Amendment, Body
-from web.forms import StepForm, area, day_box, text_box, token_field
+from web.forms import RowForm, area, day_box, text_box, token_field
 
 
-class AmendmentForm(StepForm):
+class AmendmentForm(RowForm):
     """条例改正の編集: the paper's sections, and both texts, one provision a line."""
 
     ordinance = forms.CharField(
@@ -37,18 +37,13 @@ class AmendmentForm(StepForm):
     )
     new = forms.CharField(label="改正案", required=False, widget=area(10), validators=[long_text])
     shorten = forms.BooleanField(label="改正のない条・項を「［略］」にする", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     VALUES = EDITABLE
 
     @classmethod
     def of(cls, row: Amendment) -> dict[str, Any]:
         """What the boxes show."""
         old, new = texts_of(row)
-        return {name: getattr(row, name) for name in (*EDITABLE, "lock")} | {
-            "old": old,
-            "new": new,
-            "shorten": row.shortens,
-        }
+        return super().of(row) | {"old": old, "new": new, "shorten": row.shortens}
 
 
 class CreateAmendmentForm(AmendmentForm):

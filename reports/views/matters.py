@@ -87,8 +87,11 @@ class AnswerMatterView(MatterFormView):
     heading = "回答・提出の登録"
 
     def get_initial(self) -> dict[str, Any]:
-        initial = AnswerMatterForm.fresh(self.object, self.today)
-        return initial | {"answer": initial["answer"] or improvement_report(self.object)}
+        answered_on, answer = (
+            self.object.answered_on or self.today,
+            self.object.answer or improvement_report(self.object),
+        )
+        return super().get_initial() | {"answered_on": answered_on, "answer": answer}
 
 
 @require_GET

@@ -6,16 +6,12 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from common.formfields import RowsChosenField, WholeDateField
+from common.formfields import RowsChosenField
 from common.validators import reason_text
 from common.values.dates import Side
 from organization.models import Department
 from reports.models import CommissionMatter
-from web.forms import ECHO, RowForm, StepForm, area
-
-
-def _day(label: str, **options: Any) -> WholeDateField:
-    return WholeDateField(label=label, required=False, widget=forms.TextInput(attrs=ECHO), **options)
+from web.forms import RowForm, StepForm, area, day_box
 
 
 def _sections(condition: Q) -> Any:
@@ -25,7 +21,9 @@ def _sections(condition: Q) -> Any:
 class VisitForm(StepForm):
     """調査の内容."""
 
-    visited_on = _day("実施日", side=Side.EITHER, help_text="数日にわたる場合は初日。未定の場合は空欄にします。")
+    visited_on = day_box(
+        "実施日", required=False, side=Side.EITHER, help_text="数日にわたる場合は初日。未定の場合は空欄にします。"
+    )
     is_survey = forms.BooleanField(label="実地調査（法第156条）", required=False)
     is_inspection = forms.BooleanField(
         label="立入検査（番号法第35条第1項）", required=False, help_text="根拠は、該当するものをすべて選択します。"
@@ -58,7 +56,7 @@ class FindingForm(StepForm):
         help_text="調査の対象の課から選択します。選択した課に通知されます。",
     )
     text = forms.CharField(label="指摘事項", widget=area(4), validators=[reason_text])
-    due_on = _day("改善の期限")
+    due_on = day_box("改善の期限", required=False)
 
     def __init__(self, *args: Any, matter: CommissionMatter, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -79,4 +77,4 @@ class ImprovementForm(RowForm):
     """改善状況の入力."""
 
     improvement = forms.CharField(label="改善の内容", widget=area(5), validators=[reason_text])
-    improved_on = _day("改善した日", help_text="対応中の場合は空欄にします。")
+    improved_on = day_box("改善した日", required=False, help_text="対応中の場合は空欄にします。")

@@ -35,10 +35,9 @@ class SeatForm(WardForm):
         self.fields["category"].choices = [("", "（不明）"), *offered.items()]
 
 
-class EditAppointmentForm(SeatForm):
+class EditAppointmentForm(SeatForm, RowForm):
     """委嘱の編集."""
 
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     member_lock = forms.IntegerField(widget=forms.HiddenInput)
     surname = forms.CharField(label="姓", required=False, max_length=40)
     renamed_on = day_box(
@@ -59,14 +58,8 @@ class EditAppointmentForm(SeatForm):
     def of(cls, appointment: Appointment) -> dict[str, Any]:
         """What the boxes show."""
         member = appointment.member
-        return {
-            **{name: getattr(member, name) for name in (*NAME, "former_names")},
-            "category": appointment.category,
-            "starts_on": appointment.starts_on,
-            "ends_on": appointment.ends_on,
-            "lock": appointment.lock,
-            "member_lock": member.lock,
-        }
+        names = {name: getattr(member, name) for name in (*NAME, "former_names")}
+        return super().of(appointment) | names | {"member_lock": member.lock}
 
 
 class OfTermForm(WardForm):

@@ -28,10 +28,6 @@ class HeadingsForm(WardModelForm):
         fields = [*HEADINGS]
         widgets = {"members": area(4), "ward_side": area(3)}
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.initial |= self.of(self.instance)
-
     @classmethod
     def of(cls, minutes: Minutes) -> dict[str, Any]:
         """What the boxes show."""

@@ -18,6 +18,7 @@ from incidents.models import (
     DutyAnswer,
     DutyReply,
     Incident,
+    IncidentKind,
     IncidentStatus,
     Measure,
     Publication,
@@ -252,13 +253,14 @@ class OutdatedTables(TaskSource):
     is_computed, memo = True, code
 
     def rows(self) -> QuerySet:
-        """Only those are compared of whose year an incident was written since."""
+        """Only those are compared of whose year an incident was written since, or a kind was edited."""
         year, trail = OuterRef(OuterRef("fiscal_year")), Incident.history
         span = Cast(year, CharField()), Concat(Cast(year + 1, CharField()), Value("-04"))
         saved = YearlyTable.history.filter(id=OuterRef(OuterRef("pk"))).order_by("-history_id").values("history_date")
         of_year = trail.filter(id=OuterRef("id"), occurred_on__start__gte=span[0], occurred_on__start__lt=span[1])
         since = trail.filter(Exists(of_year), history_date__gt=saved[:1])
-        return YearlyTable.objects.filter(Exists(since), printed__isnull=False)
+        kinds = IncidentKind.history.filter(history_type="~", history_date__gt=saved[:1])
+        return YearlyTable.objects.filter(Exists(since) | Exists(kinds), printed__isnull=False)
 
     def read(self, rows: QuerySet) -> list[YearlyTable]:
         return [row for row in rows if row.printed["rows"] != as_it_stands(row)["rows"]]

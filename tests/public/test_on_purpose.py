@@ -228,3 +228,12 @@ def test_every_public_report_that_differs_is_a_task(w):
     publish_errata(YEAR - 1, chosen=corrections(older), on=TODAY, actor=SYSTEM)
     end_transaction()
     assert tasks(w.office, "reports_to_correct") == []
+
+
+def test_a_renamed_kind_makes_a_published_table_a_task(w):
+    incident = accept_incident(reported(w.department, occurred_on="R6.5.1", cause="確認不足"), actor=SYSTEM)
+    table_issued(YEAR, reason="1件を追加")
+    assert tasks(w.office, "yearly_tables") == []
+    incident.kind.store_as(w.office, action="edit_reference", reason="改称", name="郵送の誤り")
+    end_transaction()
+    assert len(tasks(w.office, "yearly_tables")) == 1

@@ -3,7 +3,6 @@
 from copy import deepcopy
 
 from django import forms
-from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from disclosures.cases.forms.closing import CloseForm
@@ -29,7 +28,7 @@ class ExecuteAndClose(ExecuteDisclosureView):
         if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) == 1:
             fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
             fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])
-            years.required, years.initial = False, usual_years(case)
+            years.required, years.initial = bool(form.data.get("closes")), usual_years(case)
             form.optional_notes = form.optional_notes | {"retention_years": "終了するときは必須"}
         form.SECTIONS = (POSTING, ("申出、減免、PDFの検査", _UNUSUAL))  # type: ignore[assignment]
         form.opens_all = case.wished_method == Method.ONLINE and not form.offers
@@ -39,7 +38,6 @@ class ExecuteAndClose(ExecuteDisclosureView):
     def perform(self, form: ExecuteDisclosureForm) -> Execution:
         execution: Execution = super().perform(form)
         if form.cleaned_data.get("closes"):
-            if not (closing := CloseForm(form.data)).is_valid():
-                raise ValidationError(closing.errors.as_data())
-            close_request(self.subject, on=self.today, actor=self.user, **closing.arguments())
+            years = form.cleaned_data["retention_years"]
+            close_request(self.subject, retention_years=years, on=self.today, actor=self.user)
         return execution

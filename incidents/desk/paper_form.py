@@ -3,15 +3,13 @@
 from collections.abc import Mapping
 from copy import copy
 from dataclasses import replace
-from typing import Any
+from typing import Any, cast
 from uuid import UUID
 
-from django.core.exceptions import ValidationError
-from django.db import transaction
-
 from dispatches.steps import SUBMIT
-from incidents.models import Statement, Strand
-from incidents.statements.checks import drafted_from, finished_page, missing_parts, sections_to_edit, wording_of
+from incidents.models import Statement, StatementSection, Strand
+from incidents.statements.checks import drafted_from, finished_page, has_letterhead, sections_to_edit, wording_of
+from incidents.statements.completeness import missing_parts
 from incidents.statements.completion import (
     EVENTS,
     MEASURES,
@@ -28,36 +26,39 @@ from incidents.statements.merging import refreshed
 from incidents.statements.views import CompleteStatementView
 from incidents.timeline.printed_rows import Entry, in_order
 
+_HAS_GAPS = "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
+
 
 class WritePaper(CompleteStatementView):
     """For a draft, or for one that is not saved yet and then takes `token`."""
 
     token: UUID
 
-    def perform(self, form: CompleteStatementForm) -> Statement:
+    def validate(self, form: CompleteStatementForm) -> bool:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
-        with transaction.atomic():
-            if self.object.pk:
-                row: Statement = super().perform(form)
-            else:
-                row = write_statement(self.object, token=self.token, on=self.today, actor=self.user, **form.arguments())
-            if SUBMIT in self.request.POST and (missing := missing_parts(row)):
-                for part in missing:
-                    names = [name for name in (part.field.removeprefix("text_"), part.field) if name in form.fields]
-                    form.add_error(names[0] if names else None, f"{part.label}：{part.words}。")
-                raise ValidationError(
-                    "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
-                )
-        return row
+        if form.is_valid() and SUBMIT in self.request.POST:
+            row, sections = completed(self.object, form.arguments())
+            row.pk = None  # as for a new paper, saving adds the sections that its layout has gained
+            for part in missing_parts(row, sections, has_letterhead=has_letterhead(row)):
+                names = [name for name in (part.field.removeprefix("text_"), part.field) if name in form.fields]
+                form.add_error(names[0] if names else None, f"{part.label}：{part.words}。")
+            if form.errors:
+                form.add_error(None, _HAS_GAPS)
+        return form.is_valid()
+
+    def perform(self, form: CompleteStatementForm) -> Statement:
+        if self.object.pk:
+            return cast(Statement, super().perform(form))
+        return write_statement(self.object, token=self.token, on=self.today, actor=self.user, **form.arguments())
 
     def page_context(self, form: CompleteStatementForm) -> dict[str, Any]:
         form.is_valid()
-        fragment = preview(self.object, form.arguments() if form.is_bound else {})
+        fragment = finished_page(*completed(self.object, form.arguments() if form.is_bound else {}))
         return {"statement": self.object, "fragment": fragment, "standing": self.standing}
 
 
-def preview(statement: Statement, typed: Mapping[str, Any]) -> str:
-    """The sheet as `complete_statement` would leave it with the arguments `typed`."""
+def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement, list[StatementSection]]:
+    """Unsaved copies of the paper and its sections, as `complete_statement` would leave them with `typed`."""
     row, texts, damage = copy(statement), typed.get("texts", {}), typed.get("secondary_damage", "")
     for name in typed.keys() & {"number", "seal", "issuer"}:
         setattr(row, name, typed[name])
@@ -77,4 +78,4 @@ def preview(statement: Statement, typed: Mapping[str, Any]) -> str:
         section.follow_up_on = days.get(key, section.follow_up_on)
         if now.get(key, section.drafted) != section.drafted:
             section.text = now[key] if key in told else refreshed(section, now[key])
-    return finished_page(row, sections)
+    return row, sections

@@ -307,3 +307,16 @@ def test_a_head_takes_no_step_of_the_office_through_the_desk(people):
     for status, other in others.items():
         with nothing_written():
             assert send(other, shown, "保存して確認").status_code == status
+
+
+def test_a_paper_with_gaps_is_refused_for_approval_before_anything_is_written(people):
+    approval.choose()
+    shown = opened(people[0], leak())
+    with CaptureQueriesContext(connection) as queries:
+        response = send(people[0], shown, "保存して決裁依頼", number="", text_finder="受信者")
+    assert (response.status_code, "文書番号：未入力です" in response.text, "受信者" in response.text) == (
+        422,
+        True,
+        True,
+    )
+    assert not [one for one in queries if one["sql"].startswith(('INSERT INTO "incidents', 'UPDATE "incidents'))]

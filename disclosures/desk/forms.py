@@ -152,8 +152,10 @@ class RowsForm(LetterForm):
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)
-        self.fixed_cost = words[FACTS]["copy_cost"][1] if "copy_cost" in words.get("fixed", {}) else None
-        self.office = "{hall}　{office}".format_map(senders_of(letter)) if self.is_new and self.lines else None
+        self.printed = {text: code for code, (_, text) in words.get(FACTS, {}).items()}  # the code of each fact
+        self.fixed = words.get("fixed", {})
+        if self.is_new and self.lines:
+            self.printed["{hall}　{office}".format_map(senders_of(letter))] = "office"
         self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
         self.asks_settings = known.policy.pk is None and bool(self.blanks)
         self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
@@ -189,13 +191,13 @@ class RowsForm(LetterForm):
 
     def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
         line, name = self.lines[place], f"line_{place}"
-        said = _split(line)[1]
+        fact = self.printed.get(said := _split(line)[1])
         for blank in blanks.blanks_of(line):
             self.fields[name := next(names)].initial = known.of(blank)
             yield name
-        if TO_FILL not in line and said != self.fixed_cost:  # it follows the sheets
+        if TO_FILL not in line and not (fact == "copy_cost" and fact in self.fixed):  # it follows the sheets
             self.drafted[name] = line
-            initial = (known.place() or said) if said == self.office else said
+            initial = (known.place() or said) if fact == "office" else said
             self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
             self.needed |= {name}
             yield name
@@ -220,8 +222,10 @@ class RowsForm(LetterForm):
         if _PURPOSE in self.fields:
             names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
             found.append(self._row("利用目的", given.get(_PURPOSE, ""), "、".join(self._chosen()), names))
-        for line, names in zip(given.get(_EXECUTION, "").splitlines(), self.line_fields, strict=False):
-            found.append(self._row(_heading(line), _split(line)[1], defaults.source_of(_heading(line)), names))
+        lines = given.get(_EXECUTION, "").splitlines()
+        for line, drafted, names in zip(lines, self.lines, self.line_fields, strict=False):
+            source = defaults.source_of(blanks.blanks_of(drafted), self.printed.get(_split(drafted)[1], ""))
+            found.append(self._row(_heading(line), _split(line)[1], source, names))
         others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields and gap.code != IN_CASE)
         shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
         texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}

@@ -27,10 +27,8 @@ _SETTINGS = {
     ("時間", "時から"): "opens", ("時間", "時まで"): "closes",
     ("準備に要する日数", "日"): "preparation_days", ("送付に要する費用", "円"): "postage",
 }  # fmt: skip
-_SOURCES = {
-    **dict.fromkeys(("実施できる日", "時間", "場所", "写しの送付"), "課の設定"),
-    "写しの作成": "枚数", "費用の": "手数料と費用",
-}  # fmt: skip
+# By the code of the fact that a line prints, where the clerk finds it.
+_SOURCES = {"office": "課の設定", "copy_cost": "枚数", "payment": "手数料と費用", "reduction": "手数料と費用"}
 
 
 class Defaults:
@@ -101,9 +99,9 @@ def _setting(blank: Blank) -> str:
     return next(fits, "")
 
 
-def source_of(label: str) -> str:
-    """Where a line of 開示の実施 comes from."""
-    return next((source for words, source in _SOURCES.items() if words in label), "様式")
+def source_of(blanks: Iterable[Blank], fact: str) -> str:
+    """Where a line of 開示の実施 comes from: the settings that fill its `blanks`, or the `fact` that it prints."""
+    return _SOURCES.get("office" if any(map(_setting, blanks)) else fact, "様式")
 
 
 def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:

@@ -1,5 +1,6 @@
 """The desk without JavaScript: one transaction a button, what is known filled in, and the name a logged look."""
 
+import json
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -19,6 +20,7 @@ from history.writing import SYSTEM
 from home.inbox import inbox_of
 from organization.models import Department, Role
 from organization.permissions import RULES
+from printing.models import SheetLayout
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
@@ -68,6 +70,22 @@ def press(client, page, **typed):
 
 def named(page, start):
     return next(name for name in desk_form(page)[1] if name.startswith(start))
+
+
+def test_a_line_names_its_source_whatever_the_layout_calls_it(desk):
+    ExecutionPolicy(preparation_days=3, postage=110, place="窓口").save_as(SYSTEM, action="load_demo")
+    for layout in SheetLayout.objects.filter(wording__icontains="{hall}"):
+        text = (
+            json.dumps(layout.wording, ensure_ascii=False).replace("・場所", "・会場").replace("・写しの送付", "・郵送")
+        )
+        layout.wording = json.loads(text.replace("・実施できる方法", "・時間内の方法"))
+        layout.save_as(SYSTEM, action="load_demo")
+    sources = {row.label: row.source for row in desk.clerk.get(desk.case.get_absolute_url()).context["rows"]}
+    assert [sources[label] for label in ("会場", "郵送", "時間内の方法")] == [
+        "課の設定から",
+        "課の設定から",
+        "様式から",
+    ]
 
 
 def test_the_preview_saves_nothing_and_is_a_look_that_nobody_else_gets(desk):

@@ -11,6 +11,7 @@ from disclosures.appeals.proceedings import lateness, open_order, pending, why_m
 from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
 from disclosures.appeals.stays import last_stay
 from disclosures.cases import related_rows
+from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
@@ -26,7 +27,8 @@ def appeals(progress: Progress) -> Iterator[Step]:
     """Those of each appeal; of several, with its number."""
     for number, appeal in enumerate(progress.appeals, 1):
         for step in _steps(progress, appeal):
-            yield replace(step, title=f"{step.title}（{number}件目）") if len(progress.appeals) > 1 else step
+            title = f"{step.title}（{number}件目）" if len(progress.appeals) > 1 else step.title
+            yield replace(step, title=title, code=StepCode.APPEAL)
 
 
 def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:

@@ -107,6 +107,7 @@ class RequestDesk(PaperDesk[Letter]):
         self.progress = Progress(self.case, self.may, today)
         self.papers, self.may_issue = self.progress.letters, "issue_letter" in self.may
         steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
+        self.is_appealed = awaited(one for one in steps if one.code == StepCode.APPEAL) is not None
         is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
             step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
@@ -140,7 +141,8 @@ class RequestDesk(PaperDesk[Letter]):
         asked = {"subject": context["subject"] and present_subject(case)}
         body = render_to_string("disclosures/desk/_summary.html", context | asked)
         done = [one for one in steps if one.done and one.code not in _IN_SUMMARY]
-        earlier = [one for one in done[:-_DONE_IN_VIEW] if one.code != StepCode.DECIDED]
+        kept = (StepCode.DECIDED,) if self.progress.is_closed else (StepCode.DECIDED, StepCode.APPEAL)
+        earlier = [one for one in done[:-_DONE_IN_VIEW] if one.code not in kept]
         listed = [one for one in steps if one.is_open or (one in done and one not in earlier)]
         changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
         return context | self._beside(steps, shown) | {
@@ -149,6 +151,7 @@ class RequestDesk(PaperDesk[Letter]):
             "bends": [(*words, self._opened(url)) for *words, url in self.unusual],
             "tab": self.request.GET.get("tab", ""),
             "sees_course": True,
+            "is_appealed": self.is_appealed and case.status == RequestStatus.DECIDED,
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
             "changeable": next(changeable, None),
             "issued": self.asked if self.asked and self.asked.status == LetterStatus.ISSUED else None,

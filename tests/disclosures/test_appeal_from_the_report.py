@@ -263,3 +263,15 @@ def test_l11_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_c
     assert w.office.post(sending, {"sent_on": APPROVED + 7 * DAY, "way": "registered"}).status_code == 303
     assert (letters.words_of(case.letters.get()), refusals(case)) == (words, [])
     assert (now(appeal).ruled_on, appeal.parties.get().ruling_told_on) == (ENTERED, APPROVED + 7 * DAY)
+
+
+def test_the_desk_keeps_the_finished_steps_of_a_running_appeal_in_view_and_says_that_it_runs(w):
+    appeal, clerk = consulted(w.outcome), w.office
+    course.report_appeal(appeal, reported_on=REPORTED, **BY)
+    rule_with_letter(appeal, ruled_on=APPROVED, ruling=Ruling.REJECTED, **BY)
+    page = clerk.get(w.case.get_absolute_url())
+    done = [one.title for one in page.context["steps"] if one.done]
+    assert {"審査請求の受付", "審査会への諮問", "審査会の答申", "裁決（棄却）"} <= {*done}
+    assert "審査請求中" in page.text  # its 裁決書 is yet to be sent
+    remove_appeal(appeal, reason="誤り", actor=SYSTEM)
+    assert "審査請求中" not in clerk.get(w.case.get_absolute_url()).text

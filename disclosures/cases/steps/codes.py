@@ -14,4 +14,5 @@ class StepCode(StrEnum):
     DECIDED = "decided"
     NOTICE = "notice"
     EXECUTE = "execute"
+    APPEAL = "appeal"  # each step of an appeal
     CLOSE = "done"

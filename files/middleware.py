@@ -10,7 +10,7 @@ from django.middleware.csrf import CsrfViewMiddleware
 from django.template.loader import render_to_string
 
 from common.limits import MAX_TEXT
-from common.sent_texts import BodyEnds, is_secret, typed_texts
+from common.sent_texts import BodyEnds, typed_in
 from files.kinds import MEGABYTE
 
 PATIENCE = 20  # times the limit: so much is still heard out, because a browser reads no answer before it has sent
@@ -33,16 +33,14 @@ class UploadLimitMiddleware:
         fields = body.fields(min(_announced(request), settings.UPLOAD_LIMIT * PATIENCE))
         if "HX-Request" in request.headers:
             return HttpResponse(f"{cause}何も保存されていません。", "text/plain; charset=utf-8", status=413)
-        typed = typed_texts(fields) if self._may_show(request, fields) else []
+        typed = typed_in(fields) if fields and self._is_ours(request, fields.get("csrfmiddlewaretoken", "")) else []
         page = render_to_string("413.html", {"cause": cause, "typed": typed, "longest": MAX_TEXT})
         return HttpResponse(page, status=413, headers={"Cache-Control": "no-store"})
 
-    def _may_show(self, request: HttpRequest, fields: list[tuple[str, str]]) -> bool:
-        """Not a password, and no words that another site has sent."""
-        if not fields or any(is_secret(name) for name, _ in fields):
-            return False
+    def _is_ours(self, request: HttpRequest, token: str) -> bool:
+        """Words that another site has sent are not shown."""
         sent = QueryDict(mutable=True)
-        sent["csrfmiddlewaretoken"] = dict(fields).get("csrfmiddlewaretoken", "")
+        sent["csrfmiddlewaretoken"] = token
         request.POST = sent  # type: ignore[assignment]
         return CsrfViewMiddleware(self.get_response).process_view(request, self.get_response, (), {}) is None
 

@@ -10,7 +10,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.csrf import requires_csrf_token
 
-from common.sent_texts import typed_texts
+from common.sent_texts import typed_in
 from signin.keeping import sent_fields
 
 RETRY_AFTER = 60  # seconds
@@ -33,8 +33,7 @@ def permission_denied(request: HttpRequest, exception: Exception | None = None) 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """404, the same for what does not exist and for what one may not see; under the public pages in their look."""
     is_public = request.path.startswith(reverse("public_front"))
-    sent = sent_fields(request) if request.resolver_match else []  # only a route has checked the CSRF token
-    context = {"typed": typed_texts(sent)}
+    context = {"typed": typed_in(request.POST) if request.resolver_match else []}  # only a route has checked CSRF
     return HttpResponse(render_to_string("public/not_found.html" if is_public else "404.html", context), status=404)
 
 

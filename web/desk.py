@@ -18,9 +18,9 @@ from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.urls import reverse
 
+from common import sent_texts
 from history.errors import StalePage
 from organization.http import SignedInRequest
-from web import typed_texts
 from web.editing import FormStep
 from web.refusals import refusals_as_message
 from web.routes import Route
@@ -123,7 +123,7 @@ class Desk:
         shown, status, typed = shown or {}, 200, []
         if request.method == "POST" and not shown:
             messages.error(request, _MOVED_ON)
-            if not (typed := typed_texts.typed_in(request.POST)):
+            if not (typed := sent_texts.typed_in(request.POST) if sent_texts.FIELD in request.POST else []):
                 return HttpResponse(status=303, headers={"Location": self.case.get_absolute_url()})
         if typed or shown.get("stale_page"):
             status = 422 if request.headers.get("HX-Request") else 409  # htmx would not show a 409

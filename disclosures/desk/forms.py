@@ -111,7 +111,7 @@ class FoundForm(DocumentsForm):
         self.is_open = self.is_bound or self.is_replaced or any(TO_FILL in one["reason"] for one in rows["withheld"])
 
     def saved_texts(self) -> dict[str, str]:
-        """Each table as `web.typed_texts` gives what was typed into it."""
+        """Each table as `common.sent_texts` gives what was typed into it."""
         texts = {}
         for table in self.visible_fields():
             names = [column.name for column in _columns(table) if not column.choices]

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.forms import BaseForm
 from django.http import QueryDict
 
+from common import sent_texts
 from disclosures.cases.related_rows import UNSAVED
 from disclosures.decisions import cautions as decision_cautions
 from disclosures.decisions.services.documents import edit_documents, preview_documents
@@ -33,7 +34,6 @@ from dispatches.services.rows import of_draft
 from dispatches.steps import SUBMIT
 from history.conflicts import Difference
 from history.errors import StaleEdit, StalePage
-from web import typed_texts
 from web.editing import FormStep
 from web.refusals import refusals_in
 
@@ -186,7 +186,7 @@ class LetterStep(FormStep):
             saved |= {plain_name(one.html_name): one.value() for one in self._rows(self.stored, QueryDict())}
         if self.found and self.found.is_replaced:
             saved |= self.found.saved_texts()
-        for name, label, text in typed_texts.typed_in(self.sent):
+        for name, label, text in sent_texts.typed_in(self.sent):
             # A blank has no field once somebody has filled it.
             before = saved.get(plain_name(name), "（印刷プレビューのとおり）" if self.is_overtaken else text)
             is_of_table = self.found and name.startswith(f"{self.found.prefix}-")

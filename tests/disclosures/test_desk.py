@@ -300,3 +300,9 @@ def test_only_what_is_possible_now_is_offered_as_unusual(desk):
     assert offered(decided(received()).case) == unsent | always
     assert "死亡の登録の取消し" in offered(record_death(received(), death_known_on=TODAY, on=TODAY, actor=SYSTEM))
     assert "審査請求の受付（不存在）" in offered(notified(kind=OutcomeKind.ABSENT, reason="理由").case)
+
+
+def test_a_request_that_is_gone_gives_back_what_was_typed_under_its_label(desk):
+    values = desk_form(desk.clerk.get(desk.case.get_absolute_url()))[1] | {"number": "第7号"}
+    gone = desk.clerk.post(reverse("advance_request", args=[desk.case.pk + 99]), values)
+    assert (gone.status_code, "文書番号：第7号" in gone.text) == (404, True)

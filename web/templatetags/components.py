@@ -14,12 +14,13 @@ from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
+from common import sent_texts
 from common.municipality import localize
 from common.templatetags import ui
 from organization import rules
 from organization.models import Role, User
 from organization.permissions.shown import SHOWN
-from web import page_versions, typed_texts
+from web import page_versions
 from web.columns import Column
 from web.routes import Route, may_follow
 from web.steps import Button, Step, current
@@ -118,9 +119,9 @@ def version_field(context: Context, url: str = "") -> str:
 
 @register.simple_tag
 def label_field(form: BaseForm | None) -> str:
-    """`{% label_field form %}`: lets a page show what was typed after this form is gone (web.typed_texts)."""
+    """`{% label_field form %}`: lets a page show what was typed after this form is gone (common.sent_texts)."""
     field = '<input type="hidden" name="{}" value="{}">'
-    return format_html(field, typed_texts.FIELD, typed_texts.labels_of(form)) if form else ""
+    return format_html(field, sent_texts.FIELD, sent_texts.labels_of(form)) if form else ""
 
 
 def _inline_route(context: Context) -> Route | None:

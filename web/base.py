@@ -19,7 +19,7 @@ class PageMixin:
 
     request: HttpRequest
     kwargs: dict[str, Any]
-    route: Route | None = None  # its own, where a desk shows it (web.desk)
+    route: Route | None = None  # its own, where a desk shows it (dispatches.desk)
 
     @property
     def user(self) -> User:

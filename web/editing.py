@@ -1,6 +1,6 @@
 """Steps that write: find the row, bind a form, call one service. Their own pages show a refusal or redirect.
 
-A step makes no response, so the desk of its case (web.desk) can take it as well.
+A step makes no response, so the desk of its case (dispatches.desk) can take it as well.
 """
 
 import inspect

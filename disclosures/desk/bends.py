@@ -13,8 +13,8 @@ from disclosures.decisions.outcomes import is_decided_in_full, under_revision, w
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
+from dispatches.desk import Bend
 from dispatches.models import UNDELIVERED
-from web.desk import Bend
 
 # A further decision has no term to extend or to stop.
 OF_THE_TERM = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}

@@ -35,12 +35,11 @@ from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
-from dispatches.desk import PaperDesk, leading
+from dispatches.desk import CHANGE, Desk, leading
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from organization import rules
 from organization.http import SignedInRequest
-from web.desk import CHANGE
 from web.editing import FormStep
 from web.refusals import refusals_as_message
 from web.routes import Route
@@ -97,7 +96,7 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     return render(request, "disclosures/request.html", context | own | {"steps": steps})
 
 
-class RequestDesk(PaperDesk[Letter]):
+class RequestDesk(Desk[Letter]):
     advance_route, template_name = "advance_request", "disclosures/request.html"
     kind, parameter, offers_issued = LETTERS, "letter", True
     link_to = staticmethod(bends.link_to)
@@ -124,7 +123,7 @@ class RequestDesk(PaperDesk[Letter]):
         if name == "execute_disclosure":
             return self.step_at(button.url, ExecuteAndClose)
         is_draft = letter and letter.status == LetterStatus.DRAFT
-        if name == "approve_dispatch" or not (is_draft or name in ("decide_request", "draft_letter")):
+        if not (is_draft or name in ("decide_request", "draft_letter")):
             return super().form_step(step, button)
         decides = name == "decide_request" or bool(letter and letter == letter_of(draft_of(self.case)))
         if letter and not (CHANGE in self.query or _is_being_written(letter, decides=decides)):

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
+from dispatches.desk import Bend
 from incidents.models import Audience, IncidentStatus, StatementKind
 from organization.modules import is_on
-from web.desk import Bend
 
 
 def _may_report(page: Mapping[str, Any]) -> bool:

@@ -12,7 +12,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
 from common.repeated_reads import remember, shares_reads
-from dispatches.desk import PaperDesk
+from dispatches.desk import CHANGE, Desk
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from dispatches.steps import UNDER_WAY
@@ -29,7 +29,6 @@ from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
 from organization import rules
 from organization.http import SignedInRequest
-from web.desk import CHANGE
 from web.editing import FormStep
 from web.routes import Route
 from web.sheets import sheet_html
@@ -60,7 +59,7 @@ def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     return IncidentDesk(request, pk).respond()
 
 
-class IncidentDesk(PaperDesk[Statement]):
+class IncidentDesk(Desk[Statement]):
     advance_route, template_name = "advance_incident", "incidents/incident.html"
     kind, parameter = STATEMENTS, "paper"
 
@@ -93,8 +92,6 @@ class IncidentDesk(PaperDesk[Statement]):
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         """None beside another paper that was asked for."""
         name, row = Route.of(button.url).name, step.paper
-        if name == "approve_dispatch":
-            return super().form_step(step, button)
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
         if name == "draft_statement":

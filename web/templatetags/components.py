@@ -125,7 +125,7 @@ def label_field(form: BaseForm | None) -> str:
 
 
 def _inline_route(context: Context) -> Route | None:
-    """Of a form inside another page (web.desk)."""
+    """Of a form inside another page (dispatches.desk)."""
     return context.get("route") if context.get("inline") else None
 
 

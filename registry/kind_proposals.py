@@ -8,6 +8,9 @@ import unicodedata
 from collections.abc import Mapping
 from typing import Any
 
+from django.db.models import Model
+from django.forms import model_to_dict
+
 from history import side_effects
 from registry.kinds import ItemKind
 
@@ -48,6 +51,11 @@ def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], fi
     dropped = f"項目にない{_named(ticked - kinds)}を外しています。" if ticked - kinds else ""
     side_effects.report(f"種別（{added}{dropped}異なる場合は変更してください）")
     return {**values, field: [code for code in ItemKind.values if code in kinds]}
+
+
+def with_kinds_for(row: Model, values: Mapping[str, Any], field: str) -> dict[str, Any]:
+    """`with_proposed_kinds` for an edit of a stored `row`."""
+    return with_proposed_kinds(model_to_dict(row, ["items", field]), values, field)
 
 
 def _named(codes: set[str]) -> str:

@@ -12,7 +12,7 @@ from typing import Any, Generic, Protocol, TypeVar
 from django.conf import settings
 from django.contrib import messages
 from django.forms import BoundField
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 
 from common.municipality import localize
 
@@ -40,9 +40,12 @@ class Question:
     label: str = ""
     choices: Mapping[str, Choice] = field(default_factory=dict)
 
-    def word(self, field: BoundField) -> None:
-        """Put the question above the field, whose own label stays in its messages."""
-        field.label, field.help_text = localize(self.ask), localize(self.example)
+    def word(self, *fields: BoundField) -> str:
+        """The heading of its fields. A single one bears the question itself; its own label stays in its messages."""
+        if len(fields) != 1:
+            return localize(self.ask)
+        fields[0].label, fields[0].help_text = localize(self.ask), localize(self.example)
+        return ""
 
 
 Asked = TypeVar("Asked", bound=Question)
@@ -121,6 +124,13 @@ def read_pages(name: str, known: Mapping[str, Asked]) -> dict[str, list[Page[Ask
         code: [Page(**page | {"questions": [known[key] for key in page["questions"]]}) for page in rows]
         for code, rows in fixture(name)["pages"].items()
     }
+
+
+def find_page(pages: Sequence[Page[Asked]], slug: str) -> Page[Asked]:
+    """Raises Http404."""
+    if page := next((one for one in pages if one.slug == slug), None):
+        return page
+    raise Http404
 
 
 class Station(Protocol):

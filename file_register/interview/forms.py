@@ -9,10 +9,9 @@ from django.utils import timezone
 
 from common import persons
 from common.forms import WardForm, WardModelForm
-from common.municipality import localize
 from file_register.activity_lines import names_of
 from file_register.interview.facts import KEEPING, Version, current, facts_of, files_of, keeping_of
-from file_register.interview.steps import ACTIVITY, FILE, is_new, kind_of, needed_of, questions
+from file_register.interview.steps import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
 from file_register.models import PersonalFileVersion
 from file_register.reading import shown
 from organization import modules, rules
@@ -75,7 +74,7 @@ def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_
     asked = [one for one in asked if applies(one, version)]
     added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
     if "keeping" in added:
-        offered = questions()["keeping"].choices
+        offered = QUESTIONS["keeping"].choices
         choices = [(code, offered[code].label) for code in offered if code in KEEPING or kind_of(version) is ACTIVITY]
         widget = forms.RadioSelect(CHIPS)
         form.fields["keeping"] = forms.ChoiceField(label="保有の方法", choices=choices, widget=widget, required=False)
@@ -93,14 +92,11 @@ def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
     """A registered one's are all folded away, since only a few of them change."""
     fields = [form[name] for name in question.fields if name in form.fields]
     more = [form[name] for name in question.more if name in form.fields]
-    if len(fields) == 1:
-        question.word(fields[0])
     if version.status == ActivityStatus.REGISTERED:
         said = text_of(version, question) or "未記入"
     else:
         said = text_of(version, question) if question.when == "drafted" else ""
-    heading = "" if len(fields) == 1 else localize(question.ask)
-    return Block(question, heading, fields or more, more if fields else [], said=said)
+    return Block(question, question.word(*fields), fields or more, more if fields else [], said=said)
 
 
 def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
@@ -129,9 +125,9 @@ class SubjectForm(WardForm):
     def __init__(self, data: QueryDict | None, user: User) -> None:
         super().__init__(data)
         groups = []
-        for kind, model, identity in ((ACTIVITY, ActivityVersion, "activity"), (FILE, PersonalFileVersion, "file")):
+        for kind, identity in ((ACTIVITY, "activity"), (FILE, "file")):
             if rules.may(user, action := f"revise_{kind.code}"):
-                rows = rules.permitted(model.objects.only("name", identity, "valid_to"), user, action)
+                rows = rules.permitted(kind.model.objects.only("name", identity, "valid_to"), user, action)
                 rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
                 found = sorted(current(rows, f"{identity}_id"), key=str)
                 groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))

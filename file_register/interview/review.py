@@ -14,7 +14,6 @@ from file_register import sheets as file_sheets
 from file_register.interview import forms
 from file_register.interview.facts import Version, files_of
 from file_register.interview.steps import ACTIVITY, FILE, Step, is_new, kind_of, lacks_keeping, needed_of, url_for
-from file_register.interview.views import MODELS
 from file_register.models import PersonalFileVersion
 from organization import modules, rules
 from organization.http import SignedInRequest
@@ -82,7 +81,7 @@ class HandOnView(FilingView):
     service: Any = filings.hand_on
 
     def get_object(self) -> Version:
-        version: Version = self.find(MODELS[self.kind].objects.select_related("department__parent"))
+        version: Version = self.find(self.kind.model.objects.select_related("department__parent"))
         self.is_alone = works_alone(self.user)
         self.is_released = self.request.method == "POST" and forms.MARK not in self.request.POST
         self.completes = self.is_alone and not self.is_released

@@ -6,12 +6,11 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import transaction
-from django.forms import model_to_dict
 from django.utils import timezone
 
 from file_register import services as files
 from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
-from file_register.interview.steps import is_new, kind_of, label_of, questions
+from file_register.interview.steps import QUESTIONS, is_new, kind_of, label_of
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
 from history import side_effects
@@ -21,7 +20,7 @@ from organization import rules
 from organization.models import Department
 from registry import services as activities
 from registry.coming import timeline_of
-from registry.kind_proposals import with_proposed_kinds
+from registry.kind_proposals import with_kinds_for
 from registry.models import Activity, ActivityStatus, ActivityVersion
 
 Facts = Mapping[str, Any]
@@ -56,10 +55,9 @@ def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, 
         return []
     before, used = facts_of(version), files_of([version.activity_id])
     keeping = values.get("keeping", "")
-    if keeping:
-        choices = questions()["keeping"].choices
-        if values["media"] in {one.sentence for one in choices.values()} and choices[keeping].sentence:
-            values = {**values, "media": choices[keeping].sentence}
+    sentences = {code: one.sentence for code, one in QUESTIONS["keeping"].choices.items()}
+    if sentences.get(keeping) and values["media"] in sentences.values():
+        values = {**values, "media": sentences[keeping]}
     saved = _edit_activity(version, values, lock, actor)
     followers = [one for one in used if may_change(actor, one)]
     followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
@@ -136,8 +134,7 @@ def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) ->
 
 
 def _edit_activity(draft: ActivityVersion, values: Facts, lock: int, actor: Actor) -> ActivityVersion:
-    values = with_proposed_kinds(model_to_dict(draft, ["items", "item_kinds"]), values, "item_kinds")
-    return activities.edit_activity(draft, values=values, lock=lock, actor=actor)
+    return activities.edit_activity(draft, values=with_kinds_for(draft, values, "item_kinds"), lock=lock, actor=actor)
 
 
 def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,12 +1,13 @@
 """Which pages a filing is asked, and where a draft goes on."""
 
 from dataclasses import dataclass
-from functools import cache
+from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
 
 from file_register.interview.facts import Version
+from file_register.models import PersonalFileVersion
 from file_register.services.steps import required_on
 from organization import modules
 from registry.models import ActivityStatus, ActivityVersion
@@ -15,31 +16,21 @@ from registry.services import REQUIRED_TO_SUBMIT
 from web.interview import Page, Question, read_pages, read_questions, resume_at
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Kind:
     """`code` ends the names of its routes."""
 
     code: str
     short: str
     print_route: str
-
-    @property
-    def pages(self) -> list[Page[Question]]:
-        return _pages()[self.code]
+    model: Any
+    pages: list[Page[Question]]
 
 
-ACTIVITY = Kind("activity", "業務", "print_activity")
-FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry")
-
-
-@cache
-def questions() -> dict[str, Question]:
-    return read_questions("filing", Question)
-
-
-@cache
-def _pages() -> dict[str, list[Page[Question]]]:
-    return read_pages("filing", questions())
+QUESTIONS = read_questions("filing", Question)
+_PAGES = read_pages("filing", QUESTIONS)
+ACTIVITY = Kind("activity", "業務", "print_activity", ActivityVersion, _PAGES["activity"])
+FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry", PersonalFileVersion, _PAGES["personal_file"])
 
 
 def kind_of(version: Version) -> Kind:

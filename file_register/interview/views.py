@@ -5,7 +5,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.forms import BaseForm, CheckboxSelectMultiple, HiddenInput, MultipleChoiceField
-from django.http import Http404, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.views import View
@@ -18,7 +18,7 @@ from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm, Pe
 from file_register.impact import of_file
 from file_register.interview import forms, services
 from file_register.interview.facts import Version, is_same, related_to
-from file_register.interview.steps import ACTIVITY, FILE, Kind, Step, check_url, label_of, resume_url, steps_of, url_for
+from file_register.interview.steps import ACTIVITY, FILE, Step, check_url, label_of, resume_url, steps_of, url_for
 from file_register.models import PersonalFileVersion
 from file_register.services import create_personal_file
 from organization import modules, rules
@@ -36,9 +36,7 @@ from web import menu_counts
 from web.base import PageMixin
 from web.editing import ServiceFormView
 from web.forms import text_box
-from web.interview import Block, goes_on, next_url, paused
-
-MODELS: dict[Kind, Any] = {ACTIVITY: ActivityVersion, FILE: PersonalFileVersion}
+from web.interview import Block, find_page, goes_on, next_url, paused
 
 
 class QuestionsView(ServiceFormView):
@@ -78,13 +76,11 @@ class CreateActivityView(QuestionsView):
         if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
             form.fields["department"].widget = HiddenInput()
             form.initial["responsible"] = self.own[0].head_title
-        self.add_fields(form)
-        self.blocks = forms.ask(form, MODELS[self.kind](), self.kind.pages[0].questions, is_strict=self.is_strict)
+        if self.kind is FILE:
+            form.fields["activity"] = forms.activity_field(self.user)
+        self.blocks = forms.ask(form, self.kind.model(), self.kind.pages[0].questions, is_strict=self.is_strict)
         forms.narrow(form, self.blocks, "department", "token", *self.request.POST)
         return form
-
-    def add_fields(self, form: BaseForm) -> None:
-        """Those that the editor does not have."""
 
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
@@ -99,7 +95,7 @@ class CreateActivityView(QuestionsView):
         return super().get_back_url() if self.object else reverse(f"{self.kind.code}_list")
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        steps, asked = steps_of(MODELS[self.kind]()), {field.name for one in self.blocks for field in one.all_fields}
+        steps, asked = steps_of(self.kind.model()), {field.name for one in self.blocks for field in one.all_fields}
         unasked = [field for field in form.visible_fields() if field.name not in asked]
         return {"steps": steps, "current": steps[0], "unasked": unasked, "takes_files": modules.is_on("files")}
 
@@ -108,9 +104,6 @@ class CreatePersonalFileView(CreateActivityView):
     kind = FILE
     form_class = CreatePersonalFileForm
     service = services.start_file
-
-    def add_fields(self, form: BaseForm) -> None:
-        form.fields["activity"] = forms.activity_field(self.user)
 
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
@@ -121,24 +114,30 @@ class CreatePersonalFileView(CreateActivityView):
         return self.call_service(used_by=used_by, **same)
 
 
-class AnswerView(QuestionsView):
-    """One page of a draft. Opened from 回答の確認 (`checking`), it leads back there."""
+class VersionView(QuestionsView):
+    """The questions about a stored version. Its form edits a copy, so that a refused page shows what is stored."""
 
     object: Version
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)
+
+
+class AnswerView(VersionView):
+    """One page of a draft. Opened from 回答の確認 (`checking`), it leads back there."""
+
     service = services.answer_questions
 
     def get_object(self) -> Version:
-        version: Version = self.find(MODELS[self.kind].objects.filter(ends_on=None))
-        if not (page := next((one for one in self.kind.pages if one.slug == self.kwargs["slug"]), None)):
-            raise Http404
-        self.step = Step(version, page)
+        version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
+        self.step = Step(version, find_page(self.kind.pages, self.kwargs["slug"]))
         return version
 
     def get_form_class(self) -> type[BaseForm]:
         return EditActivityForm if self.kind is ACTIVITY else EditPersonalFileForm
-
-    def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object)}
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
@@ -155,9 +154,6 @@ class AnswerView(QuestionsView):
         end = resume_url if "checking" in self.request.GET else check_url
         return next_url(self.request, self.step, steps_of(self.object), lambda: end(self.object))
 
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
-
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         decision = None
         if isinstance(self.object, PersonalFileVersion) and self.step.page.slug == "entry":
@@ -171,7 +167,7 @@ class ResumeView(PageMixin, View):
     kind = ACTIVITY
 
     def get(self, request: SignedInRequest, pk: int) -> HttpResponse:
-        version = self.find(MODELS[self.kind].objects.all())
+        version = self.find(self.kind.model.objects.all())
         may_edit = rules.may_on(request.user, f"submit_{self.kind.code}", version)
         return go_to(request, resume_url(version) if may_edit else filings.page_of(version))
 
@@ -185,15 +181,14 @@ def choose_change(request: SignedInRequest) -> HttpResponse:
     return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)
 
 
-class ChangeView(QuestionsView):
+class ChangeView(VersionView):
     """変更する: every question folded under its present answer, and what is to change with it."""
 
-    object: Version
     template_name = "file_register/change.html"
     service = services.change_filing
 
     def get_object(self) -> Version:
-        version: Version = self.find(MODELS[self.kind].objects.all())
+        version: Version = self.find(self.kind.model.objects.all())
         related = related_to(version)
         visible = (one for one in related if rules.may_on(self.user, f"view_{one._meta.model_name}", one))
         self.related = {one: services.may_change(self.user, one) for one in visible}
@@ -201,9 +196,6 @@ class ChangeView(QuestionsView):
 
     def get_form_class(self) -> type[BaseForm]:
         return ActivityForm if self.kind is ACTIVITY else PersonalFileForm
-
-    def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object)}
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
@@ -244,9 +236,6 @@ class ChangeView(QuestionsView):
             messages.success(self.request, "本人の数を登録しました。")
             return self.get_back_url()
         return url_for("edit", result) if self.is_released else check_url(result)
-
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         version = self.object

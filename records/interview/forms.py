@@ -7,7 +7,6 @@ from datetime import date
 from typing import cast
 
 from django import forms
-from django.forms import model_to_dict
 from django.http import QueryDict
 
 from common.forms import WardForm
@@ -26,7 +25,7 @@ from records.sheets.forms.data_categories import show_suggestions
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import open_families
-from registry.kind_proposals import with_proposed_kinds
+from registry.kind_proposals import with_kinds_for
 from web.interview import CHIPS, Block
 
 NEW_ACTIVITY = "activity"
@@ -144,14 +143,11 @@ class PageForm:
             form.optional_notes = form.optional_notes | {"kinds": ""}
         self.blocks = [self._block(one) for one in questions]
 
-    def _choice_field(self, name: str) -> forms.ChoiceField:
-        return cast(forms.ChoiceField, self.form.fields[name])
-
     def _narrow_grounds(self) -> None:
         """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""
         kept = {ground for family in open_families(self.record) for ground in family.grounds}
         kept |= {*getattr(self.record, "grounds", ())}
-        field = self._choice_field("grounds")
+        field = cast(forms.ChoiceField, self.form.fields["grounds"])
         groups = cast(list[tuple[str, list[tuple[str, str]]]], field.choices)
         field.choices = [one for _, group in groups for one in group if one[0] in kept]
         field.widget.attrs["class"] = "boxes-v"
@@ -175,16 +171,14 @@ class PageForm:
     def _block(self, question: Question) -> Block:
         form, names = self.form, present(self.record, question.fields)
         fields = [form[name] for name in names or [question.key]]
-        if is_single := len(fields) == 1:
-            question.word(fields[0])
         if self.items in names and "registered_items" in form.fields:
             fields.insert(0, form["registered_items"])
-            fields[1].label, fields[1].help_text, is_single = "ほかの項目", "", False
+            fields[1].label, fields[1].help_text = "ほかの項目", ""
             form.needed = form.needed - {self.items}
             form.optional_notes = form.optional_notes | {"registered_items": "必要なものだけを選択", self.items: ""}
         more = [form[name] for name in present(self.record, question.more)]
         other = form[f"{question.key}_other"] if question.choices else None
-        return Block(question, "" if is_single else localize(question.ask), fields, more, other)
+        return Block(question, question.word(*fields), fields, more, other)
 
     def is_valid(self, *, is_strict: bool) -> bool:
         """Sets `values` and `answers`. `is_strict`: what the sheet requires may not be left for later."""
@@ -199,9 +193,7 @@ class PageForm:
             self.values["partner_address"] = partner.address
         self.answers = {one: self._answer(one, is_strict) for one in self.choices}
         draft = copy(self.record)
-        for name, value in with_proposed_kinds(
-            model_to_dict(self.record, ["items", "kinds"]), self.values, "kinds"
-        ).items():
+        for name, value in with_kinds_for(self.record, self.values, "kinds").items():
             setattr(draft, name, value)
         missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
         for name in [name for name in missing if is_strict and name in self.names]:

@@ -6,7 +6,6 @@ from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.db.models import TextField
-from django.forms import model_to_dict
 
 from history import side_effects
 from history.once import once
@@ -25,7 +24,7 @@ from records.sheets import sharing
 from records.sheets.carrying import carried_values, said_on
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import RecordKind, kind_of
-from registry.kind_proposals import with_proposed_kinds
+from registry.kind_proposals import with_kinds_for
 
 Answers = Mapping[Question, list[str]]
 
@@ -82,9 +81,7 @@ def answer_questions(
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
     following = {} if alone else followers(before, questions, records)
-    saved = _save(
-        before, with_proposed_kinds(model_to_dict(before, ["items", "kinds"]), values, "kinds"), answers, lock, actor
-    )
+    saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor)
     for other, shared in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart

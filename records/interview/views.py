@@ -6,20 +6,19 @@ from typing import cast
 from uuid import UUID, uuid4, uuid5
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
-from django.http import Http404, HttpResponse
+from django.http import HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from common.boxes import typed_in
 from common.views import answer_form, go_to, url_with
 from history import conflicts
-from history.errors import DomainError, StaleEdit
+from history.errors import StaleEdit
 from organization import rules
 from organization.http import SignedInRequest
 from records.interview import services
 from records.interview.forms import NEW_ACTIVITY, BusinessForm, IntentionForm, PageForm, options
-from records.interview.script import Page, pages_of
+from records.interview.script import pages_of
 from records.interview.steps import Step, applies, followers, resume_url, steps_of
 from records.models import Partner, Proposal, RecordVersion
 from records.planning.forms import INTENTIONS, OwnActivityField
@@ -37,7 +36,7 @@ from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
 from web import menu_counts
-from web.interview import goes_on, next_url, paused
+from web.interview import find_page, goes_on, next_url, paused
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message
@@ -111,10 +110,10 @@ def answer_questions(
         if data is None:
             raise
         record = records_of(kind).get(pk=pk)
-        typed = typed_in(PageForm(data, record, _page(record, slug).questions).form)
+        typed = typed_in(PageForm(data, record, find_page(pages_of(record), slug).questions).form)
         return answer_closed(request, record, kind.label, record.proposal, refusal, typed)
     records = record.proposal.records()
-    page, steps = _page(record, slug), steps_of(records)
+    page, steps = find_page(pages_of(record), slug), steps_of(records)
     current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
     questions = [one for one in page.questions if applies(one, record, records)]
     if current and "checking" not in request.GET:
@@ -126,15 +125,13 @@ def answer_questions(
     asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
     form = sections.form(lambda: asked.form)
     if asked.is_valid(is_strict=goes_on(request)):
-        try:
-            with side_effects_as_message(request):
-                _save(request, asked)
-        except StaleEdit as refusal:
-            differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
-            conflicts.refuse(form, refusal)
-        except (DomainError, ValidationError) as refusal:
-            form.add_error(None, refusal.messages if isinstance(refusal, ValidationError) else str(refusal))
-        else:
+        with refusals_in(form):
+            try:
+                with side_effects_as_message(request):
+                    _save(request, asked)
+            except StaleEdit as refusal:
+                differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
+                raise
             menu_counts.keep(request)
             records = record.proposal.records()
             check_url = partial(hand_on_url, request.user, record.proposal, records)
@@ -159,12 +156,6 @@ def answer_questions(
         "examples": [one for found in similar.values() for one in found[:2]],
     }
     return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
-
-
-def _page(record: RecordVersion, slug: str) -> Page:
-    if page := next((one for one in pages_of(record) if one.slug == slug), None):
-        return page
-    raise Http404
 
 
 def _save(request: SignedInRequest, asked: PageForm) -> None:

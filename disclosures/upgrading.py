@@ -15,11 +15,11 @@ from common.municipality import current
 from disclosures.appeals.services.parties import list_parties
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import owed_after_ruling, resume_for_appeal
-from disclosures.demo.demo import read
 from disclosures.kinds import ACT_BEGINS
 from disclosures.models import Appeal, DisclosureRequest, Ground, Phrase, ProofKind, TermPolicy
 from history.keys import WrongKeys
 from history.writing import SYSTEM
+from organization.demo import read_fixture
 
 ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
 # Model, field, the text as it was seeded, and today's.
@@ -91,7 +91,7 @@ def update_reference_data() -> None:
     if not (ProofKind.objects.exists() or Ground.objects.exists()):
         return  # an empty database stays empty, so that a backup can be restored into it
     localize = current().localize
-    seeds = read("disclosures")
+    seeds = read_fixture("disclosures")
     # Earlier releases had each phrase without the line that asks for the facts.
     asking: list[tuple[Any, str, str, str]]
     asking = [(Phrase, "text", one["text"].partition("\n")[0], one["text"]) for one in seeds["phrases"]]

@@ -6,18 +6,13 @@ from typing import Any
 
 from django import forms
 
-from common.formfields import WholeDateField
 from common.validators import reason_text
 from dispatches.models import Dispatch, Way
 from dispatches.services.issues import Particulars
-from web.forms import ECHO, ReasonForm, StepForm, area
+from web.forms import ReasonForm, StepForm, area, day_box
 from web.paper_approvals import confirmation_field
 
 LATER = "later"
-
-
-def _day(label: str, **options: Any) -> WholeDateField:
-    return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **options)
 
 
 def _way(ways: Sequence[str], **options: Any) -> forms.ChoiceField:
@@ -32,7 +27,7 @@ def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
 def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.Field]:
     """Of a decision that was made elsewhere."""
     approver = forms.CharField(label="決裁者", max_length=100, required=required, help_text="職名を入力します。")
-    day = _day("決裁日", required=required, help_text=help_text)
+    day = day_box("決裁日", required=required, help_text=help_text)
     return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
@@ -44,7 +39,9 @@ def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Fie
         "sending": forms.ChoiceField(
             label="送付", choices=choices, initial="now", required=False, widget=forms.RadioSelect, help_text=later
         ),
-        "sent_on": _day("送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"),
+        "sent_on": day_box(
+            "送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"
+        ),
         "means": _way(ways, required=False, initial=ways[0]),
         **_tracking(ways),
     }
@@ -74,7 +71,7 @@ class DecisionForm(StepForm):
 class SendingForm(StepForm):
     """送付の登録."""
 
-    sent_on = _day("送付日")
+    sent_on = day_box("送付日")
 
     def __init__(self, *args: Any, ways: Sequence[str], asks: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -86,7 +83,7 @@ class SendingForm(StepForm):
 class ReturnForm(StepForm):
     """返戻の登録."""
 
-    returned_on = _day("返戻日")
+    returned_on = day_box("返戻日")
 
 
 class CancelSentForm(ReasonForm):

@@ -15,11 +15,11 @@ from audits.models import AuditItem
 from audits.standard_items import standard_items
 from common.municipality import localize
 from common.views import go_to
-from disclosures.demo.demo import read
 from disclosures.models import Ground, ProofKind, RequesterKind, TermPolicy
 from incidents.models import CauseCode, IncidentKind
 from incidents.upgrading import ATTACK_CAUSES, ATTACK_KINDS
 from organization import rules
+from organization.demo import read_fixture
 from organization.models import User
 from records.models import RetentionPeriod
 
@@ -29,7 +29,7 @@ EXAMPLE = {"source_note": "見本：標準の区分として登録した例"}
 
 def lacking() -> dict[Any, list[Mapping[str, Any]]]:
     """{table: the values of its first rows}, of the tables that are still empty."""
-    act, incidents = read("disclosures"), read("nerima-incidents")
+    act, incidents = read_fixture("disclosures"), read_fixture("nerima-incidents")
     rows = {
         RequesterKind: act["requester_kinds"],
         TermPolicy: [terms | {"source_note": ""} for terms in act["act_terms"]],
@@ -37,7 +37,7 @@ def lacking() -> dict[Any, list[Mapping[str, Any]]]:
         Ground: [ground | {"words": localize(ground["words"])} for ground in act["grounds"]],
         IncidentKind: _in_order(incidents["kinds"], ATTACK_KINDS),
         CauseCode: _in_order(incidents["cause_codes"], ATTACK_CAUSES),
-        RetentionPeriod: [item | EXAMPLE for item in read("nerima")["retention"]],
+        RetentionPeriod: [item | EXAMPLE for item in read_fixture("nerima")["retention"]],
         AuditItem: standard_items(),
     }
     return {model: values for model, values in rows.items() if not model.objects.exists()}

@@ -1,14 +1,11 @@
 """見本の区の開示等請求: what the law and the ward have laid down, from fixtures/demo/."""
 
-import json
 from datetime import date
-from pathlib import Path
 from typing import Any
-
-from django.conf import settings
 
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
 from history.writing import SYSTEM
+from organization.demo import read_fixture
 from records.demo.demo import DemoWard
 
 _DAYS = ("valid_from", "valid_to")
@@ -16,21 +13,15 @@ _DAYS = ("valid_from", "valid_to")
 
 def load_terms(ward: DemoWard) -> None:
     """基礎データ: what holds in every ward, then the days and the bands of this one, as far as a source says them."""
-    everywhere = read("disclosures")
+    everywhere = read_fixture("disclosures")
     for model, key in ((RequesterKind, "requester_kinds"), (ProofKind, "proof_kinds"), (Ground, "grounds")):
         _write(model, everywhere[key])
     grounds = {ground.code: ground for ground in Ground.objects.all()}
     _write(Phrase, [item | {"ground": grounds[item["ground"]]} for item in everywhere["phrases"]])
-    own = read(f"{ward.key}-disclosures")
+    own = read_fixture(f"{ward.key}-disclosures")
     _write(TermPolicy, own.get("terms", []) + (everywhere["act_terms"] if own.get("has_act_terms") else []))
     _write(DayBand, own.get("bands", []))
     _write(CountingPolicy, own.get("counting", []))
-
-
-def read(name: str) -> dict[str, Any]:
-    """The data of that name in fixtures/demo/; empty where there is none."""
-    path = Path(settings.BASE_DIR) / "fixtures" / "demo" / f"{name}.json"
-    return json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
 
 
 def _write(model: Any, items: list[dict[str, Any]]) -> None:

@@ -13,7 +13,6 @@ from common import fiscal_year
 from common.working_days import is_closed
 from disclosures.cases.services.receiving import Received, receive_request
 from disclosures.deadlines.services.deadlines import recount
-from disclosures.demo.demo import read
 from disclosures.demo.demo_samples import Sample, write_appeals, write_people, write_samples
 from disclosures.kinds import RequestKind
 from disclosures.models import (
@@ -33,7 +32,7 @@ from disclosures.models import (
 from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM
 from organization import rules
-from organization.demo import SAMPLE
+from organization.demo import SAMPLE, read_fixture
 from records.demo.demo import DemoWard
 
 ACTION = "load_demo"
@@ -47,7 +46,7 @@ Value = TypeVar("Value")
 def load_requests(ward: DemoWard) -> None:
     """開示等請求 of a ward that has a file of them."""
     rules.require_action(SYSTEM, ACTION)
-    data = read(f"{ward.key}-requests")
+    data = read_fixture(f"{ward.key}-requests")
     if data:
         _load_year(data["year"], data)
         for place, item in enumerate(data["current"]):

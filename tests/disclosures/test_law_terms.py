@@ -11,11 +11,11 @@ from django.urls import reverse
 
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.deadlines.terms import Correction, Facts, TooLongAfterDisclosure, decision_deadline
-from disclosures.demo.demo import read
 from disclosures.kinds import RequestKind
 from disclosures.models import Ground, Phrase, ProofKind, TermPolicy
 from disclosures.upgrading import after_migrate
 from history.writing import SYSTEM
+from organization.demo import read_fixture
 from organization.models import Role
 from tests.disclosures.factories import ground, proof_kind, received, reference, terms
 from tests.incidents.pages import boxes, signed_in
@@ -164,7 +164,9 @@ def test_a_database_in_use_gets_the_sourced_grounds_and_proofs_and_keeps_its_own
     for row in (card, own, duties, phrase):
         row.refresh_from_db()
     assert [row.source_note for row in (card, own, phrase)] == ["令第22条第1項第1号", "窓口の手引", "法第100条"]
-    assert duties.words == next(one["words"] for one in read("disclosures")["grounds"] if one["code"] == duties.code)
+    assert duties.words == next(
+        one["words"] for one in read_fixture("disclosures")["grounds"] if one["code"] == duties.code
+    )
     assert Ground.objects.filter(article="法第90条第3項").exists()
     changed(ProofKind.objects.get(name="在留カード"), name="在留カード（両面）")
     written = ProofKind.history.count()

@@ -19,7 +19,6 @@ from disclosures.deadlines.services.extending import extend_request
 from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.services.deciding import Particulars, notify_outcome
 from disclosures.decisions.services.documents import Found, Held
-from disclosures.demo.demo import read
 from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
@@ -29,6 +28,7 @@ from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, 
 from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
 from history.writing import SYSTEM
+from organization.demo import read_fixture
 from printing.prose.filling import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
@@ -158,7 +158,7 @@ def test_a_refusal_without_a_ground_or_without_facts_is_questioned(rows):
 
 
 def test_each_default_phrase_asks_for_the_facts_and_says_nothing_without_them():
-    for phrase in (one["text"] for one in read("disclosures")["phrases"]):
+    for phrase in (one["text"] for one in read_fixture("disclosures")["phrases"]):
         statute, prompt = worded(phrase, "")
         assert (says_nothing(statute), TO_FILL in prompt) == (True, True), phrase
         assert worded(phrase, "隣人の発言です。", "法第1条") == [f"{statute}（法第1条）", "隣人の発言です。"]
@@ -166,7 +166,7 @@ def test_each_default_phrase_asks_for_the_facts_and_says_nothing_without_them():
 
 
 def test_a_ward_in_use_gets_the_asking_phrases_and_the_ground_on_the_dead(rows):
-    seed = read("disclosures")["phrases"][0]["text"]
+    seed = read_fixture("disclosures")["phrases"][0]["text"]
     kept = [reference(Phrase, ground=ground(), title="例", text=one) for one in (seed.split("\n")[0], "独自の文例。")]
     update_reference_data()
     assert [Phrase.objects.get(pk=one.pk).text for one in kept] == [seed, "独自の文例。"]

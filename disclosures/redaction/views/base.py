@@ -37,11 +37,6 @@ def page_context(request: HttpRequest, document: Document) -> dict[str, Any]:
     return {"document": document, "title": title, "way": way, "way_below": [*way, "原本と写し", url]}
 
 
-def number_in(text: str | None) -> int | None:
-    """A parameter as a number; None for anything else."""
-    return int(text) if text and text.isdecimal() and len(text) < 20 else None
-
-
 class DocumentFormView(RequestFormView):
     """A form about a document."""
 

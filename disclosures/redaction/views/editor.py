@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from common.text import row_number
 from common.views import go_to
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Document, RequestStatus, Tone
@@ -17,7 +18,7 @@ from disclosures.redaction.marks import pages_of, size_of
 from disclosures.redaction.screens import Screen
 from disclosures.redaction.services import copies, edits, marks, originals
 from disclosures.redaction.services.access import note_opening
-from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
+from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
 from files.blackout.geometry import turned
 from files.blackout.texts import missing_extras
@@ -37,7 +38,9 @@ def edit_redaction(request: Any, pk: int) -> HttpResponse:
     draft = Draft(find_document(request, "edit_redaction", pk))
     if not draft.leaves:
         return go_to(request, draft.document)
-    return _editor(request, Screen(draft, *(number_in(request.GET.get(name)) for name in ("page", "mark", "part"))))
+    return _editor(
+        request, Screen(draft, *(row_number(request.GET.get(name, "")) for name in ("page", "mark", "part")))
+    )
 
 
 def _editor(request: Any, screen: Screen, refused: Any = None) -> HttpResponse:
@@ -86,7 +89,7 @@ class EditorStepView(DocumentFormView):
     success_message = ""
 
     def _sent(self, name: str) -> int | None:
-        return number_in(self.request.POST.get(name))
+        return row_number(self.request.POST.get(name, ""))
 
     def _place(self, draft: Draft, page: int | None) -> int | None:
         return next((leaf.place for leaf in draft.leaves if leaf.pk == (page or self._sent("page"))), None)

@@ -6,6 +6,7 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_GET
 
+from common.text import row_number
 from common.views import download
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.redaction import storage
@@ -14,7 +15,7 @@ from disclosures.redaction.forms import OriginalForm
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services import originals as services
 from disclosures.redaction.services.access import note_opening
-from disclosures.redaction.views.base import DocumentFormView, find_document, number_in, page_context
+from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
 from files import issued
 from files.blackout.geometry import TURNS
@@ -82,6 +83,6 @@ def original_picture(request: Any, pk: int, row: int) -> HttpResponse:
     document = find_document(request, "original_picture", pk)
     page = get_object_or_404(pages_of(document).select_related("original__file"), pk=row)
     note_opening(document, "原本の閲覧", actor=request.user, action="original_picture", is_daily=True)
-    turn = number_in(request.GET.get("turn"))
+    turn = row_number(request.GET.get("turn", ""))
     png = storage.picture(page.original.file, page.number, document.case.key, turn if turn in TURNS else page.turn)
     return HttpResponse(png, content_type="image/png")

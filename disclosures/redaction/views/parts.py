@@ -6,6 +6,7 @@ from django.http import Http404, HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from common.text import row_number
 from common.views import answer_form
 from disclosures.redaction import forms
 from disclosures.redaction.drafts import Draft
@@ -16,7 +17,7 @@ from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services import marks, parts
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.edits import AlreadyDecided
-from disclosures.redaction.views.base import DocumentFormView, number_in
+from disclosures.redaction.views.base import DocumentFormView
 from disclosures.redaction.views.editor import editor_url
 from organization import rules
 
@@ -29,7 +30,7 @@ class BesideEditorView(DocumentFormView):
     @property
     def place(self) -> int | None:
         """That page."""
-        return number_in(self.request.GET.get("page"))
+        return row_number(self.request.GET.get("page", ""))
 
     def get_back_url(self) -> str:
         return editor_url(self.object, self.place)
@@ -140,4 +141,4 @@ class MarkWordsView(FindWordsView):
         return BesideEditorView.form_valid(self, form)
 
     def get_next_url(self, result: Any) -> str:
-        return editor_url(self.object, self.place, number_in(self.request.POST.get("part")))
+        return editor_url(self.object, self.place, row_number(self.request.POST.get("part", "")))

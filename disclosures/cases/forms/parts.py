@@ -31,6 +31,12 @@ def phrases_of(case: DisclosureRequest) -> list[Phrase]:
     return related_rows.once(case, "phrases", lambda: list(rows.order_by("ground__position", "position", "pk")))
 
 
+def amount_box(label: str, most: int = 9_999_999, **options: Any) -> forms.IntegerField:
+    """A short box for yen or sheets, beside others."""
+    box = forms.NumberInput(attrs={"class": "w-date"})
+    return forms.IntegerField(label=label, min_value=0, max_value=most, widget=box, **options)
+
+
 class DayForm(CaseForm):
     """一つの日付: a step of which only the day is asked, under the name that its service takes."""
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.validators import long_text
 from disclosures.appeals.stays import is_contested
-from disclosures.cases.forms.parts import suggest_due
+from disclosures.cases.forms.parts import amount_box, suggest_due
 from disclosures.deadlines.forms.terms import sending_field
 from disclosures.decisions.services.documents import undecided
 from disclosures.execution.forms.documents import DocumentsMixin
@@ -29,12 +29,6 @@ POSTING = ("写しを送付したとき", ("way", "tracking_number"))
 _DAYS_TO_OBJECT = 14
 _LONGEST_NAME = 200
 _NAMES_HELP = "1行に1件ずつ入力します。個人の氏名は入力しないでください。"
-
-
-def _figure(label: str, most: int) -> forms.IntegerField:
-    """A short box for a figure, beside others."""
-    box = forms.NumberInput(attrs={"class": "w-date"})
-    return forms.IntegerField(label=label, required=False, min_value=0, max_value=most, widget=box)
 
 
 class AskThirdPartyForm(CaseForm):
@@ -105,9 +99,9 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     applied_on = day_box("申出のあった日", required=False)
     is_late_excused = forms.BooleanField(label="申出が期限後となったことに正当な理由がある", required=False)
     executed_on = day_box("実施した日")
-    sheets = _figure("写しの枚数", 99_999)
-    fee = _figure("費用（円）", 9_999_999)
-    waived = _figure("減免した額（円）", 9_999_999)
+    sheets = amount_box("写しの枚数", 99_999, required=False)
+    fee = amount_box("費用（円）", required=False)
+    waived = amount_box("減免した額（円）", required=False)
     paid_on = day_box("費用の受領日", required=False)
     way = forms.ChoiceField(label="送付の方法", required=False, choices={"": "選択しない", **POSTAL_WAYS})
     tracking_number = forms.CharField(label="追跡番号", required=False, max_length=40)
@@ -186,14 +180,7 @@ class ListRecipientsForm(CaseForm):
     chosen = forms.MultipleChoiceField(
         label="外部提供と電算結合の相手方", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
-    names = forms.CharField(
-        label="その他の提供先",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 3, "class": "in-t"}),
-        validators=[long_text],
-        help_text=_NAMES_HELP,
-    )
-
+    names = text_box("その他の提供先", required=False, validators=[long_text], help_text=_NAMES_HELP)
     none_reason = text_box(
         "提供先がない場合の理由", required=False, help_text="例：外部に提供していない業務の記録のため。"
     )

@@ -2,32 +2,25 @@
 
 from typing import Any
 
-from django import forms
-
+from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest
-from web.forms import CaseForm, day_box, text_box
+from web.forms import LockedForm, day_box, text_box
 
 
-def _yen(label: str, **given: Any) -> forms.IntegerField:
-    box = forms.NumberInput(attrs={"class": "w-date"})
-    return forms.IntegerField(label=label, min_value=0, max_value=9_999_999, widget=box, **given)
-
-
-class RequestFeeForm(CaseForm):
+class RequestFeeForm(LockedForm):
     """手数料の登録."""
 
-    request_fee = _yen("手数料（円）", help_text="減免前の額です。")
-    fee_waived = _yen("減免額（円）", required=False)
+    request_fee = amount_box("手数料（円）", help_text="減免前の額です。")
+    fee_waived = amount_box("減免額（円）", required=False)
     waiver_reason = text_box("減免の理由", 2, required=False)
     fee_paid_on = day_box("手数料の受領日", required=False)
-    lock = forms.IntegerField(widget=forms.HiddenInput)
     optional_notes = {"waiver_reason": "減免するときは必須", "fee_paid_on": "後で登録できます"}
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show; at first the ordinance's fee."""
-        return {name: getattr(case, name) for name in ("fee_waived", "fee_paid_on", "lock")} | {
+        return super().of(case) | {
             "request_fee": scheduled_fee(case) if case.request_fee is None else case.request_fee,
             "waiver_reason": case.opened("waiver_reason"),
         }

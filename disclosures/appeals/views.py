@@ -176,7 +176,7 @@ class LiftStayView(StayView):
     explanation = "審理の途中で解除したときに登録します。裁決または取下げのときは、登録しなくても終了します。"
 
 
-class WithdrawAppealView(DayFormView):
+class WithdrawAppealView(DayFormView, RowFormView):
     service = course.withdraw_appeal
     heading = "審査請求の取下げ"
     explanation = "裁決はせず、元の決定のままとなります。答申の前のときは、続いて審査会に諮問の取下げを通知します。"
@@ -184,7 +184,7 @@ class WithdrawAppealView(DayFormView):
     day_field = ("ruled_on", "取り下げられた日")
 
 
-class WithdrawConsultationView(DayFormView):
+class WithdrawConsultationView(DayFormView, RowFormView):
     service = course.withdraw_consultation
     heading = "諮問の取下げの通知"
     rows = "appeals"

@@ -40,7 +40,7 @@ from organization.municipality import organ_name
 from printing import glyphs, output, pdf
 from printing.answering import answer_pdf
 from printing.letterhead import unset_contact
-from web.editing import ActionView
+from web.editing import ActionView, ServiceView
 from web.obstacles import Obstacle
 from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
@@ -195,12 +195,14 @@ def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return answer_pdf(request, printed, name=name, record=letter, back=letter.get_absolute_url())
 
 
-class LetterFormView(RequestFormView):
-    context_object_name = "letter"
-    opens_result = True
-
+class LetterView(ConfidentialMixin, ServiceView):
     def get_object(self) -> Any:
         return _find(self.request, self.url_name, **self.kwargs)
+
+
+class LetterFormView(LetterView, RequestFormView):
+    context_object_name = "letter"
+    opens_result = True
 
     @property
     def subject(self) -> Any:
@@ -270,7 +272,7 @@ class IssueLetterView(IssueMixin, LetterFormView):
         return (self.subject if SUBMIT in self.request.POST else self.object).get_absolute_url()
 
 
-class RedraftLetterView(ConfidentialMixin, ActionView):
+class RedraftLetterView(LetterView, ActionView):
     service = services.redraft_letter
     success_message = (
         "下書きを再作成しました。入力した内容は、登録内容や様式が変わった項目を除き、引き継いでいます。"
@@ -278,16 +280,10 @@ class RedraftLetterView(ConfidentialMixin, ActionView):
     )
     opens_result = True
 
-    def get_object(self) -> Any:
-        return _find(self.request, self.url_name, **self.kwargs)
 
-
-class DropLetterView(ConfidentialMixin, ActionView):
+class DropLetterView(LetterView, ActionView):
     service = services.drop_letter
     success_message = "通知書を取りやめました。"
-
-    def get_object(self) -> Any:
-        return _find(self.request, self.url_name, **self.kwargs)
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:

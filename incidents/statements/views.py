@@ -81,13 +81,11 @@ class DraftStatementView(IncidentFormView):
     service = services.draft_statement
     heading = "書類の作成"
     submit_label = "下書き作成"
+    success_message = "事故の内容から下書きを作成しました。"
     error_fields = {NotJoinable: "others"}
 
     def get_initial(self) -> dict[str, Any]:
         return {name: self.request.GET.get(name, "") for name in ("kind", "law", "is_voluntary")}
-
-    def get_success_message(self, result: Any) -> str:
-        return "事故の内容から下書きを作成しました。"
 
     def get_next_url(self, result: Any) -> Any:
         """Its further steps are at the desk, which first asks for the wording of a paper for outside."""
@@ -247,13 +245,11 @@ class RedraftSectionView(StatementView, ActionView):
 class IssueStatementView(IssueMixin, WordedStatementView):
     paper_kind = Statement.PAPER_KIND
     form_class = IssueForm
+    form_takes = {"statement": "object"}
     service = services.issue_statement
     heading = "書類の発出"
     submit_label = "発出"
     template_name = "incidents/issue_statement.html"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"statement": self.object}
 
     def get_form(self, form_class: Any = None) -> Any:
         """Issuing sends nothing, so the sending is registered only where the user says that it is done."""

@@ -21,7 +21,7 @@ class RowFormView(RequestFormView):
         return self.object.case
 
 
-class DayFormView(RowFormView):
+class DayFormView(RequestFormView):
     """A step of which only a day is asked; `day_field` is the service's name for it, and its label."""
 
     form_class = DayForm

@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.urls import reverse
 
-from disclosures.cases.forms.parts import DayForm, RemovalForm
+from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import DayFormView, RowFormView
 from disclosures.decisions import cautions
@@ -64,17 +64,14 @@ class WithdrawRequestView(RequestFormView):
     submit_label = "取下げを登録"
 
 
-class ReportAuthorityLossView(RequestFormView):
-    form_class = DayForm
+class ReportAuthorityLossView(DayFormView):
     service = representation.report_authority_loss
     heading = "代理人の資格喪失の届出"
     explanation = (
         "開示を受ける前に書面で届出があると、開示請求は取り下げられたものとみなされます（令第22条第4項、第5項）。"
     )
     submit_label = "登録"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"name": "reported_on", "label": "届出のあった日", "on": self.today}
+    day_field = ("reported_on", "届出のあった日")
 
 
 class RevokeAuthorityLossView(RequestFormView):
@@ -84,7 +81,7 @@ class RevokeAuthorityLossView(RequestFormView):
     submit_label = "取消しを確定"
 
 
-class NotifyOutcomeView(DayFormView):
+class NotifyOutcomeView(DayFormView, RowFormView):
     service = services.notify_outcome
     heading = "決定の通知"
     rows = "outcomes"

@@ -31,7 +31,7 @@ class AnswerThirdPartyView(RowFormView):
     rows = "third_parties"
 
 
-class TellThirdPartyView(DayFormView):
+class TellThirdPartyView(DayFormView, RowFormView):
     service = third_parties.tell_third_party
     heading = "第三者への開示決定の通知"
     rows = "third_parties"
@@ -78,7 +78,7 @@ class ExecuteDisclosureView(RowFormView):
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
 
 
-class PayFeeView(DayFormView):
+class PayFeeView(DayFormView, RowFormView):
     service = executing.pay_fee
     heading = "費用の受領"
     rows = "executions"

@@ -5,8 +5,9 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from disclosures.cases.forms.parts import DayForm, RemovalForm
+from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView
+from disclosures.cases.views.rows import DayFormView
 from disclosures.models import DisclosureRequest, RequesterIdentity
 from disclosures.requesters.forms import EditRequesterForm, LookForm
 from disclosures.requesters.services import deaths
@@ -52,17 +53,14 @@ class EditRequesterView(RequestFormView):
         return {}
 
 
-class RecordDeathView(RequestFormView):
-    form_class = DayForm
+class RecordDeathView(DayFormView):
     service = deaths.record_death
     heading = "本人の死亡の登録"
     explanation = (
         "未決定の部分は、決定をせずに終了します。以後は、通知も開示の実施も行いません。遺族や代理人にも開示しません。"
         "通知書が下書きのままの決定は、登録を取り消します。代理人が死亡したときは、この登録はしません。"
     )
-
-    def form_options(self) -> dict[str, object]:
-        return {"name": "death_known_on", "label": "死亡を確認した日", "on": self.today}
+    day_field = ("death_known_on", "死亡を確認した日")
 
 
 class RevokeDeathView(RequestFormView):

@@ -24,6 +24,7 @@ from exchange.resources import STRANGER, RegisterResource, Step, no_step
 from exchange.rows import Record
 from exchange.versioned import ID, id_text
 from history.bulk import create_all_as
+from history.periods import in_force
 from history.writing import Actor
 from incidents import occurrence
 from incidents.cases.figures import words as figure_words
@@ -305,11 +306,7 @@ class IncidentResource(RegisterResource):
         name, day = draft.target("kind"), draft.target("told").occurred_on.start or self.today
         if draft.standing is not None and draft.standing.kind.name == name:
             return draft.standing.kind
-        there = [
-            kind
-            for kind in self.kinds.get(name, [])
-            if (kind.valid_from is None or kind.valid_from <= day) and (kind.valid_to is None or kind.valid_to > day)
-        ]
+        there = [kind for kind in self.kinds.get(name, []) if in_force(kind, day)]
         return there[-1] if there else None
 
     def _model_faults(self, draft: Draft) -> Faults:

@@ -74,3 +74,19 @@ def test_a_host_without_any_network_is_set_up_from_the_archive_alone(project, pa
     (tmp_path / "ward").symlink_to(host)  # what is served from then on
     run(tmp_path / "ward/bin/setup", "--check")
     assert run("var/venv/bin/python", "-c", "import greeting", folder=host) == "おはようございます"
+
+
+def test_an_upgrades_bundle_repeats_the_options_of_the_first_with_the_clients_version(project, parts, tmp_path):
+    def bundle(folder, *options):
+        (tmp_path / folder).mkdir()
+        variables = os.environ | {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(parts)}
+        call = [project / "bin/bundle", tmp_path / folder, *options]
+        return subprocess.run(call, env=variables, capture_output=True, text=True, check=False)
+
+    first = bundle("first", "--with", "polite", "--pg-client", "99").stdout.strip()
+    second = bundle("second", "--like", first, "--with", "postgresql")
+    assert "--pg-client 99 --with polite --with postgresql" in second.stderr
+    subprocess.run(["tar", "-xf", second.stdout.strip(), "--strip-components=1"], cwd=tmp_path / "second", check=True)
+    asked = subprocess.run([tmp_path / "second/bin/setup", "--check"], capture_output=True, text=True, check=False)
+    assert "postgresql-99 postgresql-client-99" in asked.stderr
+    assert bundle("third", "--pg-client", "new").returncode == bundle("fourth", "--like", __file__).returncode == 2

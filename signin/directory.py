@@ -56,7 +56,7 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
 def _username(request: HttpRequest, response: dict[str, Any]) -> str:
     """From UserInfo, or from the ID token, whose issuer, audience and expiry django-allauth has validated."""
     info, token = response.get("userinfo", {}), response.get("id_token", {})
-    if token and info.get("sub") != token.get("sub"):
+    if token and "userinfo" in response and info.get("sub") != token.get("sub"):
         raise ImmediateHttpResponse(_failed(request, "UserInfo and the ID token differ in sub", is_unusable=True))
     wanted = _USUAL_CLAIMS if _USUAL_CLAIMS[0] == settings.OIDC_USERNAME_CLAIM else [settings.OIDC_USERNAME_CLAIM]
     for name in (claims.get(claim) for claim in wanted for claims in (info, token)):

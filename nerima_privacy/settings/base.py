@@ -247,7 +247,11 @@ SOCIALACCOUNT_PROVIDERS = {
                 "name": OIDC_NAME,
                 "client_id": env.text("OIDC_CLIENT_ID", ""),
                 "secret": env.text("OIDC_SECRET", ""),
-                "settings": {"server_url": OIDC_SERVER},
+                # Entra ID's UserInfo is Microsoft Graph, a further host, and says nothing that the ID token lacks.
+                "settings": {
+                    "server_url": OIDC_SERVER,
+                    "fetch_userinfo": "//login.microsoftonline." not in OIDC_SERVER,
+                },
             }
         ]
         if OIDC_SERVER

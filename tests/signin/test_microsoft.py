@@ -91,6 +91,19 @@ def test_the_name_in_the_id_token_signs_in_with_the_default_claim(come, clerk, c
         assert client.session["_auth_user_id"] == str(clerk.pk)
 
 
+def test_entra_id_signs_in_without_microsoft_graph(come, provider, clerk, client, settings):
+    def options():
+        return settings.SOCIALACCOUNT_PROVIDERS["openid_connect"]["APPS"][0]["settings"]
+
+    assert options()["fetch_userinfo"]
+    entra_id = {"OIDC_SERVER": "https://login.microsoftonline.com/tenant/v2.0", "OIDC_CLIENT_ID": "ward"}
+    configure(settings, "SOCIALACCOUNT_PROVIDERS", **entra_id)
+    options()["server_url"] = provider.issuer  # its settings, and the provider on loopback
+    del provider.responses[DISCOVERY][1]["userinfo_endpoint"]
+    assert come(preferred_username=clerk.username).status_code == 302
+    assert client.session["_auth_user_id"] == str(clerk.pk)
+
+
 def test_the_same_name_in_a_domain_that_was_not_named_is_somebody_else(come, clerk, client, settings):
     for domain in ("guest.example.jp", "sub.city.example.jp", "guest.example.jp@city.example.jp", ""):
         assert come(preferred_username=f"{clerk.username}@{domain}").status_code == 403

@@ -28,6 +28,23 @@ _STATUSES: dict[int, str] = {
     HTTPStatus.MOVED_PERMANENTLY: f"転送が繰り返されます。{_LOOP}",
     HTTPStatus.BAD_REQUEST: "プロキシが Host を渡し、ALLOWED_HOSTS にその名前があるか確認してください。",
 }
+# What OpenSSL says in the strict mode that Python 3.13 turned on, and what the certificate lacks then.
+_STRICT = {
+    "CA cert does not include key usage": "認証局の証明書に鍵用途（keyUsage の keyCertSign）がない",
+    "Basic Constraints of CA cert not marked critical": "認証局の証明書の basicConstraints が critical でない",
+    "Missing Subject Key Identifier": "認証局の証明書に鍵識別子（subjectKeyIdentifier）がない",
+    "Missing Authority Key Identifier": "証明書に認証局の鍵識別子（authorityKeyIdentifier）がない",
+}
+
+
+def _remedy(error: OSError, usual: str) -> str:
+    """No setting helps with a certificate that browsers accept and Python does not."""
+    for said, lack in _STRICT.items():
+        if said in str(error):
+            return (
+                f"{lack}ため、Python 3.13 以降は接続を拒否します。認証局の管理者に、証明書の再発行を依頼してください。"
+            )
+    return usual
 
 
 def check_proxy() -> Iterator[Finding]:
@@ -55,9 +72,8 @@ def _sign_in_page(address: str) -> Iterator[Finding]:
             site.request("GET", reverse("login"))
             status = site.getresponse().status
     except ssl.SSLCertVerificationError as error:
-        yield warning(
-            f"{address} の証明書を確認できません（{error.verify_message}）。名前、期限、認証局を確認してください。"
-        )
+        remedy = _remedy(error, "名前、期限、認証局を確認してください。")
+        yield warning(f"{address} の証明書を確認できません（{error.verify_message}）。{remedy}")
     except (OSError, HTTPException) as error:
         yield warning(
             f"{address} に、ここから接続できません（{first_line(error)}）。nginx と名前解決を確認してください。"
@@ -78,7 +94,7 @@ def check_mail() -> Iterator[Finding]:
             pass
     except OSError as error:  # SMTP's errors are of this class
         remedy = "EMAIL_HOST、EMAIL_PORT、EMAIL_USE_TLS、EMAIL_USE_SSL と、利用者名およびパスワードを確認してください。"
-        yield Finding(f"メールサーバーに接続できません（{first_line(error)}）。{remedy}")
+        yield Finding(f"メールサーバーに接続できません（{first_line(error)}）。{_remedy(error, remedy)}")
     if settings.DEFAULT_FROM_EMAIL.endswith("@localhost"):
         yield warning("差出人が未設定のため、メールが拒否されることがあります。MAIL_FROM を設定してください。")
 
@@ -114,7 +130,7 @@ def check_openid_connect() -> Iterator[Finding]:
         document = response.json()
     except OSError as error:  # the errors of requests are of this class, that of its JSON too
         remedy = "OIDC_SERVER と、独自の認証局の場合は OIDC_CA_FILE を確認してください。"
-        yield Finding(f"{provider.server_url} を取得できません（{first_line(error)}）。{remedy}")
+        yield Finding(f"{provider.server_url} を取得できません（{first_line(error)}）。{_remedy(error, remedy)}")
         return
     if missing := [key for key in _DISCOVERED if not isinstance(document, dict) or key not in document]:
         yield Finding(f"{provider.server_url} に {'、'.join(missing)} がありません。OIDC_SERVER を確認してください。")

@@ -1,8 +1,10 @@
 """`manage doctor`, the files of deploy/ for this installation, and the file of variables."""
 
 import json
+import ssl
 import subprocess
 import sys
+from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from io import StringIO
 from pathlib import Path
@@ -81,6 +83,26 @@ def test_the_proxys_answer_tells_which_header_is_missing(status, named, settings
         settings.SITE_ADDRESS = f"http://127.0.0.1:{proxy.server_port}"
         Thread(target=proxy.handle_request).start()
         assert named in messages(connections.check_proxy())
+
+
+def test_an_authority_without_a_key_usage_is_named_where_python_is_strict(tmp_path, monkeypatch):
+    def issue(name, *more):
+        key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", f"{name}.key"]
+        call = ["openssl", "req", "-x509", *key, "-subj", f"/CN={name}", "-out", f"{name}.pem", *more]
+        subprocess.run(call, cwd=tmp_path, capture_output=True, check=True)
+
+    issue("ca")
+    extensions = ["-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=CA:FALSE"]
+    issue("site", "-CA", "ca.pem", "-CAkey", "ca.key", *extensions)
+    served, strict = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.create_default_context(cafile=tmp_path / "ca.pem")
+    served.load_cert_chain(tmp_path / "site.pem", tmp_path / "site.key")
+    strict.verify_flags |= ssl.VERIFY_X509_STRICT  # the default from Python 3.13 on
+    monkeypatch.setattr(connections, "HTTPSConnection", partial(connections.HTTPSConnection, context=strict))
+    with HTTPServer(("127.0.0.1", 0), BaseHTTPRequestHandler) as server:
+        server.socket = served.wrap_socket(server.socket, server_side=True)
+        Thread(target=server.handle_request).start()
+        said = messages(connections._sign_in_page(f"https://127.0.0.1:{server.server_port}"))
+    assert all(words in said for words in ("鍵用途", "Python 3.13", "再発行")), said
 
 
 def test_a_mistyped_backup_key_and_half_a_directory_are_named(settings):

@@ -57,10 +57,23 @@ class ListsUnderWay(TaskSource):
     late_verb, late_button = "廃棄予定の文書の確認を督促する", "確認"
     actions, counted_in = ("move_disposal_due", "decide_disposal"), None
     detail, due = "未確認の課があります。{late}", "due_on"
-    queryset = Disposal.objects.filter(_UNCONFIRMED)
+    queryset = Disposal.objects.filter(_UNCONFIRMED).exclude(due_on=None)
 
     def task(self, row: Disposal) -> Task:
         return self.line(row, state=("waiting", row.get_status_display()))
+
+
+@register
+class ListsWithoutDue(TaskSource):
+    """Releases before 0.5.0 drew up lists without one, and with a silent department the task to decide never comes."""
+
+    code, title, order = "disposals_without_due", "確認期限のない廃棄予定一覧", 162
+    verb, button, form = "所管課の確認期限を設定する", "設定", "move_disposal_due"
+    actions, counted_in, announces_arrival = ("move_disposal_due",), "disposal_list", False
+    queryset = Disposal.objects.filter(_UNCONFIRMED, due_on=None)
+
+    def task(self, row: Disposal) -> Task:
+        return self.line(row, state=("waiting", "期限なし"))
 
 
 @register

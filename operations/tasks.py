@@ -1,12 +1,18 @@
-"""What waits for those who answer for the running system."""
+"""What waits for those who answer for the running system, and what an upgrade leaves to the office."""
 
-from django.db.models import QuerySet
-from django.urls import reverse_lazy
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.urls import reverse, reverse_lazy
 from django.utils import timezone
 
+from administration.master_data.registry import all_masters
+from audits.models import AuditItem
+from audits.standard_items import standard_items
+from incidents.models import IncidentKind
 from operations.health import notifications
 from operations.health.problems import Problem, problems
-from organization.models import User
+from organization.models import Role, User
 from web.tasks import Task, TaskSource, register
 
 
@@ -29,3 +35,44 @@ class Problems(TaskSource):
 
     def task(self, row: Problem) -> Task:
         return Task(row.fact.removesuffix("。"), notifications.url_of(row), row.remedy, ("found", row.state))
+
+
+class MastersToReview(TaskSource):
+    """Reference data that an earlier release accepted, and that an upgrade cannot mend without judging it."""
+
+    code, title, order = "masters_to_review", "見直しが必要なマスタ", 206
+    verb, button, announces_arrival = "マスタの内容を見直す", "編集", False
+    actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
+    master: str
+
+    def is_on(self) -> bool:
+        return all_masters()[self.master].is_on
+
+    def rows(self) -> QuerySet:
+        return super().rows().exclude(valid_to__lte=self.day)
+
+    def task(self, row: Any) -> Task:
+        url = reverse("edit_master", args=[self.master, row.pk])
+        return Task(self.name.format(row=row), url, self.detail, ("waiting", "要確認"))
+
+
+@register
+class AttackKinds(MastersToReview):
+    master, name = "incident-kinds", "事故の種別「{row.name}」"
+    detail = "「不正アクセス等」に設定するまで、事務処理ミスに数えます。該当しないときは、名称を改めます。"
+    queryset = IncidentKind.objects.filter(
+        Q(name__contains="不正アクセス") | Q(name__contains="ランサム"), is_attack=False
+    )
+
+
+@register
+class ItemsWithoutRegister(MastersToReview):
+    """A standard item that the office had edited before its register existed (`audits.services.items`)."""
+
+    master, name = "audit-items", "監査項目{row.mark}"
+    detail = "「事前点検の台帳」を選択するまで、この項目は事前点検の対象になりません。"
+    queryset = AuditItem.objects.exclude(pk__in=AuditItem.history.exclude(register="").values("id"))
+
+    def rows(self) -> QuerySet:
+        texts = [item["text"] for item in standard_items() if item["register"]]
+        return super().rows().filter(pk__in=AuditItem.history.filter(text__in=texts).values("id"))

@@ -15,6 +15,7 @@ from common import database_encoding, municipality, upgrade_marker
 from history.anchors import Anchor
 from history.links import Link
 from history.verifying import verify
+from operations import earlier_scans
 from operations.backups import databases
 from search import writing
 
@@ -47,7 +48,8 @@ def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
     yield "データベースの表の更新", lambda progress: quietly("migrate", interactive=False, progress=progress)
     yield "様式の更新", lambda _: quietly("seed_layouts")
     yield "検索用の索引の再作成", _rebuild_search
-    yield "変更履歴の索引の更新", lambda _: quietly("index_changes")
+    yield "変更履歴の索引の再作成", lambda _: quietly("index_changes", anew=True)
+    yield "処理中の請求の原本の確認", lambda _: earlier_scans.mark_unread()
     yield "静的ファイルの配置", lambda _: quietly("collectstatic", interactive=False)
     yield "履歴の検証", partial(_verify, before)
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import partial
 
+from django.conf import settings
 from django.db import Error
 
 from operations.diagnosis import connections, database, machine
@@ -59,6 +60,14 @@ INSTALLATION = [
     Check("usernames", "利用者名", connections.check_usernames, "tables"),
 ]
 BEFORE_UPGRADE = [*_basics(will_migrate=True), Check("stopped", "サービスの停止", database.check_stopped, "tables")]
+# What a release may ask of the operator: packages, files under /etc, and how the other machines are reached.
+_OUTLASTING = {"packages", "system_files", "database", "clients", "roles", "tables", "directory", "oidc", "usernames"}
+
+
+def left_after_upgrade() -> list[Result]:
+    """What this installation still needs from its operator. A ward without mail has chosen that."""
+    codes = _OUTLASTING | ({"mail"} if settings.EMAIL_HOST else set())
+    return [result for result in results(one for one in INSTALLATION if one.code in codes) if result.messages]
 
 
 def results(checks: Iterable[Check]) -> Iterator[Result]:

@@ -121,6 +121,14 @@ class TestWithAFileThatRanOut:
         number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
         assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == dict.fromkeys([due.pk, unfilled.pk], "due")
 
+    def test_a_list_of_an_earlier_release_without_a_day_asks_the_office_for_one(self, client, ward):
+        clerk, *_ = ward
+        draw_up_disposal(on=ON, actor=clerk)
+        (task,) = tasks(clerk, "disposals_without_due", ON)
+        client.force_login(clerk)
+        assert client.post(task.step_url, {"due_on": "2099-04-01", "reason": "期限の設定"}).status_code == 303
+        assert [len(tasks(clerk, code, ON)) for code in ("disposals_without_due", "disposals_under_way")] == [0, 1]
+
     def test_the_decision_waits_for_each_department_until_its_day_and_names_who_has_not_confirmed(self, client, ward):
         clerk, head, five, due = ward
         other, due_on = filed(five, name="収納課"), ON + timedelta(days=14)

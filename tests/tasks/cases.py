@@ -69,6 +69,11 @@ NOT_DRIVEN = {
     **owed_cases.NOT_DRIVEN,
     "file_register.FileDutiesOfTheOffice": _WATCHED,
     "councils.MinutesToCorrect": "tests/public/test_on_purpose.py follows it to the published correction",
+    **dict.fromkeys(
+        ("operations.AttackKinds", "operations.ItemsWithoutRegister"),
+        "only an earlier release leaves it; tests/operations/test_left_by_upgrade.py follows it",
+    ),
+    "disposal.ListsWithoutDue": "tests/disposal/test_disposal.py follows it to the new day",
     "operations.Problems": "disk, backup and worker are mended on the server",
     "records.EmptyRenewals": "tests/records/test_renewals.py follows it to the withdrawal",
     "records.AcceptedProposals": _WATCHED,

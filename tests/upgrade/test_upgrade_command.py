@@ -68,6 +68,7 @@ def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_ve
             assert all(words in text for words in ("更新が完了していません", "manage upgrade", "restore ")), text
         status, said, complaint = manage(place, "upgrade")
         assert (status, "履歴に異常はありません" in said) == (0, True), said + complaint
+        assert ("変更履歴の索引の再作成" in said, "運用担当者の残りの作業：" in said) == (True, True)
         assert "更新が完了していません" not in manage(place, "doctor")[1]
         (backup,) = (tmp_path / "var/backups").iterdir()
         assert (

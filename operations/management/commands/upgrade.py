@@ -39,7 +39,7 @@ class Command(BaseCommand):
 
     @tidy_on_term()
     def handle(self, *args: Any, folder: Path | None, to: list[str] | None, **options: Any) -> None:
-        """Say each step as it begins, and the way back however it ends."""
+        """Say each step as it begins, the way back however it ends, and at last what is left to do."""
         recipients = to or list(filter(None, [settings.BACKUP_KEY]))
         if not recipients and is_production():
             raise CommandError("バックアップの公開鍵（age1…）を、BACKUP_KEY か --to で指定してください。", returncode=2)
@@ -63,6 +63,8 @@ class Command(BaseCommand):
             raise CommandError("中断しました。もう一度実行すると、続きから更新します。") from None
         finally:
             self._say(marker.way_back)
+        left = "".join(f"\n{result}" for result in report.left_after_upgrade())
+        self._say(f"運用担当者の残りの作業：{left or 'ありません。'}\nサービスを起動してください。")
 
     def _back_up(self, folder: Path | None, recipients: list[str], rehearse: bool) -> str:
         """Gives the way back to it."""
@@ -93,7 +95,7 @@ class Command(BaseCommand):
                     f"{name}に失敗しました（{error}）。原因を解消して再実行するか、以前の版に戻してください。"
                 ) from error
         upgrade_marker.remove()
-        self._say(f"版 {settings.RELEASE} に更新しました。履歴に異常はありません。サービスを起動してください。")
+        self._say(f"版 {settings.RELEASE} に更新しました。履歴に異常はありません。")
 
     def _say(self, text: str) -> None:
         self.stdout.write(text)

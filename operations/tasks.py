@@ -59,7 +59,7 @@ class MastersToReview(TaskSource):
 @register
 class AttackKinds(MastersToReview):
     master, name = "incident-kinds", "事故の種別「{row.name}」"
-    detail = "「不正アクセス等」に設定するまで、事務処理ミスに数えます。該当しないときは、名称を改めます。"
+    detail = "「不正アクセス等」に設定するまで、運用状況の表6に数えます。該当しないときは、名称を改めます。"
     queryset = IncidentKind.objects.filter(
         Q(name__contains="不正アクセス") | Q(name__contains="ランサム"), is_attack=False
     )

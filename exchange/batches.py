@@ -44,8 +44,7 @@ GETA_NOTE = f"（外字・未対応文字を{glyphs.GETA}で印刷）"
 class NothingToPrint(DomainError):
     """印刷する票なし: none of the chosen rows is left."""
 
-    def __init__(self) -> None:
-        super().__init__("印刷できる票がありません。")
+    default_message = "印刷できる票がありません。"
 
 
 @dataclass(frozen=True)

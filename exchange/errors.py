@@ -47,31 +47,25 @@ class ImportUnderWay(DomainError):
 class RegisterChanged(DomainError):
     """台帳の変化: the register is no longer what the preview compared with."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "確認の後に台帳が変更されたため、取り込みませんでした。もう一度、内容を確認してください（ファイルは残っています）。"
-        )
+    default_message = "確認の後に台帳が変更されたため、取り込みませんでした。もう一度、内容を確認してください（ファイルは残っています）。"
 
 
 class NotConfirmed(DomainError):
     """確認されていない取込み: it was cancelled, or is done already."""
 
-    def __init__(self) -> None:
-        super().__init__("この取込みは、中止されたか、既に完了しています。")
+    default_message = "この取込みは、中止されたか、既に完了しています。"
 
 
 class BeingChecked(DomainError):
     """The matching cannot change under a check that is running."""
 
-    def __init__(self) -> None:
-        super().__init__("ファイルを確認しています。完了後に、もう一度保存してください。")
+    default_message = "ファイルを確認しています。完了後に、もう一度保存してください。"
 
 
 class NothingToUndo(DomainError):
     """No earlier state of the options is kept."""
 
-    def __init__(self) -> None:
-        super().__init__("元に戻せる指定はありません。")
+    default_message = "元に戻せる指定はありません。"
 
 
 class NotImported(DomainError):

@@ -41,8 +41,7 @@ _ENVIRON = ("PATH_INFO", "SCRIPT_NAME", "QUERY_STRING", "CSRF_COOKIE")
 class Unavailable(DomainError):
     """The row was removed, or the role ended, while the job waited."""
 
-    def __init__(self) -> None:
-        super().__init__("対象が見つからないか、参照する権限がなくなりました。元の画面から、もう一度操作してください。")
+    default_message = "対象が見つからないか、参照する権限がなくなりました。元の画面から、もう一度操作してください。"
 
 
 def register_job() -> None:

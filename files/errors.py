@@ -19,8 +19,7 @@ class FileRefused(DomainError):
 class EmptyFile(FileRefused):
     """空のファイル."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」は空のファイルです。")
+    template = "「{}」は空のファイルです。"
 
 
 class TooLarge(FileRefused):
@@ -51,65 +50,49 @@ class NamedOtherwise(FileRefused):
 class BrokenFile(FileRefused):
     """壊れたファイル: it begins as its kind does, but cannot be read to the end."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(
-            f"「{name}」は、壊れているか途中で切れているため読み取れません。元のファイルを確認してください。"
-        )
+    template = "「{}」は、壊れているか途中で切れているため読み取れません。元のファイルを確認してください。"
 
 
 class TooMuchContent(BrokenFile):
     """中身の大きすぎるファイル: small as it is packed, it would take too much time or memory to open."""
 
-    def __init__(self, name: str) -> None:
-        FileRefused.__init__(
-            self,
-            f"「{name}」は、画素数または内部のデータが多すぎるため受け付けられません"
-            f"（画像は{MAX_PIXELS // 10_000:,}万画素まで、透過やプログレッシブの画像はその半分までです）。"
-            "解像度を下げるか、ファイルを分割して保存し直してください。",
-        )
+    template = (
+        "「{}」は、画素数または内部のデータが多すぎるため受け付けられません"
+        f"（画像は{MAX_PIXELS // 10_000:,}万画素まで、透過やプログレッシブの画像はその半分までです）。"
+        "解像度を下げるか、ファイルを分割して保存し直してください。"
+    )
 
 
 class LockedFile(FileRefused):
     """暗号化されたPDF・Officeのファイル: it could not be read, printed or joined for as long as it has to be kept."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(
-            f"「{name}」には、パスワードまたは印刷・複写の制限が付いています。制限を外して保存し直してください。"
-        )
+    template = "「{}」には、パスワードまたは印刷・複写の制限が付いています。制限を外して保存し直してください。"
 
 
 class NeedsPassword(FileRefused):
     """A PDF that does not open without its password, where one that only restricts its use is taken."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」は、開くためのパスワードが付いています。パスワードを外して保存し直してください。")
+    template = "「{}」は、開くためのパスワードが付いています。パスワードを外して保存し直してください。"
 
 
 class TooManyPages(FileRefused):
     """ページの多すぎるPDF."""
 
-    def __init__(self, name: str, pages: int, limit: int) -> None:
-        super().__init__(
-            f"「{name}」は{pages:,}ページあります。{limit:,}ページまで受け付けます。ファイルを分割してください。"
-        )
+    template = "「{}」は{:,}ページあります。{:,}ページまで受け付けます。ファイルを分割してください。"
 
 
 class TooIntricate(FileRefused):
     """込み入りすぎたPDF: drawing its pages takes longer than somebody waits."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(
-            f"「{name}」は、ページの構成が複雑なため、時間内に検査できません。分割するか、ページを画像にして作り直してください。"
-        )
+    template = (
+        "「{}」は、ページの構成が複雑なため、時間内に検査できません。分割するか、ページを画像にして作り直してください。"
+    )
 
 
 class ContentChanged(DomainError):
     """保管した内容との不一致: what lies in the store is not what was put there, or is gone."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(
-            f"「{name}」は、保管したときの内容と一致しないか失われています。情報システムの担当に連絡してください。"
-        )
+    template = "「{}」は、保管したときの内容と一致しないか失われています。情報システムの担当に連絡してください。"
 
 
 class StoreAway(DomainError):
@@ -123,5 +106,4 @@ class StoreAway(DomainError):
 class Discarded(DomainError):
     """保存期間の終わったファイル."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(f"「{name}」は、保存期間が満了したため廃棄されています。")
+    template = "「{}」は、保存期間が満了したため廃棄されています。"

@@ -30,10 +30,9 @@ _LABEL = "label"
 class Expired(DomainError):
     """The folder is gone, or is somebody else's."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            f"このファイルは、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。もう一度選択してください。"
-        )
+    default_message = (
+        f"このファイルは、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。もう一度選択してください。"
+    )
 
 
 @dataclass(frozen=True)

@@ -11,8 +11,11 @@ class DomainError(Exception):
 
     is_passing = False  # whether the same may succeed soon, without anybody mending anything
     default_message = ""  # of an error that is raised without arguments
+    template = ""  # of an error that is raised with the values for its `{}`
 
     def __init__(self, *args: object) -> None:
+        if self.template:
+            args = (self.template.format(*args),)
         super().__init__(*(args or filter(None, [self.default_message])))
 
 

@@ -19,15 +19,13 @@ class NotThere(DomainError):
 class NoDepartment(DomainError):
     """改正前の組織なし."""
 
-    def __init__(self) -> None:
-        super().__init__("改正前の組織を選択してください。")
+    default_message = "改正前の組織を選択してください。"
 
 
 class KindsDiffer(DomainError):
     """段階の不一致: a 課 is succeeded by 課, a 部 by 部."""
 
-    def __init__(self) -> None:
-        super().__init__("改正の前後には、同じ段階の組織（課と課、部と部など）を選択してください。")
+    default_message = "改正の前後には、同じ段階の組織（課と課、部と部など）を選択してください。"
 
 
 class NameTaken(DomainError):
@@ -75,15 +73,13 @@ class WorkWithoutKeeper(DomainError):
 class SuccessorNotChosen(DomainError):
     """分割の承継先の未選択: each moved row of a split goes to exactly one of the new departments."""
 
-    def __init__(self, count: int) -> None:
-        super().__init__(f"承継先が未選択の記録が{count:,}件あります。")
+    template = "承継先が未選択の記録が{:,}件あります。"
 
 
 class LastAdministrator(DomainError):
     """管理者の不在: without any administrator nobody could give a charge again."""
 
-    def __init__(self) -> None:
-        super().__init__("この日から管理者がいなくなります。先に別の管理者を登録してください。")
+    default_message = "この日から管理者がいなくなります。先に別の管理者を登録してください。"
 
 
 class NothingToHandOver(DomainError):
@@ -96,12 +92,10 @@ class NothingToHandOver(DomainError):
 class NotTheHead(DomainError):
     """課長ではない期間: somebody stands in for a head only while that person is the head."""
 
-    def __init__(self) -> None:
-        super().__init__("代理を登録できるのは、その期間を通じて課長である職員のみです。")
+    default_message = "代理を登録できるのは、その期間を通じて課長である職員のみです。"
 
 
 class AlreadyStandsIn(DomainError):
     """代理の重複: one charge in the same days says it already."""
 
-    def __init__(self) -> None:
-        super().__init__("この職員は、同じ期間に既に代理として登録されています。")
+    default_message = "この職員は、同じ期間に既に代理として登録されています。"

@@ -22,11 +22,10 @@ _CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # none that is misread on paper
 class NobodyWaits(DomainError):
     """Everybody can sign in, or will once a request is approved."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "初期パスワードを発行する利用者がいません。一覧を紛失した場合は、「発行済みの利用者にも再発行する」を選択してください。"
-            "承認待ちの申請がある場合は、先に「権限の変更」で取り下げてください。"
-        )
+    default_message = (
+        "初期パスワードを発行する利用者がいません。一覧を紛失した場合は、「発行済みの利用者にも再発行する」を選択してください。"
+        "承認待ちの申請がある場合は、先に「権限の変更」で取り下げてください。"
+    )
 
 
 def waiting(*, again: bool = False) -> QuerySet[User]:

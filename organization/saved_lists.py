@@ -16,8 +16,7 @@ _PASSING = ("page", "export", "items", "format", "pick", "apply")  # of an addre
 class TooManySaved(DomainError):
     """残した条件が多すぎる."""
 
-    def __init__(self) -> None:
-        super().__init__(f"一つの一覧に保存できる条件は{MOST}件までです。不要な条件を削除してください。")
+    default_message = f"一つの一覧に保存できる条件は{MOST}件までです。不要な条件を削除してください。"
 
 
 @dataclass(frozen=True)

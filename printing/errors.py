@@ -15,8 +15,7 @@ if TYPE_CHECKING:
 class UnknownSheet(DomainError):
     """様式の誤り: no sheet is registered under this code."""
 
-    def __init__(self, code: str) -> None:
-        super().__init__(f"「{code}」という様式はありません。")
+    template = "「{}」という様式はありません。"
 
 
 class NoLayout(DomainError):

@@ -12,8 +12,7 @@ from signin.services import remove_factors
 class OwnRequest(DomainError):
     """Nobody approves what they asked for."""
 
-    def __init__(self) -> None:
-        super().__init__("自分の申請は承認できません。他の管理者に依頼してください。")
+    default_message = "自分の申請は承認できません。他の管理者に依頼してください。"
 
 
 @transaction.atomic

@@ -47,11 +47,10 @@ class Compared(NamedTuple):
 class NotBlack(FileRefused):
     """A box lies off its page, or does not decode to black."""
 
-    def __init__(self, number: int) -> None:
-        super().__init__(
-            f"原本の{number}ページに、黒く塗れなかった箇所があるため、写しを作成できません。"
-            "そのページの墨塗りの位置を確認してください。"
-        )
+    template = (
+        "原本の{}ページに、黒く塗れなかった箇所があるため、写しを作成できません。"
+        "そのページの墨塗りの位置を確認してください。"
+    )
 
 
 def burn(sheets: Sequence[Sheet], note: Callable[[Compared], object] = lambda compared: None) -> bytes:

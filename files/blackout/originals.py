@@ -23,11 +23,9 @@ T = TypeVar("T")
 class TooSlow(FileRefused):
     """The limited process ran out of time or memory."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__(
-            f"「{name}」は、ページの構成が複雑なため、時間内に処理できません。"
-            "分割するか、ページを画像にして作り直してください。"
-        )
+    template = (
+        "「{}」は、ページの構成が複雑なため、時間内に処理できません。分割するか、ページを画像にして作り直してください。"
+    )
 
 
 def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:

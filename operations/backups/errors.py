@@ -12,8 +12,7 @@ from history.errors import DomainError
 class NotEmpty(DomainError):
     """控えを戻す先が空でない: nothing that stands is written over."""
 
-    def __init__(self, where: str) -> None:
-        super().__init__(f"{where}が空ではありません。バックアップは、空のデータベースと空のフォルダーに復元します。")
+    template = "{}が空ではありません。バックアップは、空のデータベースと空のフォルダーに復元します。"
 
 
 class ToolFailed(DomainError):
@@ -39,25 +38,22 @@ class OtherClient(DomainError):
 class NewerDump(DomainError):
     """A backup that a newer pg_dump wrote than the server is."""
 
-    def __init__(self, version: int) -> None:
-        super().__init__(
-            f"このバックアップは、復元先（PostgreSQL {version}）より新しい版の pg_dump で作成されています。"
-            "作成に使われた版以降の PostgreSQL に復元してください。"
-        )
+    template = (
+        "このバックアップは、復元先（PostgreSQL {}）より新しい版の pg_dump で作成されています。"
+        "作成に使われた版以降の PostgreSQL に復元してください。"
+    )
 
 
 class NotABackup(DomainError):
     """控えでないもの: no file of this application."""
 
-    def __init__(self) -> None:
-        super().__init__("このファイルは、このプログラムで読み取れるバックアップではありません。")
+    default_message = "このファイルは、このプログラムで読み取れるバックアップではありません。"
 
 
 class OtherEngine(DomainError):
     """別の種類のデータベースの控え: each engine reads only its own."""
 
-    def __init__(self, engine: str) -> None:
-        super().__init__(f"このバックアップは {engine} のものです。同じ種類のデータベースに復元してください。")
+    template = "このバックアップは {} のものです。同じ種類のデータベースに復元してください。"
 
 
 class OtherEncoding(DomainError):
@@ -67,31 +63,24 @@ class OtherEncoding(DomainError):
 class Damaged(DomainError):
     """壊れたデータベース: what the engine found first."""
 
-    def __init__(self, found: str) -> None:
-        super().__init__(
-            f"データベースのファイルが破損しています。これより前のバックアップから復元してください（{found}）。"
-        )
+    template = "データベースのファイルが破損しています。これより前のバックアップから復元してください（{}）。"
 
 
 class OtherProgram(DomainError):
     """新しい版の控え: its tables are none of this program's, nor of an earlier one."""
 
-    def __init__(self, version: str) -> None:
-        super().__init__(
-            f"このバックアップは、新しい版のプログラム（{version}）で作成されています。その版を導入してから、もう一度復元してください。"
-        )
+    template = "このバックアップは、新しい版のプログラム（{}）で作成されています。その版を導入してから、もう一度復元してください。"
 
 
 class OtherKeys(DomainError):
     """別の鍵の控え: the end of its trail is signed with a key that is not known here."""
 
-    def __init__(self) -> None:
-        super().__init__(
-            "このバックアップの履歴は、この環境に登録されていない鍵で署名されています。"
-            f"バックアップを作成した環境で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
-            "HISTORY_PUBLIC_KEYS に設定してください。"
-            "鍵がファイルの環境では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
-        )
+    default_message = (
+        "このバックアップの履歴は、この環境に登録されていない鍵で署名されています。"
+        f"バックアップを作成した環境で {settings.COMMAND_PREFIX}manage history_key public が示す公開鍵を、"
+        "HISTORY_PUBLIC_KEYS に設定してください。"
+        "鍵がファイルの環境では、代わりに元の VAR_DIR の history-key と case-key をここの VAR_DIR にコピーします。"
+    )
 
 
 class OtherUser(DomainError):

@@ -22,8 +22,7 @@ NOTHING_MOVES = "この表で変わる担当はありません。既に登録さ
 class PlanChanged(DomainError):
     """The roles or departments are no longer those of the preview."""
 
-    def __init__(self) -> None:
-        super().__init__("確認の後に、担当または組織が変更されました。内容を確認して、もう一度登録してください。")
+    default_message = "確認の後に、担当または組織が変更されました。内容を確認して、もう一度登録してください。"
 
 
 @transaction.atomic

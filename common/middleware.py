@@ -5,6 +5,7 @@ from collections.abc import Callable
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
+from common.contexts import set_to
 from common.fields import completed_dates
 
 
@@ -16,11 +17,8 @@ class DateEchoMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         sentences: list[str] = []
-        before = completed_dates.set(sentences)
-        try:
+        with set_to(completed_dates, sentences):
             response = self.get_response(request)
-        finally:
-            completed_dates.reset(before)
         if sentences and request.method == "POST" and {"Location", "HX-Redirect"} & set(response.headers):
             messages.info(request, "".join(dict.fromkeys(sentences)))
         return response

@@ -14,6 +14,7 @@ from datetime import date
 from django.utils.functional import lazy
 
 from common import regime
+from common.contexts import set_to
 
 KINDS = ("区", "市", "町", "村", "都", "道", "府", "県")
 OFFICE, IT_OFFICE = "情報公開課", "情報政策課"
@@ -135,11 +136,8 @@ def holding(*, reads_on_demand: bool = False) -> Iterator[None]:
 
     With `reads_on_demand` even `last_read` reads them, where nothing has yet.
     """
-    token = _scope.set(_Scope(reads_on_demand))
-    try:
+    with set_to(_scope, _Scope(reads_on_demand)):
         yield
-    finally:
-        _scope.reset(token)
 
 
 def current() -> Municipality:

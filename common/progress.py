@@ -5,9 +5,11 @@ Within a request the listener stops work that takes too long; within a job it sh
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sized
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import TypeVar
+
+from common.contexts import set_to
 
 T = TypeVar("T")
 Listener = Callable[[int, int], None]  # done, total (0: unknown)
@@ -19,14 +21,9 @@ class OutOfTime(BaseException):
     """The request has used up its time. Not an Exception: code that skips a row which fails must not catch it."""
 
 
-@contextmanager
-def listening(listener: Listener) -> Iterator[None]:
+def listening(listener: Listener) -> AbstractContextManager[None]:
     """`listener` hears every `report` of the block, and may raise to stop the work."""
-    token = _listener.set(listener)
-    try:
-        yield
-    finally:
-        _listener.reset(token)
+    return set_to(_listener, listener)
 
 
 def report(done: int = 0, total: int = 0) -> None:

@@ -17,6 +17,8 @@ from typing import Any, ParamSpec, TypeVar
 from django.http import HttpRequest, HttpResponseBase
 from django.template.response import SimpleTemplateResponse
 
+from common.contexts import set_to
+
 P = ParamSpec("P")
 T = TypeVar("T")
 _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", default=None)
@@ -26,11 +28,8 @@ _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", 
 def reading_once() -> Iterator[None]:
     """Around code that writes nothing. A block inside another shares its results."""
     outer = _RESULTS.get()
-    token = _RESULTS.set({} if outer is None else outer)
-    try:
+    with set_to(_RESULTS, {} if outer is None else outer):
         yield
-    finally:
-        _RESULTS.reset(token)
 
 
 def shares_reads(view: Callable[..., Any]) -> Callable[..., Any]:

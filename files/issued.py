@@ -4,8 +4,8 @@
 Should that fail, the first download prints it, or the nightly housekeeping (docs/decisions/0036).
 """
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from datetime import date, datetime
 from functools import partial
@@ -15,6 +15,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from common import failures, municipality
+from common.contexts import set_to
 from files import purposes, sealing, services
 from files.errors import ContentChanged
 from files.kinds import MEGABYTE, FileType
@@ -105,14 +106,9 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
     paper.save_as(actor, action=ACTION)
 
 
-@contextmanager
-def printed_later() -> Iterator[None]:
+def printed_later() -> AbstractContextManager[None]:
     """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
-    token = _prints_at_commit.set(False)
-    try:
-        yield
-    finally:
-        _prints_at_commit.reset(token)
+    return set_to(_prints_at_commit, False)
 
 
 def is_kept(code: str, row: Any) -> bool:

@@ -17,6 +17,7 @@ from uuid import UUID
 from django.db import models, transaction
 from django.utils.functional import Promise
 
+from common.contexts import set_to
 from history.casekeys import CaseKey
 from history.errors import DomainError
 from history.submissions import Submission
@@ -61,11 +62,8 @@ def once(*, ignoring: Collection[str] = ()) -> Callable[[Callable[Arguments, Res
             typed = _plain({name: one for name, one in given.items() if name not in skipped})
             # Of two clicks at the same moment, the second waits here until the first is committed.
             submission, _ = Submission.objects.select_for_update().get_or_create(token=token)
-            outer = _running.set(token)
-            try:
+            with set_to(_running, token):
                 result = service(*call.args, **call.kwargs)
-            finally:
-                _running.reset(outer)
             row = cast(models.Model, result[0] if isinstance(result, list) else result)
             _compare(submission, row, json.dumps(typed, sort_keys=True))
             return result

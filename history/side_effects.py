@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
+from common.contexts import set_to
+
 _reported: ContextVar[list[str] | None] = ContextVar("history_side_effects", default=None)
 
 
@@ -20,8 +22,5 @@ def report(name: str) -> None:
 def collected() -> Iterator[list[str]]:
     """The names that are reported inside the block."""
     names: list[str] = []
-    outer = _reported.set(names)
-    try:
+    with set_to(_reported, names):
         yield names
-    finally:
-        _reported.reset(outer)

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from django.db import models
 
+from common.contexts import set_to
 from common.text import looks_same
 from history import actions
 from history.actions import Effect
@@ -41,11 +42,8 @@ _saves: ContextVar[Saves | None] = ContextVar("history_saves", default=None)
 @contextmanager
 def watching() -> Iterator[None]:
     """Around a request. What is still held at its end is never written."""
-    token = _saves.set(Saves())
-    try:
+    with set_to(_saves, Saves()):
         yield
-    finally:
-        _saves.reset(token)
 
 
 def holds_back(row: models.Model, write: Write) -> bool:

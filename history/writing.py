@@ -1,10 +1,11 @@
 """The one write path: who writes what and why, known to every history row that the write leaves."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol
+
+from common.contexts import set_to
 
 
 class ActorText(NamedTuple):
@@ -57,14 +58,9 @@ def current_write() -> Write | None:
     return _current.get()
 
 
-@contextmanager
-def writing(write: Write) -> Iterator[None]:
+def writing(write: Write) -> AbstractContextManager[None]:
     """Everything saved inside belongs to `write`."""
-    token = _current.set(write)
-    try:
-        yield
-    finally:
-        _current.reset(token)
+    return set_to(_current, write)
 
 
 def current_request_id() -> str:
@@ -72,11 +68,6 @@ def current_request_id() -> str:
     return _request_id.get()
 
 
-@contextmanager
-def request_id(value: str) -> Iterator[None]:
+def request_id(value: str) -> AbstractContextManager[None]:
     """All writes inside carry `value` as their request id."""
-    token = _request_id.set(value)
-    try:
-        yield
-    finally:
-        _request_id.reset(token)
+    return set_to(_request_id, value)

@@ -20,6 +20,7 @@ from django.core.cache import caches
 from django.utils import timezone
 
 from common import scratch
+from common.contexts import set_to
 from printing import imprint, pdf
 
 CACHE = "prints"
@@ -41,11 +42,8 @@ _folder: ContextVar[FolderCache | None] = ContextVar("print_folder", default=Non
 def in_folder(path: Path) -> Iterator[FolderCache]:
     """For work that prints much the same each time: the folder ends up with exactly the prints that the block used."""
     path.mkdir(mode=0o700, parents=True, exist_ok=True)
-    token = _folder.set(folder := FolderCache(path))
-    try:
+    with set_to(_folder, folder := FolderCache(path)):
         yield folder
-    finally:
-        _folder.reset(token)
     for unused in set(os.listdir(path)) - folder.used:
         (path / unused).unlink(missing_ok=True)
 

@@ -13,6 +13,7 @@ from typing import Any
 from django.utils import timezone
 
 from common import municipality
+from common.contexts import set_to
 
 PROGRAM = "nerima-privacy"  # a PDF's Creator
 
@@ -45,8 +46,5 @@ def current() -> Imprint:
 @contextmanager
 def using(**changes: Any) -> Iterator[None]:
     """Inside the block, PDFs have these fields of Imprint."""
-    token = _current.set(replace(current(), **changes))
-    try:
+    with set_to(_current, replace(current(), **changes)):
         yield
-    finally:
-        _current.reset(token)

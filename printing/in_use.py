@@ -6,6 +6,7 @@ from contextvars import ContextVar
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from common.contexts import set_to
 from printing.catalog import Layout
 from printing.errors import BrokenLayout
 from printing.faults import WORDING_ERRORS, faults_of, in_words
@@ -34,11 +35,8 @@ class LayoutsInUseMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        token = _read.set([])
-        try:
+        with set_to(_read, []):
             return self.get_response(request)
-        finally:
-            _read.reset(token)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """The page that names the part; None leaves any other fault to Django."""

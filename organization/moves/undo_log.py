@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.dateparse import parse_datetime
 from django.utils.text import Truncator
 
+from common.contexts import set_to
 from history.writing import Write
 from organization.models import Assignment, Department, HandOver, OrganizationChange, Succession
 
@@ -37,11 +38,8 @@ def recorded(change: OrganizationChange, write: Write) -> Iterator[None]:
     written: dict[Any, Counter[int]] = defaultdict(Counter)
     last = Assignment.objects.aggregate(last=Max("pk"))["last"] or 0
     change.undo_log["entered_at"] = timezone.now().isoformat()
-    token = _written.set(written)
-    try:
+    with set_to(_written, written):
         yield
-    finally:
-        _written.reset(token)
     change.undo_log |= _log(written) | {"last_assignment": last}
     change.title, change.reason = Truncator(change.title).chars(200), write.reason.strip()
     change.save_as(write.actor, action=write.action, reason=write.reason)

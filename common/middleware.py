@@ -1,4 +1,4 @@
-"""Says which day was taken for a date without a year, after a form was saved: without JavaScript there is no echo."""
+"""The base of the project's middleware, and the one that echoes a date without a year."""
 
 from collections.abc import Callable
 
@@ -9,11 +9,21 @@ from common.contexts import set_to
 from common.fields import completed_dates
 
 
-class DateEchoMiddleware:
-    """One message for all date fields of the request. A refused form shows the same beside each field."""
+class Middleware:
+    """Passes the request on. Django's MiddlewareMixin would also claim to be asynchronous."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        return self.get_response(request)
+
+
+class DateEchoMiddleware(Middleware):
+    """Says which day was taken for a date without a year, after a form was saved: without JavaScript there is no echo.
+
+    One message for all date fields of the request. A refused form shows the same beside each field.
+    """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         sentences: list[str] = []

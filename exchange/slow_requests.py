@@ -5,7 +5,7 @@ path returns it. Only a browser is sent to the job's page: a program that asks f
 """
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from io import BytesIO
 from typing import Any
@@ -15,7 +15,7 @@ from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.core.handlers.wsgi import WSGIRequest
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import resolve
 from django.utils.crypto import salted_hmac
@@ -23,6 +23,7 @@ from django.utils.encoding import escape_uri_path
 from django_htmx.middleware import HtmxDetails
 
 from common import progress
+from common.middleware import Middleware
 from common.views import go_to
 from files.private import LIFETIME_WORDS, Expired, PrivateFolder
 from history.errors import DomainError
@@ -70,13 +71,10 @@ def time_limit(request: HttpRequest) -> Iterator[None]:
         yield
 
 
-class SlowRequestMiddleware:
+class SlowRequestMiddleware(Middleware):
     """Stands after the permission table's, which so guards a kept response as it guards the view."""
 
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponseBase:
+    def __call__(self, request: HttpRequest) -> HttpResponse:
         if request.method != "GET" or "HX-Request" in request.headers:
             return self.get_response(request)
         try:

@@ -1,19 +1,16 @@
 """Gives each request an id that its history rows carry, and watches whether its saves change anything."""
 
 import uuid
-from collections.abc import Callable
 
 from django.http import HttpRequest, HttpResponse
 
+from common.middleware import Middleware
 from history import unchanged
 from history.writing import request_id
 
 
-class RequestIdMiddleware:
+class RequestIdMiddleware(Middleware):
     """One random id a request; it also stands in the answer's `X-Request-ID`, for the log and for support calls."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         value = uuid.uuid4().hex

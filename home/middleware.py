@@ -1,13 +1,13 @@
 """途中の処理: a domain error without an answer becomes a page with its message; what is typed comes in clean."""
 
 import logging
-from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 
+from common.middleware import Middleware
 from common.text import as_seen, without_marks, without_radicals
 from history.errors import DomainError
 from home.errors import unavailable
@@ -16,14 +16,8 @@ from organization.rules import NotPermitted
 logger = logging.getLogger(__name__)
 
 
-class DomainErrorMiddleware:
+class DomainErrorMiddleware(Middleware):
     """409 with the error's own Japanese message, 503 while nothing can be written; refusals of the table stay 403."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        return self.get_response(request)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """The page for a domain error, or for a database that takes no writes now; None leaves the rest to Django."""
@@ -35,18 +29,12 @@ class DomainErrorMiddleware:
         return render(request, "409.html", {"message": str(exception)}, status=409)
 
 
-class TypedTextMiddleware:
+class TypedTextMiddleware(Middleware):
     """入力の文字: what was typed reaches every view as it looks (`common.text.as_seen`).
 
     400 for a NUL, in names as in values: PostgreSQL's texts cannot hold one. Once, before any view: lists and the admin
     read the query themselves, and an autosave keeps what no form has checked.
     """
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        return self.get_response(request)
 
     def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> None:
         """Raise BadRequest; the page is home.errors.bad_request."""

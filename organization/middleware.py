@@ -1,6 +1,5 @@
 """No page without a line in the permission table."""
 
-from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured, PermissionDenied
@@ -8,15 +7,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
 from common import municipality
+from common.middleware import Middleware
 from organization import modules, rules
 from organization.permissions import PUBLIC_PAGES
 
 
-class PermissionTableMiddleware:
+class PermissionTableMiddleware(Middleware):
     """Asks the table about every page before its view runs; domain refusals become 403 with their message."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         with municipality.holding():

@@ -1,12 +1,12 @@
 """この画面の様式: the layouts that a request has read, whichever view did so."""
 
-from collections.abc import Callable
 from contextvars import ContextVar
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
 from common.contexts import set_to
+from common.middleware import Middleware
 from printing.catalog import Layout
 from printing.errors import BrokenLayout
 from printing.faults import WORDING_ERRORS, faults_of, in_words
@@ -28,11 +28,8 @@ def refusal_of(layout: Layout) -> BrokenLayout | None:
     return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
 
 
-class LayoutsInUseMiddleware:
+class LayoutsInUseMiddleware(Middleware):
     """Keeps the notes of a request, and answers 409 where a view fails on a stored wording that is wrong."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         with set_to(_read, []):

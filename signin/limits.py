@@ -4,7 +4,6 @@ The settings say the numbers. Each process of the server counts by itself, so tw
 What must not be guessed (passwords, codes) has a count that they share (django-axes, django-allauth).
 """
 
-from collections.abc import Callable
 from time import time
 from typing import Any
 
@@ -13,6 +12,7 @@ from django.core.cache import caches
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from common.middleware import Middleware
 from organization.middleware import page_action
 from organization.permissions import PUBLIC_PAGES, PUBLISHED
 from signin import visits
@@ -21,14 +21,8 @@ MINUTE = 60
 SEARCHES = frozenset({"search", "public_search"})
 
 
-class LimitMiddleware:
+class LimitMiddleware(Middleware):
     """429 with the time after which to try again."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        return self.get_response(request)
 
     def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
         """Count the request; None lets it pass."""

@@ -8,17 +8,15 @@ from typing import Any
 from django.db import connection
 from django.http import HttpRequest, HttpResponse
 
+from common.middleware import Middleware
 from operations.health import counting
 from organization.middleware import page_action
 
 logger = logging.getLogger("home.health.middleware")  # the released name: log collectors filter by it
 
 
-class WatchMiddleware:
+class WatchMiddleware(Middleware):
     """Notes each request by the name of its page ("-" where the address leads to none), never by who asked for what."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         begun, statements = perf_counter(), _Statements()

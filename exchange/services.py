@@ -81,8 +81,7 @@ def begin_import(
         first, *others = (_keep(*file, actor) for file in ((name, content), *more))
         owner = actor if isinstance(actor, User) else None
         run = ImportRun(register=register.code, owner=owner, file=first, options=options.as_json() if options else {})
-        run.full_clean()
-        run.save_as(actor, action=ACTION, reason=run.file_name)
+        run.store_as(actor, action=ACTION, reason=run.file_name)
         for stored in others:
             ImportFile(run=run, file=stored).save_as(actor, action=ACTION, reason=stored.name)
         return run

@@ -60,9 +60,7 @@ def choose_modules(*, used: Collection[str], actor: Actor) -> list[modules.Modul
 def add_department(*, actor: Actor, **values: object) -> Department:
     """組織の追加; `values` are the fields of Department. Raises ValidationError."""
     rules.require_action(actor, "edit_organization")
-    department = Department(**values)
-    department.full_clean()
-    return department.save_as(actor, action="edit_organization")
+    return Department(**values).store_as(actor, action="edit_organization")
 
 
 def head_organ(*, actor: Actor) -> Department:
@@ -90,13 +88,9 @@ def succeed(before: list[Department], after: list[Department], *, on: date, acto
     """
     rules.require_action(actor, "reorganize")
     for department in before:
-        department.valid_to = on
-        department.full_clean()
-        department.save_as(actor, action="reorganize", reason=reason)
+        department.store_as(actor, action="reorganize", reason=reason, valid_to=on)
         for successor in after:
-            succession = Succession(before=department, after=successor, on=on)
-            succession.full_clean()
-            succession.save_as(actor, action="reorganize", reason=reason)
+            Succession(before=department, after=successor, on=on).store_as(actor, action="reorganize", reason=reason)
 
 
 @transaction.atomic
@@ -105,8 +99,7 @@ def add_user(*, username: str, name: str, password: str | None, actor: Actor) ->
     rules.require_action(actor, "edit_organization")
     user = User(username=username, name=name)
     user.set_password(password)
-    user.full_clean()
-    return user.save_as(actor, action="edit_organization")
+    return user.store_as(actor, action="edit_organization")
 
 
 @transaction.atomic
@@ -119,8 +112,7 @@ def assign(
     assignment = Assignment(
         user=user, department=department, role=role, valid_from=valid_from, stands_in_for=stands_in_for
     )
-    assignment.full_clean()
-    return assignment.save_as(actor, action="edit_organization", reason=reason)
+    return assignment.store_as(actor, action="edit_organization", reason=reason)
 
 
 def one_at_a_time(department: Department) -> None:

@@ -89,15 +89,7 @@ def stand_in(
         valid_to=end,
         stands_in_for=charge.user,
     )
-    assignment.full_clean()
-    return assignment.save_as(actor, action="stand_in", reason=reason)
-
-
-def end_charge(charge: Assignment, *, on: date, actor: Actor, action: str, reason: str) -> None:
-    """担当の終了: `on` is the first day on which it is no longer held."""
-    charge.valid_to = on
-    charge.full_clean()
-    charge.save_as(actor, action=action, reason=reason)
+    return assignment.store_as(actor, action="stand_in", reason=reason)
 
 
 def move_charge(
@@ -109,11 +101,9 @@ def move_charge(
     the database refuses, so that somebody decides about it first.
     """
     if successor is not None and charge.valid_from is not None and charge.valid_from >= on:
-        charge.department = successor
-        charge.full_clean()
-        return charge.save_as(actor, action="reorganize", reason=reason)
+        return charge.store_as(actor, action="reorganize", reason=reason, department=successor)
     until = charge.valid_to
-    end_charge(charge, on=on, actor=actor, action="reorganize", reason=reason)
+    charge.store_as(actor, action="reorganize", reason=reason, valid_to=on)
     if successor is None or _holds(charge.user, successor, charge.role, charge.stands_in_for_id, on):
         return None
     moved = Assignment(
@@ -124,8 +114,7 @@ def move_charge(
         valid_to=until,
         stands_in_for=charge.stands_in_for,
     )
-    moved.full_clean()
-    return moved.save_as(actor, action="reorganize", reason=reason)
+    return moved.store_as(actor, action="reorganize", reason=reason)
 
 
 def _holds(user: User, department: Department, role: str, stands_in_for: int | None, on: date) -> bool:

@@ -44,10 +44,7 @@ def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 
 def _assign(change: AccessChange, actor: User, reason: str) -> None:
     assignment = Assignment.objects.select_for_update().filter(pk=change.assignment["id"]).first() or Assignment()
-    for name, value in change.assignment.items():
-        setattr(assignment, name, value)
-    assignment.full_clean()
-    assignment.save_as(actor, action="approve_access_change", reason=reason)
+    assignment.store_as(actor, action="approve_access_change", reason=reason, **change.assignment)
 
 
 def _close(change: AccessChange, status: AccessChangeStatus, actor: User, action: str) -> AccessChange:

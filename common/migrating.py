@@ -3,30 +3,33 @@
 from typing import Any
 
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
-from django.db.migrations import CreateModel
 from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
 
-class CreateModels(Operation):
-    """The first tables of an app.
-
-    Django draws every model anew that a new one is tied to, which here is nearly all of them: made one by one, the
-    tables of the project take minutes. Here the models are drawn once for all.
-    """
+class _Together(Operation):
+    """Operations that change the state with one drawing of the models for all."""
 
     serialization_expand_args = ["operations"]
 
-    def __init__(self, operations: list[CreateModel]) -> None:
+    def __init__(self, operations: list[Operation]) -> None:
         self.operations = operations
 
     def deconstruct(self) -> tuple[str, list[Any], dict[str, Any]]:
         return self.__class__.__qualname__, [], {"operations": self.operations}
 
     def state_forwards(self, app_label: str, state: ProjectState) -> None:
-        vars(state).pop("apps", None)  # drawn again when the first table is made
+        vars(state).pop("apps", None)  # drawn again when an operation needs them
         for operation in self.operations:
             operation.state_forwards(app_label, state)
+
+
+class CreateModels(_Together):
+    """The first tables of an app.
+
+    Django draws every model anew that a new one is tied to, which here is nearly all of them: made one by one, the
+    tables of the project take minutes. Here the models are drawn once for all.
+    """
 
     def database_forwards(
         self,
@@ -52,25 +55,12 @@ class CreateModels(Operation):
         return f"Create {len(self.operations)} models"
 
 
-class Relabel(Operation):
+class Relabel(_Together):
     """Changes of labels, help texts, choices' words and constraints' messages, none of which the database knows.
 
     One by one, each would render all related models again: hundreds of them make an upgrade minutes longer.
     tests/common/test_migrating.py checks that nothing else is among them.
     """
-
-    serialization_expand_args = ["operations"]
-
-    def __init__(self, operations: list[Operation]) -> None:
-        self.operations = operations
-
-    def deconstruct(self) -> tuple[str, list[Any], dict[str, Any]]:
-        return self.__class__.__qualname__, [], {"operations": self.operations}
-
-    def state_forwards(self, app_label: str, state: ProjectState) -> None:
-        vars(state).pop("apps", None)  # rendered again when an operation needs them
-        for operation in self.operations:
-            operation.state_forwards(app_label, state)
 
     def database_forwards(self, *args: Any) -> None:
         """Nothing."""

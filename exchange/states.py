@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 
 from django.db.models import Exists, F, OuterRef, QuerySet
 
+from common.batches import batched
 from exchange.departments import DepartmentName
 from exchange.lives import Entry, LifeWriter
 from exchange.resources import RegisterResource
@@ -37,17 +38,10 @@ class VersionStates(RegisterResource):
 
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
         """The states of the versions, `CHUNK` at a time: a constant number of statements for each."""
-        chunk = []
-        for version in queryset.select_related(self.link).iterator(chunk_size=CHUNK):
-            chunk.append(version)
-            if len(chunk) == CHUNK:
-                yield from self._states(chunk)
-                chunk = []
-        yield from self._states(chunk)
+        for versions in batched(queryset.select_related(self.link).iterator(chunk_size=CHUNK), CHUNK):
+            yield from self._states(versions)
 
     def _states(self, versions: Sequence[Any]) -> Iterator[dict[str, Any]]:
-        if not versions:
-            return
         ids = {getattr(version, f"{self.link}_id") for version in versions}
         lives: dict[int, list[Any]] = defaultdict(list)
         for row in self.registered(ids).only(self.link, "valid_from", "registered_on", *self.life_fields):

@@ -7,13 +7,15 @@ with a number that nobody bears, where an entry without a number waits for its o
 
 import unicodedata
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
+from functools import cached_property
 from typing import Any, ClassVar
 
 from django.core.exceptions import ValidationError
 from tablib import Dataset
 
+from common.batches import batched
 from common.wareki import format_date
 from exchange import doubts
 from exchange.cells import plain, spelling_key
@@ -76,7 +78,7 @@ class VersionedResource(VersionStates):
 
     def _entries(self, ids: Sequence[int]) -> dict[int, Entry]:
         found: dict[int, Entry] = {}
-        for part in _chunks(ids):
+        for part in batched(ids, CHUNK):
             if self.locking:
                 # Nobody changes what is about to be compared and written; list() runs the statement.
                 list(self.identities().select_for_update().filter(pk__in=part).order_by("pk"))
@@ -229,12 +231,10 @@ class VersionedResource(VersionStates):
             faults = {name if name in self.fields else "": messages for name, messages in found.items()}
         return faults
 
-    @property
+    @cached_property
     def drafting(self) -> LifeWriter:
         """The writer that the drafts are checked by."""
-        if not hasattr(self, "_drafting"):
-            self._drafting = self.writer()
-        return self._drafting
+        return self.writer()
 
     def _contradictions(self, draft: Draft, entry: Entry) -> Faults:
         """A file older than the register, and what an import cannot take back."""
@@ -296,11 +296,6 @@ def id_text(row: Any) -> str:
 def is_number(text: str) -> bool:
     """Whether a text can be a 管理番号."""
     return text.isascii() and text.isdigit() and len(text) < 19
-
-
-def _chunks(keys: Sequence[Any]) -> Iterator[Sequence[Any]]:
-    for start in range(0, len(keys), CHUNK):
-        yield keys[start : start + CHUNK]
 
 
 def _day(day: date | None) -> str:

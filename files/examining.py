@@ -10,7 +10,7 @@ from io import BytesIO
 from itertools import islice
 from typing import Any, NamedTuple
 
-from common.tables.archives import ZIP, has_too_many_parts
+from common.tables.archives import OLE, ZIP, has_too_many_parts, is_locked
 from common.tables.budget import Budget, OverBudget
 from common.tables.decoding import decode_export
 from common.tables.shapes import TableError
@@ -58,7 +58,7 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     found = detect(content, purpose.types)
     if FileType.XLS in purpose.types and name.lower().endswith(".xls") and _is_export(content, found):
         return Examined(FileType.XLS, _EXAMINERS[found or FileType.TEXT](name, content))
-    if found is None and _is_locked_office(content):
+    if found is None and is_locked(content):
         raise LockedFile(name)
     if found is None:
         raise WrongType(name, purpose.types)
@@ -98,7 +98,7 @@ def detect(content: bytes, among: Collection[FileType]) -> FileType | None:
         return FileType.DOCX
     if FileType.ODS in among and content.startswith(b"PK") and MEDIA_TYPES[FileType.ODS].encode() in content[:200]:
         return FileType.ODS
-    if FileType.XLS in among and content.startswith(_OLD_CONTAINER) and any(one in content for one in _OLD_BOOKS):
+    if FileType.XLS in among and content.startswith(OLE) and any(one in content for one in _OLD_BOOKS):
         return FileType.XLS
     for kind, begins in _SIGNATURES.items():
         if content.startswith(begins):
@@ -111,7 +111,7 @@ _SIGNATURES: dict[FileType, bytes] = {
     FileType.PDF: b"%PDF-",
     FileType.PNG: b"\x89PNG\r\n\x1a\n",
     FileType.JPEG: b"\xff\xd8\xff",
-    FileType.XLSX: b"PK\x03\x04",
+    FileType.XLSX: ZIP,
 }
 
 
@@ -120,16 +120,8 @@ _CONTROLS = bytes(byte for byte in range(0x20) if byte not in b"\t\r\n\x1a")
 _BEGIN_NO_TEXT = [bytes([byte]) for byte in (*_CONTROLS, 0x7F)]
 _FEW = 20
 
-# Office keeps what it encrypts in a container of the old kind, in a stream of this name.
-_OLD_CONTAINER = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OLD_BOOKS = [name.encode("utf-16-le") for name in ("Workbook", "Book")]
 _WORD_PART = re.compile(r"word/document\d*\.xml")
-
-
-def _is_locked_office(content: bytes) -> bool:
-    """Whether it is a Word, Excel or PowerPoint file with a password: named as such, whatever the purpose takes."""
-    return content.startswith(_OLD_CONTAINER) and _ENCRYPTED in content
 
 
 def _is_word(content: bytes) -> bool:

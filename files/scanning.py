@@ -13,6 +13,7 @@ from files.models import Scan, StoredFile
 from files.purposes import Purpose
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import User
 
 LIMIT = 50 * MEGABYTE
@@ -99,8 +100,7 @@ class Panel:
 @transaction.atomic
 def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str, actor: Actor) -> Scan:
     """写しの添付: store the file and hang it on `version`. Raises NotPermitted, FileRefused, ValidationError."""
-    version = _locked(version)
-    rules.require(actor, scans.attach, version)
+    version = locked(version, actor, scans.attach)
     stored = services.store(name, content, actor=actor, purpose=scans.purpose)
     scan = scans.model(version=version, file=stored, title=title.strip() or stored.name[:100])
     return scan.store_as(actor, action=scans.attach)
@@ -110,9 +110,5 @@ def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str,
 def remove(scans: Scans, scan: Scan, *, reason: str, actor: Actor) -> Scan:
     """写しの取りはずし: the scan is no longer shown; row and file stay. Raises NotPermitted, ReasonRequired."""
     scan = scans.model.objects.select_for_update(of=("self",)).get(pk=scan.pk)
-    rules.require(actor, scans.remove, _locked(scan.version))
+    locked(scan.version, actor, scans.remove)
     return scan.store_as(actor, action=scans.remove, reason=reason, is_removed=True)
-
-
-def _locked(version: Any) -> Any:
-    return type(version).objects.select_for_update(of=("self",)).get(pk=version.pk)

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from django.template.loader import render_to_string
 
+from common.batches import batched
 from printing import glyphs, pdf
 from printing.gathering import Gatherer
 from printing.press import PROCESSES, Order, Press
@@ -77,10 +78,7 @@ class Volume:
     def add(self, entries: Sequence[Entry]) -> None:
         """Lay out one chunk of sheets, each from a new page. Their fragments must have passed `output.checked`."""
         if entries:
-            printed = pdf.write(self._document(entries))
-            if printed.refused:
-                logger.error("%s: refused while printing: %s", self.title, printed.refused)
-            self._append(entries, printed.pdf)
+            self._append(entries, pdf.printed(self._document(entries)))
 
     def add_each(self, chunks: Iterable[Sequence[Entry]], press: Press) -> Iterator[list[Entry]]:
         """Have many chunks laid out by the processes of `press`, a few ahead of the one that is added.
@@ -169,8 +167,7 @@ class Volume:
 
 def chunks(items: Sequence[Item], size: int = CHUNK) -> Iterator[Sequence[Item]]:
     """`items` in their order, `size` at a time."""
-    for begin in range(0, len(items), size):
-        yield items[begin : begin + size]
+    return batched(items, size)
 
 
 def _result(order: Order) -> bytes | None:

@@ -31,9 +31,14 @@ _NODE_BYTES = 64  # of text, which take no more memory than a node
 _PARSER = {"encoding": "utf-8", "resolve_entities": False, "remove_comments": True, "remove_pis": True}
 
 
+def is_locked(content: bytes) -> bool:
+    """Whether it is an Office file with a password: that lies in a container of the old kind, in a named stream."""
+    return content.startswith(OLE) and _LOCKED in content
+
+
 def refuse_locked(content: bytes) -> None:
     """TableError for an Office file with a password, whatever its name says."""
-    if content.startswith(OLE) and _LOCKED in content:
+    if is_locked(content):
         raise TableError("パスワードで保護されたExcelファイルです。パスワードを外して保存し直してください。")
 
 

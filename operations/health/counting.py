@@ -59,12 +59,8 @@ class _Standing(Collector):
         yield jobs
         # 0 before the first: an alarm on the age of a figure that is absent would never ring.
         backup = now.backup.timestamp() if now.backup else 0
-        yield _gauge("ward_last_backup_timestamp_seconds", "When the last backup was made", backup)
+        yield GaugeMetricFamily("ward_last_backup_timestamp_seconds", "When the last backup was made", backup)
         check = now.check.ended_at.timestamp() if now.check else 0
-        yield _gauge("ward_last_trail_check_timestamp_seconds", "When the trail was last verified", check)
+        yield GaugeMetricFamily("ward_last_trail_check_timestamp_seconds", "When the trail was last verified", check)
         if now.check:
-            yield _gauge("ward_trail_faults", "What that found", now.check.fault_count)
-
-
-def _gauge(name: str, text: str, value: float) -> Metric:
-    return GaugeMetricFamily(name, text, value=value)
+            yield GaugeMetricFamily("ward_trail_faults", "What that found", now.check.fault_count)

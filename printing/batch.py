@@ -18,9 +18,7 @@ from django.template.loader import render_to_string
 
 from common.batches import batched
 from printing import glyphs, pdf
-from printing.gathering import Gatherer
 from printing.press import PROCESSES, Order, Press
-from printing.stamping import stamp
 
 if TYPE_CHECKING:
     import pikepdf
@@ -126,6 +124,9 @@ class Volume:
     def finish(self) -> bytes:
         """The PDF: contents, sheets, outline, page labels. Equal sheets give equal bytes. ValueError when empty."""
         import pikepdf
+
+        from printing.gathering import Gatherer
+        from printing.stamping import stamp
 
         if not self.listed:
             raise ValueError("a volume without sheets")

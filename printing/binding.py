@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import TYPE_CHECKING
 
-from printing.gathering import Gatherer
 from printing.joining import Part
-from printing.stamping import Words, stamp
 
 if TYPE_CHECKING:
     import pikepdf
+
+    from printing.gathering import Gatherer
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,9 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
     `name`: whose copy it is, printed on its first page. Equal input gives equal bytes. ValueError for no section.
     """
     import pikepdf
+
+    from printing.gathering import Gatherer
+    from printing.stamping import stamp
 
     if not sections:
         raise ValueError("nothing to bind")
@@ -91,7 +94,7 @@ def _gathered(
     return outline, pages
 
 
-def _words(page: _Page, number: int, total: int, name: str) -> Words:
+def _words(page: _Page, number: int, total: int, name: str) -> dict[str, str]:
     section = page.section
     return {
         "left": section.note,

@@ -1,19 +1,15 @@
 """PDFの連結: pages of several PDFs as one, in which our own keep their tags.
 
 The whole claims a standard only when every part does. Of a PDF from elsewhere nothing is known, so with one among the
-parts the whole claims nothing.
+parts the whole claims nothing. It loads pikepdf, so import it inside a function.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
-from typing import TYPE_CHECKING
+
+import pikepdf
 
 from printing import claims, imprint
 from printing.claims import Claims
-
-if TYPE_CHECKING:
-    import pikepdf
 
 _HARMLESS = ("/URI", "/GoTo")  # a link to a page of the net, and one within the file
 
@@ -22,8 +18,6 @@ class Gatherer:
     """Appends PDFs to the empty `pdf`, and writes it."""
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
-        import pikepdf
-
         self._pdf = pdf
         self._claims = Claims.ARCHIVAL | Claims.ACCESSIBLE
         self._root = pdf.make_indirect(pikepdf.Dictionary(Type=pikepdf.Name.StructTreeRoot))
@@ -34,8 +28,6 @@ class Gatherer:
 
     def append(self, content: bytes, *, is_foreign: bool = False) -> range:
         """Answers the places of its pages. What a PDF would do by itself stays behind."""
-        import pikepdf
-
         first = len(self._pdf.pages)
         with pikepdf.open(BytesIO(content)) as source:
             self._pdf.pages.extend(source.pages)
@@ -53,8 +45,6 @@ class Gatherer:
 
     def write(self, title: str) -> bytes:
         """The PDF with title, author, day and language. Equal parts give equal bytes."""
-        import pikepdf
-
         pdf, about = self._pdf, imprint.current()
         if self._owners:
             numbers = [item for pair in enumerate(self._owners) for item in pair]
@@ -81,8 +71,6 @@ class Gatherer:
 
     def _take_tags(self, source: pikepdf.Pdf, pages: list[pikepdf.Dictionary]) -> None:
         """Its document becomes a part of ours. After its pages, so that the copied tags point at the copied pages."""
-        import pikepdf
-
         tree = self._pdf.copy_foreign(source.Root.StructTreeRoot)
         part = tree.K[0]
         part.S, part.P = pikepdf.Name.Part, self._document
@@ -99,8 +87,6 @@ class Gatherer:
 
 def _untag(page: pikepdf.Object) -> None:
     """Take off the numbers by which it found its own tags: here they would be those of our pages."""
-    import pikepdf
-
     resources = page.get("/Resources")
     drawn = resources.get("/XObject") if isinstance(resources, pikepdf.Dictionary) else None
     forms = [form for _, form in drawn.items()] if isinstance(drawn, pikepdf.Dictionary) else []
@@ -112,8 +98,6 @@ def _untag(page: pikepdf.Object) -> None:
 
 def quieten(page: pikepdf.Object) -> None:
     """Take off what acts by itself: actions of the page, and every annotation but plain links."""
-    import pikepdf
-
     if "/AA" in page:
         del page["/AA"]
     if "/Annots" in page:

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from printing.gathering import Gatherer
 from printing.press import Order
 
 if TYPE_CHECKING:
@@ -34,6 +33,8 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
     What a PDF from elsewhere would do by itself stays behind. Equal parts give equal bytes. ValueError for none.
     """
     import pikepdf
+
+    from printing.gathering import Gatherer
 
     if not parts:
         raise ValueError("nothing to join")

@@ -1,17 +1,12 @@
-"""スタンプ: short words laid over finished pages, the right way up however a page is turned."""
-
-from __future__ import annotations
+"""スタンプ: short words laid over finished pages, the right way up however a page is turned. Loads pikepdf."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from io import BytesIO
-from typing import TYPE_CHECKING
 
+import pikepdf
 from django.utils.html import escape
 
 from printing import caching, glyphs
-
-if TYPE_CHECKING:
-    import pikepdf
 
 Words = Mapping[str, str]  # place on the page → what is written there; empty: nothing
 
@@ -31,8 +26,6 @@ _STYLE = """
 
 def stamp(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> None:
     """Write on each of `pages` its own of `words`. Equal words on pages of equal size give equal bytes."""
-    import pikepdf
-
     for begin in range(0, len(pages), STRETCH):
         stretch = pages[begin : begin + STRETCH]
         with pikepdf.open(BytesIO(_stamps(stretch, words[begin : begin + STRETCH]))) as stamps:
@@ -46,8 +39,6 @@ def _press(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
     As `Page.add_overlay` does it, but under a name that we give: a random one would make equal packets unequal. Pages
     from elsewhere often share their resources, so that each stamp needs a name of its own.
     """
-    import pikepdf
-
     placed = page.add_resource(made.as_form_xobject(), pikepdf.Name.XObject, pikepdf.Name(name))
     drawn = page.calc_form_xobject_placement(
         page.resources.XObject[name], placed, pikepdf.Rectangle(page.cropbox), allow_shrink=True, allow_expand=True

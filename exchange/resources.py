@@ -64,7 +64,6 @@ class Checked:
 class RegisterResource(Resource):
     """台帳の表. A register's own class declares the columns and fills in the hooks at the end."""
 
-    help_lines: Sequence[str] = ()
     records: Sequence[Record] = ()
     options = Options()
     corrects = False  # as Options.corrects

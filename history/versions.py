@@ -23,10 +23,6 @@ class VersionQuerySet(TrackedQuerySet):
         """基準日: the versions in force on `day`."""
         return self.filter(in_force_on(day))
 
-    def not_yet_in_force(self) -> Self:
-        """The versions that no decision has put into force."""
-        return self.filter(valid_from__isnull=True)
-
 
 class VersionModel(CountedSaves, TrackedModel):
     """版: one state of something that lives on; the fields stand here, foreign keys point to the identity."""

@@ -37,11 +37,6 @@ class MoveRefused(DomainError):
     """The move did not begin, or did not end; the message says what to do."""
 
 
-def is_unfinished() -> bool:
-    """Whether the database in use is the target of a move that has not ended."""
-    return MARKER in connection.introspection.table_names()
-
-
 def move(url: str, report: Report) -> int:
     """Copy the ward to `url`, rebuild what is derived and verify it; returns the number of rows.
 

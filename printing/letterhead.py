@@ -4,17 +4,14 @@ A letterhead is plain texts, so that an issued paper can store it. `printing/_le
 title and `printing/_letter_contact.html` prints the contact at the end.
 """
 
-from collections.abc import Mapping
 from datetime import date
-from typing import Any, TypedDict
+from typing import TypedDict
 
 from common import municipality
 from common.wareki import format_date
-from printing.prose.filling import is_unfilled
 
 SEAL, NO_SEAL = "公印", "公印省略"
 SEALS = [(SEAL, "公印を押す"), (NO_SEAL, "公印省略")]
-REQUIRED = {"number": "文書番号", "day": "日付", "to_name": "宛名", "issuer": "発信者", "contact": "問合せ先"}
 
 
 class Letterhead(TypedDict):
@@ -65,9 +62,3 @@ def unset_contact() -> str:
     """「所在地と電話番号」: what the municipality's settings lack for a 問合せ先."""
     ours = municipality.current()
     return "と".join(label for label, text in (("所在地", ours.address), ("電話番号", ours.telephone)) if not text)
-
-
-def missing(head: Mapping[str, Any]) -> dict[str, str]:
-    """The required parts that are empty or still a blank to fill: their labels by key."""
-    texts = {key: head.get(key, "") for key in REQUIRED}
-    return {key: REQUIRED[key] for key, text in texts.items() if not text.strip() or is_unfilled(text)}

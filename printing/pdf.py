@@ -105,11 +105,6 @@ def printed(html: str, pictures: Pictures = None) -> bytes:
     return made.pdf
 
 
-def render_checked(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -> Printed:
-    """Like `render`, with the list of refused addresses."""
-    return write(document(fragments, title, imprint.current()), pictures=pictures)
-
-
 def write(html: str, pictures: Pictures = None) -> Printed:
     """The PDF of a whole `document`.
 

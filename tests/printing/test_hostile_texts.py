@@ -10,7 +10,7 @@ from django.conf import settings
 from weasyprint import HTML
 from weasyprint.urls import FatalURLFetchingError
 
-from printing import caching, pdf
+from printing import caching, imprint, pdf
 from printing.fetcher import StaticOnly
 from tests.printing.forms import COLLECTION, SCHOOL, fragment
 from tests.printing.papers import fold, pages_of, poppler, text_of
@@ -68,7 +68,7 @@ def markup_of(html):
 
 def test_prints_markup_in_a_field_as_text():
     sheets = [fragment("linkage-record", COLLECTION | {"purpose": payload}) for payload in PAYLOADS]
-    printed = pdf.render_checked(sheets, title="電算結合記録票")
+    printed = pdf.write(pdf.document(sheets, "電算結合記録票", imprint.current()))
     assert printed.refused == []
     for payload, page in zip(PAYLOADS, pages_of(printed.pdf), strict=True):
         assert fold(payload) in fold(page)
@@ -83,7 +83,7 @@ def test_prints_markup_in_every_field_as_text(code, values):
     html = fragment(code, hostile)
     assert markup_of(html) <= markup_of(fragment(code, values)) | FLOW
     assert html.count("<h1") == 1
-    printed = pdf.render_checked([html], title="様式")
+    printed = pdf.write(pdf.document([html], "様式", imprint.current()))
     assert printed.refused == []
     assert "Title:           様式\n" in poppler(printed.pdf, "pdfinfo", "-")
 

@@ -13,7 +13,7 @@ from files.models import StoredFile
 from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
-from printing import output, pdf, sheets
+from printing import imprint, output, pdf, sheets
 from printing.joining import Part, join
 from records.contracts.services.partners import create_partner, edit_partner
 from records.models import Attachment, PaperAttachment
@@ -203,7 +203,7 @@ def test_a_name_in_the_text_is_no_address():
     sheet = sheets.get(PAPER)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout())
     assert "<img" not in fragment
-    assert pdf.render_checked([fragment], title="x").refused == []
+    assert pdf.write(pdf.document([fragment], "x", imprint.current())).refused == []
 
 
 NTT = "株式会社NTTデータ"

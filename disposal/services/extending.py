@@ -16,7 +16,8 @@ MOST_YEARS = 30
 class AlreadyDecided(DomainError):
     """決定ずみの一覧: nothing of it can be changed any more."""
 
-    template = "{}は、廃棄を決定済みのため変更できません。"
+    def __init__(self, disposal: Disposal) -> None:
+        super().__init__(f"{disposal}は、廃棄を決定済みのため変更できません。")
 
 
 @transaction.atomic

@@ -4,19 +4,11 @@ A stamp says which paper a page belongs to, the paper's own page, and the page o
 each paper's own. PDFs from elsewhere get the 資料番号 in a box too, which our own sheets print themselves.
 """
 
-from __future__ import annotations
-
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 from printing.joining import Part
-
-if TYPE_CHECKING:
-    import pikepdf
-
-    from printing.gathering import Gatherer
 
 
 @dataclass(frozen=True)
@@ -27,17 +19,6 @@ class Section:
     parts: Sequence[Part]
     label: str = ""
     note: str = ""
-
-
-@dataclass
-class _Page:
-    """One page of the whole and what is stamped on it."""
-
-    page: pikepdf.Page
-    section: Section
-    own: int
-    of: int
-    needs_box: bool
 
 
 def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
@@ -54,9 +35,17 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
         gatherer = Gatherer(bound)
-        outline, pages = _gathered(bound, gatherer, sections)
-        words = [_words(page, number, len(pages), name if number == 1 else "") for number, page in enumerate(pages, 1)]
-        stamp([page.page for page in pages], words)
+        outline, pages = [], []  # of each page: its section, its place in that, their number, and its box
+        for section in sections:
+            top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
+            for part in section.parts:
+                places = gatherer.append(part.pdf, is_foreign=part.is_foreign)
+                boxes += [section.label if part.is_foreign else ""] * len(places)
+                if len(section.parts) > 1:
+                    top.children.append(pikepdf.OutlineItem(part.bookmark, places.start, "Fit"))
+            outline.append(top)
+            pages += [(section, own, len(boxes), box) for own, box in enumerate(boxes, 1)]
+        stamp(list(bound.pages), list(_words(pages, name)))
         with bound.open_outline() as tree:
             tree.root.extend(outline)
         return gatherer.write(title)
@@ -70,36 +59,12 @@ def pages_of(content: bytes) -> int:
         return len(pdf.pages)
 
 
-def _gathered(
-    bound: pikepdf.Pdf, gatherer: Gatherer, sections: Sequence[Section]
-) -> tuple[list[pikepdf.OutlineItem], list[_Page]]:
-    import pikepdf
-
-    outline: list[pikepdf.OutlineItem] = []
-    owners: list[tuple[Section, int, int, bool]] = []
-    for section in sections:
-        top = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit")
-        begins = len(bound.pages)
-        for part in section.parts:
-            if len(section.parts) > 1:
-                top.children.append(pikepdf.OutlineItem(part.bookmark, len(bound.pages), "Fit"))
-            places = gatherer.append(part.pdf, is_foreign=part.is_foreign)
-            owners += [(section, place - begins + 1, 0, part.is_foreign) for place in places]
-        outline.append(top)
-        of = len(bound.pages) - begins
-        owners[begins:] = [(owner, own, of, foreign) for owner, own, _, foreign in owners[begins:]]
-    pages = []
-    for page, (section, own, of, foreign) in zip(bound.pages, owners, strict=True):
-        pages.append(_Page(page, section, own, of, needs_box=foreign and bool(section.label)))
-    return outline, pages
-
-
-def _words(page: _Page, number: int, total: int, name: str) -> dict[str, str]:
-    section = page.section
-    return {
-        "left": section.note,
-        "middle": f"{section.label or section.bookmark}　{page.own}／{page.of}",
-        "right": f"{number}／{total}",
-        "box": section.label if page.needs_box else "",
-        "name": name,
-    }
+def _words(pages: Sequence[tuple[Section, int, int, str]], name: str) -> Iterator[dict[str, str]]:
+    for number, (section, own, of, box) in enumerate(pages, 1):
+        yield {
+            "left": section.note,
+            "middle": f"{section.label or section.bookmark}　{own}／{of}",
+            "right": f"{number}／{len(pages)}",
+            "box": box,
+            "name": name if number == 1 else "",
+        }

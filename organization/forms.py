@@ -192,7 +192,3 @@ class StandInForm(_StaffForm):
         if first and last and last < first:
             self.add_error("last_day", "最終日は、初日以後の日にしてください。")
         return data
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return dict(self.cleaned_data)

@@ -83,7 +83,7 @@ def terms_of(master: Master, row: Any) -> list[tuple[str, str]]:
     stored = {field.name for field in row._meta.fields} - {REASON}
     fields = [field for field in form_for(master)(instance=row).visible_fields() if field.name in stored]
     return [
-        (str(field.label), _yes_or_no(value) if isinstance(value := field.value(), bool) else one_text(field))
+        (str(field.label), _YES_OR_NO[value] if isinstance(value := field.value(), bool) else one_text(field))
         for field in fields
     ]
 
@@ -94,7 +94,7 @@ def _column(master: Master, name: str) -> Column:
     if field.choices:
         return Column(label, f"get_{name}_display", "nowrap")
     if isinstance(field, models.BooleanField):
-        return Column(label, lambda row: _yes_or_no(getattr(row, name)), expression=name, choices=_YES_OR_NO)
+        return Column(label, lambda row: _YES_OR_NO[bool(getattr(row, name))], expression=name, choices=_YES_OR_NO)
     if isinstance(field, models.DateField):
         return Column(label, name, DATE)
     if isinstance(field, models.IntegerField):
@@ -115,7 +115,3 @@ def _relations(model: Any, *, depth: int) -> list[str]:
     keys = [field for field in model._meta.fields if field.is_relation] if depth else []
     deeper = [f"{key.name}__{path}" for key in keys for path in _relations(key.related_model, depth=depth - 1)]
     return [*(key.name for key in keys), *deeper]
-
-
-def _yes_or_no(value: bool) -> str:
-    return _YES_OR_NO[bool(value)]

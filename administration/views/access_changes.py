@@ -42,15 +42,16 @@ class AccessChangeListView(ListView):
         return {"pending": [(first, rest) for first, *rest in together.values()]}
 
 
-class ApproveAccessChangeView(ActionView):
+class _DecisionView(ActionView):
+    queryset, subject = _CHANGES, None
+    list_page, success_url = ("権限の変更", "access_change_list"), "access_change_list"
+
+
+class ApproveAccessChangeView(_DecisionView):
     """権限の変更の承認."""
 
-    queryset = _CHANGES
     service = approvals.approve_access_change
     success_message = "承認しました。"
-    subject = None
-    list_page = ("権限の変更", "access_change_list")
-    success_url = "access_change_list"
 
     def perform(self) -> Any:
         """What was asked for may no longer be valid."""
@@ -61,12 +62,8 @@ class ApproveAccessChangeView(ActionView):
             raise ValidationError(f"承認できません。{cause}却下の上、再申請を依頼してください。") from refusal
 
 
-class RejectAccessChangeView(ActionView):
+class RejectAccessChangeView(_DecisionView):
     """権限の変更の却下."""
 
-    queryset = _CHANGES
     service = approvals.reject_access_change
     success_message = "申請を却下しました。"
-    subject = None
-    list_page = ("権限の変更", "access_change_list")
-    success_url = "access_change_list"

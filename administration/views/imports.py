@@ -66,9 +66,7 @@ class ImportRegisterView(ServiceFormView):
     error_fields = {DomainError: "file"}
 
     def get_object(self) -> Register:
-        register = _register(self.kwargs["code"])
-        services.require(self.user, register)
-        return register
+        return _register(self.user, self.kwargs["code"])
 
     def perform(self, form: Any) -> ImportRun:
         (name, content), *more = [(upload.name, upload.read()) for upload in form.cleaned_data["file"]]
@@ -128,8 +126,7 @@ class ImportColumnsView(ImportValuesView):
 @require_GET
 def blank_table(request: HttpRequest, code: str) -> FileResponse:
     """ひな型: an Excel book with the headings of a register, to be filled in."""
-    register = _register(code)
-    services.require(request.user, register)
+    register = _register(request.user, code)
     headings = [column.label for column in register.resource().columns if column.exported and not column.readonly]
     book = BytesIO(xlsx_bytes(headings, [], register.label))
     name = f"{register.label}.xlsx"
@@ -173,11 +170,11 @@ def import_errors(request: HttpRequest, pk: int) -> HttpResponse:
     return download(presenting.errors_csv(run), f"import-errors-{run.pk}.csv", "text/csv; charset=utf-8")
 
 
-def _register(code: str) -> Register:
-    try:
-        return registers.get(code)
-    except KeyError:
-        raise Http404(code) from None
+def _register(user: Any, code: str) -> Register:
+    if code not in registers.codes():
+        raise Http404(code)
+    services.require(user, register := registers.get(code))
+    return register
 
 
 def visible_runs(request: HttpRequest) -> QuerySet[ImportRun]:

@@ -47,7 +47,10 @@ class ImportUnderWay(DomainError):
 class RegisterChanged(DomainError):
     """台帳の変化: the register is no longer what the preview compared with."""
 
-    default_message = "確認の後に台帳が変更されたため、取り込みませんでした。もう一度、内容を確認してください（ファイルは残っています）。"
+    default_message = (
+        "確認の後に台帳が変更されたため、取り込みませんでした。"
+        "もう一度、内容を確認してください（ファイルは残っています）。"
+    )
 
 
 class NotConfirmed(DomainError):

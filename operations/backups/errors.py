@@ -69,7 +69,10 @@ class Damaged(DomainError):
 class OtherProgram(DomainError):
     """新しい版の控え: its tables are none of this program's, nor of an earlier one."""
 
-    template = "このバックアップは、新しい版のプログラム（{}）で作成されています。その版を導入してから、もう一度復元してください。"
+    template = (
+        "このバックアップは、新しい版のプログラム（{}）で作成されています。"
+        "その版を導入してから、もう一度復元してください。"
+    )
 
 
 class OtherKeys(DomainError):

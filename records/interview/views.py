@@ -134,6 +134,7 @@ def answer_questions(
                 raise
             menu_counts.keep(request)
             records = record.proposal.records()
+            _warn_of_spare_sheets(request, record, records)
             check_url = partial(hand_on_url, request.user, record.proposal, records)
             return go_to(request, next_url(request, Step(record, page, ()), steps_of(records), check_url))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
@@ -169,7 +170,6 @@ def _save(request: SignedInRequest, asked: PageForm) -> None:
         alone="alone" in request.POST,
         adds_sheets=True,
     )
-    _warn_of_spare_sheets(request, asked.record)
     for label in remaining:
         messages.warning(
             request,
@@ -177,14 +177,12 @@ def _save(request: SignedInRequest, asked: PageForm) -> None:
         )
 
 
-def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion) -> None:
+def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
     """An answer that is taken back removes no sheet: somebody may have written in it."""
-    if called := {*chosen_for(before)}:
-        records = before.proposal.records()
-        spare = (called & {*map(kind_of, records)}) - {kind for one in records for kind in chosen_for(one)}
-        for kind in spare:
-            words = "不要な場合は、案件の画面から記録票の編集を開き、「この記録票を削除」を押してください。"
-            messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
+    called = {*chosen_for(before)} & {*map(kind_of, records)}
+    for kind in called - {kind for one in records for kind in chosen_for(one)}:
+        words = "不要な場合は、案件の画面から記録票の編集を開き、「この記録票を削除」を押してください。"
+        messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
 
 
 def _last_time(asked: PageForm) -> list[tuple[str, str]]:

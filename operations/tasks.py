@@ -1,7 +1,5 @@
 """What waits for those who answer for the running system, and what an upgrade leaves to the office."""
 
-from typing import Any
-
 from django.db.models import Q, QuerySet
 from django.urls import reverse, reverse_lazy
 from django.utils import timezone
@@ -40,7 +38,7 @@ class Problems(TaskSource):
 class MastersToReview(TaskSource):
     """Reference data that an earlier release accepted, and that an upgrade cannot mend without judging it."""
 
-    code, title, order = "masters_to_review", "見直しが必要なマスタ", 206
+    title, order = "見直しが必要なマスタ", 206
     verb, button, announces_arrival = "マスタの内容を見直す", "編集", False
     actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
     master: str
@@ -51,14 +49,14 @@ class MastersToReview(TaskSource):
     def rows(self) -> QuerySet:
         return super().rows().exclude(valid_to__lte=self.day)
 
-    def task(self, row: Any) -> Task:
+    def task(self, row: IncidentKind | AuditItem) -> Task:
         url = reverse("edit_master", args=[self.master, row.pk])
         return Task(self.name.format(row=row), url, self.detail, ("waiting", "要確認"))
 
 
 @register
 class AttackKinds(MastersToReview):
-    master, name = "incident-kinds", "事故の種別「{row.name}」"
+    code, master, name = "attack_kinds", "incident-kinds", "事故の種別「{row.name}」"
     detail = "「不正アクセス等」に設定するまで、運用状況の表6に数えます。該当しないときは、名称を改めます。"
     queryset = IncidentKind.objects.filter(
         Q(name__contains="不正アクセス") | Q(name__contains="ランサム"), is_attack=False
@@ -69,7 +67,7 @@ class AttackKinds(MastersToReview):
 class ItemsWithoutRegister(MastersToReview):
     """A standard item that the office had edited before its register existed (`audits.services.items`)."""
 
-    master, name = "audit-items", "監査項目{row.mark}"
+    code, master, name = "items_without_register", "audit-items", "監査項目{row.mark}"
     detail = "「事前点検の台帳」を選択するまで、この項目は事前点検の対象になりません。"
     queryset = AuditItem.objects.exclude(pk__in=AuditItem.history.exclude(register="").values("id"))
 

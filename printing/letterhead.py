@@ -12,6 +12,7 @@ from common.wareki import format_date
 
 SEAL, NO_SEAL = "公印", "公印省略"
 SEALS = [(SEAL, "公印を押す"), (NO_SEAL, "公印省略")]
+REQUIRED = {"number": "文書番号", "day": "日付", "to_name": "宛名", "issuer": "発信者", "contact": "問合せ先"}
 
 
 class Letterhead(TypedDict):

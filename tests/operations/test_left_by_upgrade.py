@@ -27,7 +27,11 @@ from tests.writes import nothing_written
 from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
-CODE = "masters_to_review"
+CODES = ("attack_kinds", "items_without_register")
+
+
+def to_review(user):
+    return [task for code in CODES for task in tasks(user, code)]
 
 
 def saved(row, **values):
@@ -43,16 +47,16 @@ def test_each_doubtful_master_is_a_task_without_a_notice_until_its_form_is_saved
     saved(IncidentKind(name="誤送付", position=1))
     saved(IncidentKind(name="不正アクセス（旧）", position=2, valid_to=date(2020, 4, 1)))
     saved(saved(AuditItem(**standard | {"mark": "ン"})), register="")  # the office's own choice
-    assert tasks(office, CODE) == []
+    assert to_review(office) == []
     saved(IncidentKind(name="不正アクセス被害", position=3))
     saved(saved(AuditItem(**standard | {"register": ""})), text="自治体の言葉に改めた項目")
-    assert list(alerts_of(office, timezone.localdate(), lambda source: source.code == CODE)) == []
-    assert tasks(person(Role.CLERK), CODE) == []
+    assert list(alerts_of(office, timezone.localdate(), lambda source: source.code in CODES)) == []
+    assert to_review(person(Role.CLERK)) == []
     answers = ({"is_attack": "on"}, {"register": standard["register"]})
-    for task, answer in zip(tasks(office, CODE), answers, strict=True):
+    for task, answer in zip(to_review(office), answers, strict=True):
         (form,) = html.fromstring(client.get(task.url).text).xpath("//main//form[.//*[@name='change_reason']]")
         assert client.post(task.url, dict(form.form_values()) | answer | {"change_reason": "見直し"}).status_code == 303
-    assert tasks(office, CODE) == []
+    assert to_review(office) == []
 
 
 def test_a_scan_that_an_earlier_release_read_asks_to_be_read_again_and_its_copy_stands(monkeypatch):

@@ -55,7 +55,7 @@ class DoneNoticesMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response = self.get_response(request)
         if menu_counts.is_step(request, response):
-            own = Notice.objects.filter(user=request.user, read_at=None).exclude(tasks="")
+            own = Notice.objects.filter(user=request.user.pk, read_at=None).exclude(tasks="")
             same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))
             read_done(timezone.localdate(), same_case)
         return response

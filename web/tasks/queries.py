@@ -85,7 +85,8 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     sources = list(sources)
     if not sources:
         return {}
-    day, trail = sources[0].day, sources[0].shared("trail", dict)
+    day = sources[0].day
+    trail: dict[int, Any] = sources[0].shared("trail", dict)
     probes = _PROBES.get((day, municipality.last_read()), partial(_probes, day), trail)
     found = _ANSWERS.with_rows([probes[source.key] for source in sources if source.key in probes], trail)
     by_module: dict[str, list[TaskSource]] = defaultdict(list)

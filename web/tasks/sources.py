@@ -1,6 +1,6 @@
 """The declaration of one kind of thing that waits, and what the home and the calendar get from it."""
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import reduce
@@ -118,7 +118,7 @@ class TaskSource:
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
-        self.key = type(self), *options.values()  # several sources may have one code
+        self.key: Hashable = type(self), *options.values()  # several sources may have one code
         vars(self).update(options)
 
     def rows(self) -> QuerySet:

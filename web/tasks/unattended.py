@@ -2,6 +2,7 @@
 
 from copy import copy
 from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Value
@@ -71,6 +72,7 @@ class FallsToOffice(TaskSource):
         return replace(task, detail=f"{IN_ITS_PLACE}　{task.detail}", is_unattended=True)
 
 
+@cache
 def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:
     """`source` under its own name, with those classes that it needs. A computed one says itself whose its tasks are."""
     bases: list[type[TaskSource]] = [] if STOOD_IN_FOR.isdisjoint(actions) else [FallsToOffice]

@@ -18,7 +18,7 @@ class RequestFeeForm(LockedForm):
     optional_notes = {"waiver_reason": "減免するときは必須", "fee_paid_on": "後で登録できます"}
 
     @classmethod
-    def of(cls, case: DisclosureRequest) -> dict[str, Any]:
+    def of(cls, case: DisclosureRequest) -> dict[str, Any]:  # type: ignore[override]
         """What the boxes show; at first the ordinance's fee."""
         return super().of(case) | {
             "request_fee": scheduled_fee(case) if case.request_fee is None else case.request_fee,

@@ -1,7 +1,7 @@
 """提供課の同意の撤回: after the acceptance the providing department ends a 目的外利用 on a day, without a proposal.
 
 Every submitted version that reaches beyond the day carries it, so that no later decision, correction or undo brings
-the use back (`records.services.validity`). A change that the provider confirms afterwards is a new consent.
+the use back (`records.register.services.validity`). A change that the provider confirms afterwards is a new consent.
 """
 
 from datetime import date, timedelta

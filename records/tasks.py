@@ -103,6 +103,7 @@ class ProposalsToApprove(Proposals):
     code, title, order = "to_approve", "承認待ちの案件", 63
     verb, button, form, assumed_days = "案件を承認する", "確認", "approve_proposal", 3
     actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
+    queryset = Proposal.objects.filter(status=Status.AWAITING_HEAD)
     ordering, can_return = ["pk"], True
 
 

@@ -24,7 +24,7 @@ from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
-from records.sheets.legal_grounds import open_families
+from records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 from registry.kind_proposals import with_kinds_for
 from web.interview import CHIPS, Block
 
@@ -145,11 +145,14 @@ class PageForm:
 
     def _narrow_grounds(self) -> None:
         """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""
-        kept = {ground for family in open_families(self.record) for ground in family.grounds}
+        families = open_families(self.record)
+        kept = {ground for family in families for ground in family.grounds}
         kept |= {*getattr(self.record, "grounds", ())}
         field = cast(forms.ChoiceField, self.form.fields["grounds"])
         groups = cast(list[tuple[str, list[tuple[str, str]]]], field.choices)
         field.choices = [one for _, group in groups for one in group if one[0] in kept]
+        if BETWEEN_ORGANS in families and is_judged_by_act(self.record):
+            field.help_text = BETWEEN_ORGANS.rule
         field.widget.attrs["class"] = "boxes-v"
 
     def _offer(self, question: Question) -> None:

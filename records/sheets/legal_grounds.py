@@ -9,6 +9,8 @@ from typing import Any, NamedTuple
 from django.db.models import TextChoices
 
 from common.regime import Body
+from organization.models import Department
+from organization.municipality import organ_name
 from records.models.grounds import (
     CURRENT_GROUNDS,
     MEDICAL_PROVISION,
@@ -77,6 +79,12 @@ TO_THE_ASSEMBLY = Family(
     PROVISION.act_grounds,
     "議会による利用は、内部での利用ではなく提供に当たります。法第69条第2項第2号ではなく、同項第3号などを選択してください。",
 )
+BETWEEN_ORGANS = Family(
+    "他の実施機関の情報を利用するときの根拠（法第69条）",
+    PROVISION.act_grounds,
+    "他の実施機関が保有する情報の利用は、内部での利用ではなく提供に当たります。"
+    "根拠は、法第69条第2項第2号ではなく、同項第3号などを選択してください。",
+)
 # With these a recipient abroad needs nothing more: 法第71条第1項, and for clinics 第28条第1項.
 _ENOUGH_ABROAD = {
     ActGround.LAW, ActGround.SPECIAL, NumberGround.PROVISION, AssemblyGround.RULE, MedicalGround.LAW,
@@ -98,12 +106,20 @@ def number_family(record: Any) -> Family:
 def families_by_body(record: Any) -> list[Family]:
     """Those of the department that holds the data: of a use, the providing one. A clinic may also cite 法第18条."""
     by_body, own = _BY_BODY[kind_of(record).code], record.proposal.department
-    user, holder = own.body, (getattr(record, "providing_department", None) or own).body
+    provider = getattr(record, "providing_department", None) or own
+    user, holder = own.body, provider.body
     if (user, holder) == (Body.ASSEMBLY, Body.ORDINARY):
         return [TO_THE_ASSEMBLY]
+    # 第2号 stays open beside 第3号, so that a record which was accepted on it can still be corrected and ended.
+    between = [BETWEEN_ORGANS] if holder is Body.ORDINARY and not is_same_organ(own, provider) else []
     if (user, holder) == (Body.MEDICAL, Body.ORDINARY):
-        return [by_body[holder], by_body[user]]
-    return [by_body[holder]]
+        return [by_body[holder], *between, by_body[user]]
+    return [by_body[holder], *between]
+
+
+def is_same_organ(one: Department, other: Department) -> bool:
+    """By name, since charts of different years have 区長 and 区長部局 for one 実施機関."""
+    return one.lineage[-1] == other.lineage[-1] or organ_name(one) == organ_name(other)
 
 
 def open_families(record: Any) -> list[Family]:

@@ -151,3 +151,23 @@ def test_a_migrated_record_comes_in_as_it_is_and_says_what_the_law_bars():
     assert "番号法第19条" in remarks(record)[0]
     cell = ProvisionResource.fields["grounds"].widget
     assert cell.clean("法第27条第1項第2号、番号法19条") == ["m27_life", "number_19"]
+
+
+def test_a_use_of_another_organs_data_is_told_that_it_is_a_provision_and_may_say_so():
+    board = DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
+    internal = {"grounds": ["act_internal"], "ground_reason": "事務のため"}
+    assert remarks(record_of(OUT_OF_PURPOSE, **internal)) == []
+    record = record_of(OUT_OF_PURPOSE, department=board, **internal)
+    request_approval(record.proposal, actor=SYSTEM)
+    assert "第3号" in "".join(remarks(the_record(record.proposal)))
+    record.grounds = ["act_public_body"]
+    assert (remarks(record), contradictions(record)) == ([], [])
+
+
+def test_a_provision_within_one_organ_is_told_that_it_is_a_use():
+    DepartmentFactory(name="税務課")
+    DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
+    record = record_of(PROVISION, grounds=["act_public_body"], ground_reason="事務のため")
+    for name, is_told in [("税務課", True), ("区長　税務課", True), ("学務課", False), ("見本市税務課", False)]:
+        record.partner_name = name
+        assert ("目的外利用記録票" in "".join(remarks(record))) == is_told, name

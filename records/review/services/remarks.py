@@ -2,17 +2,25 @@
 
 from collections.abc import Iterator
 
-from common import regime
+from common import municipality, regime
 from common.rows import date_in
 from common.wareki import format_date
+from organization.models import Department
 from records.interview.script import questions
-from records.models import RecordVersion
+from records.models import ActGround, RecordVersion
 from records.models.parts import WithPartner
 from records.register.services.validity import is_barred
 from records.sheets.kinds import is_judged_by_act, kind_of
-from records.sheets.legal_grounds import foreign_problems, ground_problems, open_families, seems_number_data
+from records.sheets.legal_grounds import (
+    BETWEEN_ORGANS,
+    foreign_problems,
+    ground_problems,
+    is_same_organ,
+    open_families,
+    seems_number_data,
+)
 from records.sheets.regimes import CRITERIA_CLOSED, Successor, successors
-from records.states import Status
+from records.states import UNDECIDED, Status
 
 
 def remarks(record: RecordVersion) -> list[str]:
@@ -46,6 +54,8 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     """A draft is told what would be refused; a migrated record, which nothing refuses, what the law bars."""
     if not kind_of(record).has_grounds or record.is_end or not is_judged_by_act(record):
         return
+    if record.status in UNDECIDED and record.valid_from is None:
+        yield from _of_the_organs(record)
     if record.status == Status.DRAFT:
         yield from _of_another_body(record)
         if seems_number_data(record):
@@ -54,6 +64,30 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
         if record.status == Status.DRAFT or record.has_number_data:
             yield from ground_problems(record)
         yield from foreign_problems(record)
+
+
+def _of_the_organs(record: RecordVersion) -> Iterator[str]:
+    """法第69条第2項第2号 holds within one 実施機関, and 第3号 between two."""
+    grounds, partner = getattr(record, "grounds", ()), "".join(getattr(record, "partner_name", "").split())
+    if ActGround.INTERNAL in grounds and BETWEEN_ORGANS in open_families(record):
+        yield BETWEEN_ORGANS.rule
+    if ActGround.PUBLIC_BODY in grounds and partner and _is_of_own_organ(partner, record.proposal.department):
+        yield (
+            "提供先が同じ実施機関の組織であれば、提供ではなく内部での利用に当たり、法第69条第2項第3号は根拠になりません。"
+            "利用する課が、目的外利用記録票（同項第2号など）を作成してください。"
+        )
+
+
+def _is_of_own_organ(name: str, own: Department) -> bool:
+    """Only our own names may stand before the unit's: another city has a 税務課 too."""
+    units = Department.objects.filter(name__in=[name[at:] for at in range(len(name))])
+    for unit in units.select_related("parent__parent"):
+        rest, ours = name, municipality.current()
+        for above in unit.lineage:
+            rest = rest.removesuffix(above.name)
+        if rest in {"", ours.name, ours.name.removesuffix(ours.kind)} and is_same_organ(unit, own):
+            return True
+    return False
 
 
 def _of_another_body(record: RecordVersion) -> Iterator[str]:

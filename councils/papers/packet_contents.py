@@ -72,6 +72,8 @@ def _records(meeting: Meeting) -> Iterator[dict[str, object]]:
     proposals = meeting.items.filter(is_removed=False).values("proposal")
     for kind in KINDS.values():
         rows = kind.model.objects.filter(proposal__in=proposals).exclude(status=Status.WITHDRAWN)
-        for record in rows.select_related("proposal__department__parent__parent").order_by("position", "pk"):
+        rows = rows.select_related("proposal__department__parent__parent", "replaces")
+        for record in rows.order_by("position", "pk"):
             values = sheets.get(kind.sheet_code).values(record)
-            yield {name: value for name, value in values.items() if name not in _RESULT}
+            # The digests of stored packets lack `first_start`.
+            yield {name: value for name, value in values.items() if name not in {*_RESULT, "first_start"}}

@@ -5,6 +5,7 @@ from typing import Any
 
 from printing.cells import Filler, Values
 from records.sheets.grounds import GROUND_PLACES, with_boxes
+from records.sheets.values import line_above
 
 CODE = "out-of-purpose-record"
 TEMPLATE = "records/_sheet_out_of_purpose_record.html"
@@ -34,7 +35,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     }
     return rows | {
         "sheet": form.heading(),
-        "end": values.get("end", ""),
+        "end": line_above(form),
         "using_number": form.number_row("using_number"),
         "providing_number": form.number_row("providing_number"),
         "period": form.phrase_row(

@@ -5,6 +5,7 @@ from typing import Any
 
 from printing.cells import Filler, Values
 from records.sheets.brackets import shows_bracket
+from records.sheets.values import line_above
 
 CODE = "outsourcing-record"
 TEMPLATE = "records/_sheet_outsourcing_record.html"
@@ -26,7 +27,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     council = form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"])
     return {name: form.text_row(name) for name in _TEXTS} | {
         "sheet": form.heading(),
-        "end": values.get("end", ""),
+        "end": line_above(form),
         "activity_number": form.number_row("activity_number"),
         "period": form.phrase_row(
             "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]

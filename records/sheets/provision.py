@@ -5,6 +5,7 @@ from typing import Any
 
 from printing.cells import Filler, Values
 from records.sheets.grounds import GROUND_PLACES, with_boxes
+from records.sheets.values import line_above
 
 CODE = "provision-record"
 TEMPLATE = "records/_sheet_provision_record.html"
@@ -23,7 +24,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
     return {name: form.text_row(name) for name in _TEXTS} | {
         "sheet": form.heading(),
-        "end": values.get("end", ""),
+        "end": line_above(form),
         "activity_number": form.number_row("activity_number"),
         "period": form.phrase_row(
             "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]

@@ -6,12 +6,13 @@ from typing import Any
 
 from common.rows import Column, date_in
 from common.wareki import PartialDate, format_date
+from printing.cells import Filler
 from records.interview.script import in_cell
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion, RecordVersion
 from records.models.parts import WithPartner, WithPeriod
 from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
-from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act
+from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
 from records.sheets.legal_grounds import foreign_article
 
 OPEN_END = "以降継続"
@@ -111,6 +112,7 @@ def _shared(record: RecordVersion) -> dict[str, Any]:
         "responsible": record.responsible,
         **bracket_values(record),
         **_end(record),
+        **_first_start(record),
     }
 
 
@@ -169,3 +171,22 @@ def _contract(record: OutsourcingVersion) -> str:
 def _end(record: RecordVersion) -> dict[str, str]:
     """終了: a line above the boxes, since no form has a place for it; nothing on every other sheet."""
     return {"end": f"（終了　{format_date(record.ends_on)}まで）"} if record.is_end else {}
+
+
+def _first_start(record: RecordVersion) -> dict[str, str]:
+    """The period of a change begins on its own day. One query from the second change on."""
+    if not record.is_change or record.is_end or not isinstance(record, WithPeriod):
+        return {}
+    kind = kind_of(record)
+    first: Any = record.replaces
+    if first.is_change or first.is_superseded:
+        versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
+        first = versions.filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from").first() or first
+    return {"first_start": (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
+
+
+def line_above(form: Filler) -> str:
+    """What marks an end or a change. The wording of a sheet that was submitted earlier has no phrase for a change."""
+    if form.values.get("first_start"):
+        return Filler(form.values, form.layout).fill(form.wording["phrases"].get("first_start", ""), box="first_start")
+    return str(form.values.get("end", ""))

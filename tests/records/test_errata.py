@@ -25,10 +25,12 @@ from tests.records.factories import (
     decided,
     draft,
     in_each_state,
+    migrated,
     the_record,
     token,
 )
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
+from tests.records.survey_factories import opened, record_in_force, submitted_sheet
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import refused, rolled_back
@@ -276,3 +278,21 @@ def test_a_form_sent_back_as_it_was_opened_corrects_nothing(client, kind):
         typed |= {f"{name}.{cell}": [line[cell] for line in lines] for line in lines[:1] for cell in line}
     answer = client.post(reverse("correct_record", args=[kind, record.pk]), typed)
     assert (answer.status_code, "訂正した箇所がありません" in answer.text) == (422, True)
+
+
+def test_a_correction_points_to_the_survey_answer_that_was_given_before_it():
+    record, office = record_in_force(), person(Role.OFFICE)
+    sheet = submitted_sheet(opened().sheets.get(), persons=3)
+    clerk = person(Role.CLERK, sheet.department)
+    record = mend(record, actor=office, responsible="別の課長")
+    mend(record, actor=office, evidence=EVIDENCE, purpose="5人分の照会")
+    for user in (office, clerk):
+        notice = user.notices.get(text__contains="延べ3人")
+        assert "返却" in notice.text
+
+
+def test_a_refusal_names_no_council_that_was_not_asked():
+    record, office = the_record(migrated()), person(Role.OFFICE)
+    with refused(NotASlip) as refusal:
+        mend(record, actor=office, purpose="別の目的")
+    assert "審議会" not in str(refusal.value)

@@ -26,6 +26,7 @@ from records.register.services.revisions import set_start
 from records.register.services.validity import put_into_force, require_room
 from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
+from records.surveys.services.corrections import announce_correction
 from registry.coming import timeline_of
 
 
@@ -166,4 +167,6 @@ def correct_record(
     put_into_force(record, actor=actor, action="correct_record", reason=reason)
     carry_into_change(record, changed, before, actor=actor, reason=reason)
     follow_link(record, actor)
+    if set(changed) - kind_of(record).slips:
+        announce_correction(record)
     return record

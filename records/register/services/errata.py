@@ -10,6 +10,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from django.db.models import Q
+from django.utils import timezone
 
 from history import side_effects
 from history.errors import DomainError
@@ -17,7 +18,7 @@ from history.writing import Actor, Write
 from records.models import Paper, PaperSection, RecordVersion
 from records.papers.services.papers import keep_rows
 from records.sheets.kinds import kind_of, sheet_name
-from records.states import FINAL, UNDECIDED
+from records.states import FINAL, UNDECIDED, Route
 
 CARRY = "carry_correction"
 
@@ -31,10 +32,12 @@ class NothingToCorrect(DomainError):
 class NotASlip(DomainError):
     """明らかな誤りではない正誤: what the council was asked changes by a 変更, unless the decision always said so."""
 
-    def __init__(self, labels: Collection[str]) -> None:
+    def __init__(self, labels: Collection[str], *, was_consulted: bool = True, is_over: bool = False) -> None:
         self.labels = list(labels)
+        settled = "審議会に諮った" if was_consulted else "手続を経て確定した"
+        change = "" if is_over else "内容が変わる場合は、変更の案件を作成してください。"
         super().__init__(
-            f"「{'」「'.join(labels)}」は、審議会に諮った内容です。内容が変わる場合は、変更の案件を作成してください。"
+            f"「{'」「'.join(labels)}」は、{settled}内容です。{change}"
             "決定の内容を誤記していた場合は、それを示す文書を「決定の内容を示す文書」に入力してください。"
         )
 
@@ -76,7 +79,9 @@ def require_slip(record: RecordVersion, before: Mapping[str, Any], evidence: str
     moved = {"activity"} if before["activity"] is None else set()
     beyond = [name for name in changed if name not in kind.slips and name not in moved]
     if beyond and not evidence.strip():
-        raise NotASlip([kind_of(record).label_of(name) for name in beyond])
+        is_over = record.valid_to is not None and record.valid_to <= timezone.localdate()
+        labels = [kind.label_of(name) for name in beyond]
+        raise NotASlip(labels, was_consulted=record.route == Route.CONSULTATION, is_over=is_over)
     return changed
 
 

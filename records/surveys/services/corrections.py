@@ -1,0 +1,27 @@
+"""A survey's figures are the department's own answer, so a correction (正誤) of the record does not rewrite them."""
+
+from django.utils import timezone
+
+from common.municipality import localize
+from notices.services import tell
+from organization.charge_holders import holders, roles_for
+from organization.models import Role
+from records.models import RecordVersion, SheetStatus, SurveyRow
+from records.sheets.kinds import kind_of
+from records.surveys.surveys import KINDS_ASKED
+
+
+def announce_correction(record: RecordVersion) -> None:
+    """Notify the office, including whoever corrected it, and the department of each submitted answer about it."""
+    kind, today = kind_of(record), timezone.localdate()
+    if kind not in KINDS_ASKED:
+        return
+    rows = SurveyRow.objects.filter(sheet__status=SheetStatus.SUBMITTED, in_scope=True, persons__isnull=False)
+    for row in rows.filter(**{kind.identity: getattr(record, kind.identity)}).order_by("-survey__fiscal_year"):
+        reopen = "調査の締切りを取り消して" if row.survey.closed_on else ""
+        words = (
+            f"{kind.label}「{row.activity_name[:40]}」の正誤は、{row.survey}の回答（延べ{row.persons:,}人）と運用状況には"
+            f"反映されません。回答も誤りであれば、{localize('情報公開課')}が{reopen}調査票を返却し、所管課が再提出します。"
+        )
+        for user in {*holders([Role.OFFICE], today), *holders(roles_for(row.sheet), today, row.sheet.department)}:
+            tell(user, words, row.sheet.get_absolute_url())

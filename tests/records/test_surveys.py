@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.urls import reverse
 
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
@@ -478,3 +479,10 @@ class TestAfterLastYear:
 )
 def test_a_figure_after_nothing_is_a_jump_and_without_a_figure_there_is_none(persons, before, percent, is_jump):
     assert surveys.is_jump(persons, before, percent) is is_jump
+
+
+def test_the_closing_page_names_records_that_were_not_asked_about(client):
+    sheet, _, _ = survey_of_one()
+    late_record(sheet.department)
+    client.force_login(person(Role.OFFICE))
+    assert "記録が1件" in client.get(reverse("close_survey", args=[sheet.survey_id])).text

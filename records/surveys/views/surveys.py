@@ -189,6 +189,11 @@ class CloseSurveyView(SurveyStepView):
     success_message = "締め切りました。"
     is_destructive = True
 
+    def get_explanation(self) -> str:
+        unasked = surveys.unasked_count(self.object)
+        warning = f"調査に含まれていない記録が{unasked}件あります。先に、調査のページで「対象を更新」を押してください。"
+        return (warning if unasked else "") + self.explanation
+
 
 class MoveSurveyDueView(SurveyStepView):
     service = surveying.move_survey_due

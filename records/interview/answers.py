@@ -60,4 +60,6 @@ def answers_of(record: RecordVersion, records: Sequence[RecordVersion], *, may_e
         for name in kind.editable
         if name not in shared and (name in always or not is_empty(getattr(record, name)))
     ]
+    filled = {one.label for one in fields if one.text}
+    choices = [one for one in choices if one.text or one.label not in filled]
     return sorted([*fields, *choices], key=lambda one: not one.is_printed)

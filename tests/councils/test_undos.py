@@ -321,7 +321,8 @@ def test_postponing_asks_the_members_again_and_tells_the_departments(ward):
     row.answer = Answer.COMING
     row.save_as(SYSTEM, action="record_presence")
     for change, words in [
-        ({"place": "別室"}, ""),
+        ({"observers": 1}, ""),
+        ({"place": "別室"}, "場所は、別室に変更されました"),
         ({"held_on": date(2022, 2, 8)}, "から令和4年2月8日（火）午前10時に変更されました"),
         ({"starts_at": time(14)}, "午後2時に変更されました"),
         ({"replies_due_on": COUNCIL_DATE}, "の書面開催に変更されました"),
@@ -329,7 +330,9 @@ def test_postponing_asks_the_members_again_and_tells_the_departments(ward):
         with rolled_back(change):
             values = {name: getattr(meeting, name) for name in meetings.EDITABLE} | change
             meetings.edit_meeting(meeting, values=values, lock=meeting.lock, actor=secretary)
-            assert meeting.attendances.get().answer == (Answer.NONE if words else Answer.COMING)
+            assert meeting.attendances.get().answer == (
+                Answer.NONE if words and "place" not in change else Answer.COMING
+            )
             assert [words in one.text for one in clerk.notices.all()] == ([True] if words else [])
 
 

@@ -197,6 +197,8 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     update_headings(meeting, headings, actor=actor, action="edit_meeting")
     if meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         _announce_move(meeting, before, actor)
+        if meeting.place != before.place and not meeting.is_written:
+            notifications.tell_departments(meeting, f"の場所は、{meeting.place or '未定'}に変更されました。", actor)
     return meeting
 
 

@@ -56,6 +56,7 @@ class TestAFinding:
 
         said = boxes(clerk, page) | {"improved_on": timezone.localdate().isoformat()}
         assert clerk.post(page, said | {"proof": ""}).status_code == 303  # the proof of before stays
+        assert "7月の分がありません。" in clerk.get(finding.get_absolute_url()).text
         assert office.post(reverse("confirm_improvement", args=[finding.pk])).status_code == 303
         finding.refresh_from_db()
         assert (finding.status, finding.proof.name) == (FindingStatus.DONE, "貸出簿.png")

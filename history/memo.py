@@ -6,12 +6,14 @@ is never stale, on any host, and nobody has to invalidate it.
 
 from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
+from functools import lru_cache
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import EmptyResultSet
 from django.db import connection
-from django.db.models import Exists, QuerySet
+from django.db.models import BooleanField, Exists, QuerySet
+from django.db.models.expressions import RawSQL
 
 from history import chain
 from history.dependencies import Position, by_trail, changed_by, named_in
@@ -96,16 +98,22 @@ class Probes(Memo[bool]):
 def _with_rows(probes: Collection[QuerySet]) -> set[QuerySet]:
     if not probes:
         return set()
-    (found,) = ContentType.objects.order_by().values_list(*map(Exists, probes))[:1]  # any table that has a row
+    (found,) = ContentType.objects.order_by().values_list(*map(_exists, probes))[:1]  # any table that has a row
     return {one for one, has_rows in zip(probes, found, strict=True) if has_rows}
 
 
-def _unasked(probe: QuerySet, last: Position | None) -> _Kept:
+@lru_cache(maxsize=512)
+def _exists(probe: QuerySet) -> RawSQL:
+    """A probe is the same all day and for all users, and writing its SQL takes longer than running it."""
     try:
-        read = set(named_in(Exists(probe).query.sql_with_params()[0]))
+        sql, params = Exists(probe).query.sql_with_params()
     except EmptyResultSet:
-        read = set()
-    return _kept(None, read, last, set())
+        return RawSQL("FALSE", [], BooleanField())
+    return RawSQL(f"EXISTS({sql})", params, BooleanField())  # noqa: S611  Django's own SQL, with its parameters apart
+
+
+def _unasked(probe: QuerySet, last: Position | None) -> _Kept:
+    return _kept(None, set(named_in(_exists(probe).sql)), last, set())
 
 
 def _sequence(kept: _Kept | None) -> int:

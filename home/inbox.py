@@ -1,7 +1,7 @@
 """The home's list (要対応): what a user must do, the most urgent first, and what others owe."""
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import partial
@@ -91,13 +91,13 @@ def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
     parts, whose = [], (user.pk, frozenset(user.writer_ids_today), rules.reach(user))
     for module, its in queries.open_by_module(source for source in sources if not source.is_live).items():
         key = whose, day, room, municipality.last_read(), *(source.key for source in its)
-        parts.append(_MEMOS[module].get(key, partial(_read, its, room), trail=its[0].shared("trail", dict)))
+        parts.append(_MEMOS[module].get(key, partial(_read, its, room, key), trail=its[0].shared("trail", dict)))
     parts.append(_read([source for source in sources if source.is_live], room))
     return Inbox(_first([part.own for part in parts], room), _first([part.awaited for part in parts], room))
 
 
-def _read(sources: list[TaskSource], room: int) -> Inbox:
-    found, inbox = queries.find_own(sources), Inbox(Pile([], Counter()), Pile([], Counter()))
+def _read(sources: list[TaskSource], room: int, key: Hashable = None) -> Inbox:
+    found, inbox = queries.find_own(sources, key=key), Inbox(Pile([], Counter()), Pile([], Counter()))
     totals = [one.total for one in found if one.source.counted_in]
     share = next((most for most in range(LEAST_READ, room) if sum(min(one, most) for one in totals) >= room), room)
     for one in found:

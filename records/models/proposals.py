@@ -207,9 +207,9 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         found: list[RecordVersion] = []
         for code, kind in _KINDS.items():
             if kinds[code]:
-                # A merged copy (registry.coming) belongs to the proposal of its original, but takes no step with it.
-                rows = kind.model.objects.filter(proposal=self.pk).exclude(replaces__proposal=self.pk)
-                found += narrowed(rows.select_related(*kind.related).order_by())
+                found += narrowed(kind.model.objects.filter(proposal=self.pk).select_related(*kind.related).order_by())
+        # A merged copy (registry.coming) belongs to the proposal of its original, but takes no step with it.
+        found = [one for one in found if not (one.replaces and one.replaces.proposal_id == self.pk)]
         for record in found:
             record.proposal = self
         return sorted(found, key=lambda record: (record.position, record.pk))

@@ -44,7 +44,7 @@ def inbox(monkeypatch):
     def of(*found, room=50):
         for one in found:
             one.source.tasks, one.source.memo = list, ""
-        monkeypatch.setattr(queries, "find_own", lambda sources: found)
+        monkeypatch.setattr(queries, "find_own", lambda sources, key: found)
         read = _read([], room)
         return Inbox(_first([read.own], room), _first([read.awaited], room))
 

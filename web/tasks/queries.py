@@ -4,7 +4,8 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import partial
+from functools import cache, partial
+from operator import methodcaller
 from typing import Any, TypeVar
 
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
@@ -19,6 +20,7 @@ from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 
 T = TypeVar("T")
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
+_TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
 _ANSWERS = Probes(room=USERS_A_DAY)
 _PROBES: Memo[dict[Hashable, QuerySet]] = Memo()  # putting them together takes as long as asking them
 
@@ -101,23 +103,24 @@ def _probes(day: date) -> dict[Hashable, QuerySet]:
     return {source.key: source.probe() for source in sources_for(User(), day) if source.has_rows and source.is_on()}
 
 
-def find_own(sources: list[TaskSource], *, ahead: bool = False) -> list[Found]:
-    """As `find`, of sources that are known to be open."""
-    rows = {source: source.own_rows() for source in sources}
-    totals = _count({source: own for source, own in rows.items() if source.has_rows})
+def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:
+    """As `find`, of sources that are known to be open. Under a `key` their counts are kept: most edits change none."""
+    own = cache(methodcaller("own_rows"))
+    count = partial(_count, [source for source in sources if source.has_rows], own)
+    totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
     found = [
-        _computed(source, own, ahead) if source.is_computed else Found(source, own, totals[source])
-        for source, own in rows.items()
-        if totals.get(source) or not source.has_rows
+        _computed(source, own(source), ahead) if source.is_computed else Found(source, own(source), totals[source.key])
+        for source in sources
+        if totals.get(source.key) or not source.has_rows
     ]
     return [one for one in found if one.total]
 
 
-def _count(rows: dict[TaskSource, QuerySet]) -> dict[TaskSource, int]:
-    """One query."""
-    sources, total = list(rows), Count("pk", distinct=True)
-    parts = [its.order_by().values(nth=Value(nth)).annotate(total=total) for nth, its in enumerate(rows.values())]
-    return {sources[one["nth"]]: one["total"] for one in parts[0].union(*parts[1:], all=True)} if parts else {}
+def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> dict[Hashable, int]:
+    """By the key of their source; one query."""
+    total = Count("pk", distinct=True)
+    parts = [own(one).order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
+    return {sources[one["nth"]].key: one["total"] for one in parts[0].union(*parts[1:], all=True)} if parts else {}
 
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:

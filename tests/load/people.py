@@ -10,6 +10,7 @@ from locust import FastHttpUser, between, constant, events, task  # isort: skip 
 import logging
 import random
 import sys
+import time
 from collections import Counter
 from http.cookiejar import DefaultCookiePolicy
 from itertools import count
@@ -19,6 +20,7 @@ from typing import Any
 from urllib.parse import urlencode, urljoin, urlsplit
 
 import gevent
+import psutil
 from locust.env import Environment
 from locust.exception import RescheduleTask
 from lxml import html
@@ -298,6 +300,15 @@ def table(environment: Environment) -> list[str]:
     return lines
 
 
+def processor_use(before: Any, own_before: float, requests: int) -> str:
+    """Of the whole machine since `before`. A request's share includes the database and the worker, not the people."""
+    now = psutil.cpu_times()
+    busy = sum(getattr(now, part) - getattr(before, part) for part in ("user", "nice", "system", "irq", "softirq"))
+    idle = now.idle + now.iowait - before.idle - before.iowait
+    each = (busy - (time.process_time() - own_before)) / max(requests, 1)
+    return f"CPU: 1回当たり {each * 1000:.0f}ミリ秒、空き {idle / (busy + idle):.0%}"
+
+
 def work(environment: Environment, people: int, minutes: float, jobs: int, folder: Path) -> list[str]:
     """People arrive one by one, and work at their pace until the time is over. Returns what `beside_jobs` says."""
     environment.runner.start(people, spawn_rate=people / (minutes * 60 * ARRIVING))
@@ -327,9 +338,11 @@ def main() -> None:
     person = Hurried if is_once else Official
     environment = Environment(user_classes=[person], host=address, events=events, stop_timeout=FINISHING)
     runner = environment.create_local_runner()
+    before = psutil.cpu_times(), time.process_time()
     if is_once:
         work_once(runner, people, minutes)
     compared = [] if is_once else work(environment, people, minutes, int(sys.argv[4]), folder)
+    compared.append(processor_use(*before, environment.stats.total.num_requests))
     runner.quit()
     print("\n".join([*table(environment), *compared, "、".join(f"{one.value} {done[one]}回" for one in Work)]))
     wrong = [f"{error.occurrences}回 {error.name}: {error.error}" for error in environment.stats.errors.values()]

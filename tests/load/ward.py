@@ -4,9 +4,11 @@ from itertools import cycle
 from pathlib import Path
 
 from django.contrib.auth.hashers import make_password
+from django.core.management import call_command
 from django.utils import timezone
 
 from bench import redaction, rows
+from bench.database import settle
 from disclosures.models import DisclosureRequest, ExecutionPolicy
 from history import bulk
 from history.writing import SYSTEM
@@ -36,6 +38,9 @@ def fill(people: int, records: int, requests: int, folder: str) -> None:
     Path(folder, PAPER).write_bytes(redaction.document(redaction.PAGES))
     reference(ExecutionPolicy, **OFFER)
     Path(folder, REQUESTS).write_text("\n".join(_request().get_absolute_url() for _ in range(requests)))
+    # A ward that has grown over years has both by the morning.
+    call_command("index_changes", verbosity=0)
+    settle()
 
 
 def require_decisions(folder: str) -> None:

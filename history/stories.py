@@ -21,7 +21,7 @@ _ONE_STEP = timedelta(minutes=1)
 _PROCEDURAL = {
     "replaces", "valid_from", "valid_to", "status", "proposal", "position", "registered_on", "reported_on", "moved",
     "return_reason", "end_reason", "abolished_on", "abolition_reason", "is_migrated", "is_superseded", "answers",
-    "filed_with", "ends_on", "starts_on", "supersedes",
+    "filed_with", "ends_on", "starts_on", "supersedes", "last_inspected_on",
 }  # fmt: skip
 
 

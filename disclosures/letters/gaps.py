@@ -40,7 +40,9 @@ def unfilled(words: Words) -> list[Obstacle]:
     parts.append(("to_address", "住所", words["to_address"], False))
     for one in words["sections"]:
         text = REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
-        parts.append((f"text_{one['key']}", one["heading"], text, one["is_required"]))
+        items = [name for name in offer.ITEMS if re.search(rf"{name}\s*（記入してください）", text)]
+        label = one["heading"] + (f"（{'、'.join(items)}）" if items else "")
+        parts.append((f"text_{one['key']}", label, text, one["is_required"]))
     return [
         Obstacle.in_field(field, label, "未記入の箇所があります", BLANK)
         for field, label, text, is_required in parts

@@ -137,7 +137,7 @@ class AnswerReferralForm(DocumentsForm):
         coerce=lambda value: value == "yes",
         widget=forms.RadioSelect,
     )
-    opinion = text_box("意見", required=False, help_text="開示の可否、留意事項などを入力します。")
+    opinion = text_box("意見", required=False, help_text="請求に応じることの可否、留意事項などを入力します。")
     field_order = ("is_held", "documents", "withheld", "opinion")
     optional_notes = DocumentsForm.optional_notes | {"documents": "保有しているときは必須"}
 

@@ -66,7 +66,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
                 "subcontracts": "再委託先ごとに、再委託する業務と承諾日を入力します。",
                 "contract_method": "例：公募型プロポーザル、指名競争入札",
                 "clauses_signed_on": "「個人情報の保護および管理に関する特記事項」を契約書に添付した日",
-                "return_certificate_on": "情報の返還・廃棄の証明書を受け取った日",
+                "return_certificate_on": "情報の返還・廃棄の証明書に記載された日付",
                 "responsible": "職名のみ入力します。",
             }
         )

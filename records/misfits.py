@@ -55,7 +55,7 @@ class RecordRule(Rule):
 
     def followers(self) -> QuerySet:
         """For a subquery: the changes and ends of a row."""
-        followers: QuerySet = self.model.objects.filter(replaces=OuterRef("pk")).order_by()
+        followers: QuerySet = self.model.objects.filter(replaces=OuterRef("pk"), is_called_off=False).order_by()
         return followers
 
     def not_ended(self, day: date) -> Q:
@@ -253,7 +253,7 @@ class PendingRenewals(RecordRule):
             words = f"契約期間が{format_date(last)}に満了{'しました' if is_over else 'します'}。"
             misfit = Misfit(self, row, words, [last, is_over], last + timedelta(days=1))
             if misfit.row.is_being_changed:
-                misfit.words += "変更または終了の案件が手続中です。受理または決定まで進めてください。"
+                misfit.words += "変更または終了の案件が手続中です。未提出の場合は、提出してください。"
                 yield misfit
             elif is_over:
                 misfit.words += "年度更新が課長の承認待ちです。"

@@ -27,7 +27,7 @@ class RegistryConfig(AppConfig):
         from registry.models import ActivityTransfer, EntryUpdate
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
-        from registry.plans.services import CALL_OFF, MOVE
+        from registry.plans.services import CALL_OFF, CALL_OFF_START, MOVE
         from registry.procedure import effects, filings
         from registry.reorganizations import move_back
         from registry.resources import register_resource
@@ -39,7 +39,8 @@ class RegistryConfig(AppConfig):
         from registry.transfers.splits import follow_moved_work, follow_splits
 
         filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
-        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), (CALL_OFF, "終了・廃止の取りやめ")):
+        calls_off = (CALL_OFF, "終了・廃止の取りやめ"), (CALL_OFF_START, "開始・変更の取りやめ")
+        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), *calls_off):
             actions.register(action, label)
         register_shares()
         cancellations.register(move_back)

@@ -79,6 +79,11 @@ class Plan:
         return self.timeline.end if self.is_end else "変更" if self.version.replaces_id else "開始"
 
     @property
+    def is_start(self) -> bool:
+        """Of an entry or a change that was filed for its own sake."""
+        return not (self.is_end or self.follows_end)
+
+    @property
     def title(self) -> str:
         return f"{self.timeline.title(self.version)}の{self.event}"
 
@@ -121,7 +126,8 @@ class Timeline:
     def followers(self, version: Version) -> Iterator[Version]:
         """Every later version that was not given up."""
         for follower in version.replaced_by.exclude(status__in=["withdrawn", "rejected"]):
-            yield follower
+            if not getattr(follower, "is_called_off", False):
+                yield follower
             yield from self.followers(follower)
 
     def rebased(self, change: Version, base: Version) -> dict[str, Any]:
@@ -248,7 +254,7 @@ class Timeline:
         raise NotImplementedError
 
     def call_off(self, plan: Plan, write: Write) -> None:
-        """The entry goes on as if this end had not been accepted. Raises DomainError."""
+        """The entry goes on as if this plan had not been accepted. Raises DomainError."""
         raise NotImplementedError
 
     def end_again(self, version: Version, day: date, write: Write) -> None:

@@ -51,7 +51,7 @@ class Contract:
 
 def candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
-    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"))
+    followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), is_called_off=False)
     return _running_out(day).filter(~Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
 
 

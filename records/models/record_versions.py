@@ -143,6 +143,11 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
         return self.status in SETTLED or (self.status in WAITING and self.route == Route.REPORT)
 
     @property
+    def event(self) -> str:
+        """What it does to its record, as a word."""
+        return "終了" if self.is_end else "変更" if self.is_change else "開始"
+
+    @property
     def is_migrated(self) -> bool:
         """移行: whether this version came from the former register, without the approval procedure."""
         return self.status == Status.MIGRATED
@@ -198,9 +203,9 @@ def decided_has_day(name: str, *days: str) -> models.BaseConstraint:
 def version_constraints(identity: str, never_in_force: Q | None = None) -> list[models.BaseConstraint]:
     """The rules that the database keeps for every kind of record; `identity` names its foreign key.
 
-    `never_in_force`: the settled versions that may be without a first day, beside the ends.
+    `never_in_force`: the settled versions that may be without a first day, beside ends and what is called off.
     """
-    has_start = ~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False)
+    has_start = ~Q(status__in=SETTLED) | Q(valid_from__isnull=False) | Q(ends_on__isnull=False) | Q(is_called_off=True)
     has_days = Q(valid_to__gt=F("valid_from"), is_superseded=False) | Q(valid_to=F("valid_from"), is_superseded=True)
     return [
         models.CheckConstraint(

@@ -31,7 +31,7 @@ def _standing(record: RecordVersion, day: date) -> str:
     that it names itself, unless a result was undone.
     """
     if record.is_called_off:
-        return standing.mark(record, day, "終了の取りやめ")
+        return standing.mark(record, day, f"{record.event}の取りやめ")
     if not record.has_effect and record.status in WAITING:
         is_undone = record.history.filter(action="undo_decision").exists()
         return standing.mark(record, day, "結果の取消し") if is_undone else ""

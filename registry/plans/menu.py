@@ -37,7 +37,8 @@ def actions_of(its: Timeline) -> list[str]:
 
 def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
     """Of the form that moves it, or calls it off."""
-    what = "continue" if calls_off else "end" if plan.is_end else "start"
+    of_end, of_start = ("continue", "cancel") if calls_off else ("end", "start")
+    what = of_end if plan.is_end else of_start
     return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
 
 
@@ -75,6 +76,9 @@ def change_menu(
         options.append(Option(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
         if plan.is_end:
             options.append(Option(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
+        elif plan.is_start:
+            words = f"{plan.event}しないことになった（{day}の予定）"
+            options.append(Option(words, f"{plan.event}の取りやめ", plan_url(plan, calls_off=True)))
     ending = next((one for one in its.endings if one in allowed), None)
     if goes_on and ending and not any(one.is_end for one in plans):
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]

@@ -18,11 +18,15 @@ from organization.models.departments import heir_for
 from organization.paper_approvals import note_of
 from registry.coming import TIMELINES, Plan, Version, timeline_of
 from registry.models import HANDED_ON, PlanChange
+from registry.procedure import effects
+from registry.procedure.corrections import registration_effects
 from registry.procedure.filings import goes_to_head
+from registry.procedure.registers import Register
 from registry.procedure.steps import Status, store, with_paper_approval
 
 SUBMIT = "submit_plan_change"
 MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
+CALL_OFF_START = "call_off_start"
 
 
 class PlanGone(DomainError):
@@ -41,11 +45,11 @@ def of_entry(version: Version) -> QuerySet[PlanChange]:
 
 
 def together(plan: Plan, *, calls_off: bool) -> list[Plan]:
-    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what ends."""
+    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what does as it does."""
     activities, today = plan.timeline.activities(plan.version), timezone.localdate()
     timelines = sorted(TIMELINES.values(), key=lambda its: its.rank)
     found = [one for its in timelines for one in its.plans(its.of_activities(activities), today) if one.day == plan.day]
-    return [plan, *(one for one in found if one.key != plan.key and (one.is_end or one.follows_end or not calls_off))]
+    return [plan, *(one for one in found if one.key != plan.key and (one.is_start == plan.is_start or not calls_off))]
 
 
 def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
@@ -69,14 +73,14 @@ def plans_of(change: PlanChange, day: date) -> list[Plan]:
 def submit_plan_change(
     plan: Plan, *, on: date | None, reason: str, actor: Actor, chosen: Collection[str] | None = None
 ) -> PlanChange:
-    """予定の変更の申請: move `plan` to `on`, or with None call its end off; `chosen` are the keys of what goes with it.
+    """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
 
     Without `chosen`, an activity takes all of `together` along. Raises whatever its acceptance would today.
     """
     its, today = plan.timeline, timezone.localdate()
     locked(plan.version, actor, SUBMIT)
-    if on is None and not plan.is_end:
-        raise DomainError("取りやめられるのは、終了または廃止の予定だけです。")
+    if on is None and plan.follows_end:
+        raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
     if on == plan.day:
         raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
     _, *others = together(plan, calls_off=on is None)
@@ -139,6 +143,8 @@ def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanCh
         )
     if change.on:
         _apply(change, change.on, change.day, write)
+    elif change.members[0]["key"].endswith("start"):
+        raise DomainError("開始または変更の取りやめは、取り消せません。行う場合は、改めて起案してください。")
     for member in () if change.on else change.members:
         its = TIMELINES[member["key"].partition("-")[0]]
         its.end_again(its.model.objects.select_for_update().get(pk=member["version"]), change.day, write)
@@ -159,7 +165,18 @@ def _apply(change: PlanChange, day: date, on: date | None, write: Write) -> None
     for plan in reversed(order) if on and on < day else order:
         plan.version.refresh_from_db()
         try:
-            plan.timeline.move(plan, on, write) if on else plan.timeline.call_off(plan, write)
+            plan.timeline.move(plan, on, write) if on else _call_off(plan, write)
         except (DomainError, ValidationError) as refusal:
             words = "".join(refusal.messages) if isinstance(refusal, ValidationError) else refusal
             raise DomainError(f"{plan.title}：{words}") from refusal
+
+
+def _call_off(plan: Plan, write: Write) -> None:
+    if plan.is_start:
+        write = replace(write, action=CALL_OFF_START)
+    if plan.is_start and isinstance(plan.timeline, Register):
+        effects.apply(registration_effects(plan.timeline, plan.version), write)
+        plan.version.refresh_from_db()
+        store(plan.version, write, status=Status.WITHDRAWN)
+    else:
+        plan.timeline.call_off(plan, write)

@@ -25,7 +25,7 @@ from web.menu import in_menu
 
 
 class PlanChangeForm(StepForm):
-    """The new day, unless the end is called off, and which of the `others` go with it."""
+    """The new day, unless the plan is called off, and which of the `others` go with it."""
 
     on = day_field("変更後の日")
     chosen = forms.MultipleChoiceField(
@@ -54,7 +54,7 @@ class PlanChangeForm(StepForm):
 
 
 class SubmitView(ServiceFormView):
-    """`what` is "start" or "end" for a day that moves, and "continue" for an end that is called off."""
+    """`what` is "start" or "end" for a day that moves, and "cancel" or "continue" for one that is called off."""
 
     form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"
     form_takes = {"plan": "plan", "others": "others", "calls_off": "calls_off"}
@@ -62,14 +62,15 @@ class SubmitView(ServiceFormView):
 
     def get_object(self) -> object:
         what, its = self.kwargs["what"], TIMELINES.get(self.kwargs["register"])
-        if its is None or what not in ("start", "end", "continue"):
+        if its is None or what not in ("start", "end", "cancel", "continue"):
             raise Http404
         version = self.find(its.model.objects.all())
-        plans = [one for one in its.plans([version], self.today) if one.is_end != (what == "start")]
+        plans = [one for one in its.plans([version], self.today) if one.is_end == (what in ("end", "continue"))]
         if not plans:
             raise Http404
-        self.plan, self.calls_off, day = plans[0], what == "continue", format_date(plans[0].day - plans[0].offset)
-        self.heading = f"{its.end}の取りやめ" if self.calls_off else "日付の変更"
+        self.plan, self.calls_off = plans[0], what in ("cancel", "continue")
+        day = format_date(self.plan.day - self.plan.offset)
+        self.heading = f"{self.plan.event}の取りやめ" if self.calls_off else "日付の変更"
         self.planned = f"{self.plan.title}は、{day}の予定です。"
         return version
 

@@ -94,6 +94,8 @@ class Register(Timeline):
             return f"{format_date(first)}に変更の予定があります。より後の日にするか、先にその予定を改めてください。"
         if (end := line[-1].valid_to) and on >= end:
             return f"{format_date(end)}に廃止されます。それより前の日にするか、先に廃止の予定を改めてください。"
+        if is_end and today < first and on <= first:
+            return too_early(on, first, today=today) + "開始しない場合は、「変更する」から開始を取りやめます。"
         return "" if on == first > today and not is_end else too_early(on, first, today=today)
 
     def ask_for_day(self, draft: Any, on: date | None) -> None:

@@ -501,7 +501,8 @@ def test_one_button_offers_what_is_possible_now(ward, code, ends):
     assert answers(ward.clerk, row) == ["内容が変わる", "終了する"]
     march = change(ward, row, MARCH, purpose="三月の目的")
     end(ward, march, MAY)
-    assert answers(ward.clerk, row) == [*["内容が変わる"] * 2, "変更の日", f"{ends}の日", f"{ends}せずに続ける"]
+    planned = ["変更の日", "変更しないことになった", f"{ends}の日", f"{ends}せずに続ける"]
+    assert answers(ward.clerk, row) == [*["内容が変わる"] * 2, *planned]
     assert answers(person(Role.CLERK, made.section("別の課")), row) == []
     plans.submit_plan_change(plan_of(row, MAY), on=None, reason=WHY, actor=ward.clerk)
     assert answers(ward.clerk, row) == ["内容が変わる"] * 2
@@ -549,3 +550,37 @@ def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
     chapters = Story(timeline_of(row).versions(row)).chapters
     assert [one.name for one in chapters if one.period] == ["第3版", "第2版", "第1版"]
     assert [one.name[:3] for one in chapters if not one.period] == ["変更案"]
+
+
+def test_a_start_is_called_off_with_its_file_and_its_contract(ward):
+    rows, clerk = coming_activity(ward), Visitor(ward.clerk)
+    send(clerk, press(clerk, clerk.open(timeline_of(rows[0]).url(rows[0])), "開始しないことになった"), reason=WHY)
+    send(*take_task(ward.head, "plan_changes_to_approve"))
+    send(*take_task(ward.office, "plan_changes_to_accept"))
+    assert [on(FEBRUARY, row) for row in rows] == [None] * 3
+    assert [row.history.latest("history_id").status for row in rows] == ["withdrawn", "withdrawn", "notified"]
+    assert "開始の取りやめ" in [text(clerk.open(timeline_of(row).url(row))) for row in rows][-1]
+    with refused(DomainError):
+        plans.undo_plan_change(PlanChange.objects.get(), reason=WHY, actor=ward.office)
+
+
+@pytest.mark.parametrize("code", ["activity", "file", "outsourcing"])
+def test_a_change_is_called_off_and_another_can_follow(ward, code):
+    row = entry(ward, code)
+    replan(ward, change(ward, row, MARCH, purpose="三月の目的"), MARCH, None)
+    assert on(MAY, row) == row
+    assert change(ward, row, MARCH, purpose="別の目的") == on(MAY, row)
+
+
+def test_calling_off_withdraws_what_awaits_the_council_and_keeps_what_it_has_heard(ward):
+    proposal = made.accepted_under_the_act(sheet(ward, OUTSOURCING, starts=FEBRUARY).proposal, Route.REPORT)
+    row = made.the_record(proposal)
+    with rolled_back():
+        replan(ward, row, FEBRUARY, None)
+        assert (on(FEBRUARY, row), proposal.history.latest("history_id").status) == (None, "withdrawn")
+    settling.report_proposal(proposal, on=TODAY, actor=SYSTEM)
+    replan(ward, row, FEBRUARY, None)
+    assert (on(FEBRUARY, row), made.the_record(proposal).status) == (None, "reported")
+    for user in (ward.clerk, ward.office):
+        for url in (proposal.get_absolute_url(), row.get_absolute_url()):
+            assert "開始の取りやめ" in text(Visitor(user).open(url))

@@ -50,7 +50,8 @@ def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
         names = Q(activity=version.activity_id)
         if kind.model is OutOfPurposeUseVersion:
             names |= Q(providing_activity=version.activity_id)
-        for sheet in kind.model.objects.filter(names).exclude(status__in=_GONE).select_related("proposal"):
+        sheets = kind.model.objects.filter(names, is_called_off=False).exclude(status__in=_GONE)
+        for sheet in sheets.select_related("proposal"):
             if (before := _before_link(sheet, version.activity_id)) is None:
                 standing.append(sheet.proposal)
             else:

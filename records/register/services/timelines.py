@@ -1,4 +1,4 @@
-"""The versions of a record through time (`registry.coming`): merged copies, moved days and ends that are called off."""
+"""The versions of a record through time (`registry.coming`): merged copies, moved days and called-off plans."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
@@ -20,7 +20,7 @@ from records.models.record_versions import end_in_effect, under_way
 from records.proposals.services.notifications import notify
 from records.proposals.services.routes import offered_routes
 from records.proposals.services.settling import bracket_of
-from records.proposals.services.steps import move
+from records.proposals.services.steps import move, withdraw_proposal
 from records.register.services import validity
 from records.register.services.record_ends import add_end
 from records.register.services.revisions import START_FIELDS
@@ -133,6 +133,10 @@ class Sheets(Timeline):
 
     def remarks(self, plan: Plan, on: date | None) -> Iterator[str]:
         sheet = plan.version
+        if on is None and plan.is_start:
+            if sheet.status in WAITING:
+                yield f"案件「{sheet.proposal}」は、他に記録票がなければ、取下げになります。"
+            return
         if on is None and sheet.status in WAITING:
             yield f"終了の案件「{sheet.proposal}」は、審議会の前です。不要であれば、案件を取り下げてください。"
         if on and not plan.is_end:
@@ -199,8 +203,24 @@ class Sheets(Timeline):
                 store(one, write, **{name: PartialDate.of(on)})
 
     def call_off(self, plan: Plan, write: Write) -> None:
-        validity.realign(store(plan.version, write, is_called_off=True), write)
+        if plan.is_end:
+            validity.realign(store(plan.version, write, is_called_off=True), write)
+        else:
+            self._call_off_start(plan.version, write)
         self._notify_provider(plan.version, f"{plan.title}は、取りやめになりました。", write)
+
+    def _call_off_start(self, sheet: Version, write: Write) -> None:
+        """The sheet keeps its state, so that what the council has heard or decided stays on record."""
+        if sheet.pk in self.copies(sheet):
+            raise DomainError("先の変更を引き継いだ予定です。「内容が変わる」で、同じ日から元の内容に戻してください。")
+        if self.since_accepted(sheet)[1]:
+            raise DomainError("この後に変更または終了があります。先に、その予定の取りやめか案件の取下げが必要です。")
+        others = [one for one in sheet.proposal.records() if one != sheet]
+        if sheet.status in WAITING and all(one.is_called_off and one.status in WAITING for one in others):
+            withdraw_proposal(sheet.proposal, reason=write.reason, actor=write.actor)
+        else:
+            sheet.is_called_off = True
+            validity.take_out_of_force(sheet, actor=write.actor, action=write.action, reason=write.reason)
 
     def end_again(self, version: Version, day: date, write: Write) -> None:
         version.replaces = self.base(version.replaces, version.ends_on)

@@ -48,7 +48,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     stays_superseded = record.is_superseded and start == record.valid_from
     if following is not None and following.valid_from <= start and not stays_superseded:
         raise ChangeTooEarly(following.valid_from, start)
-    if is_barred(record):
+    if is_barred(record) or record.is_called_off:
         take_back_force(record, actor=actor, action=action, reason=reason)
         return
     own_end = earlier(own_end, record.consent_until)
@@ -207,7 +207,9 @@ def end_problems(record: RecordVersion) -> list[str]:
     ended = record.replaces
     if ended.valid_from is None or record.ends_on < ended.valid_from:
         since = format_date(ended.valid_from) if ended.valid_from else "未発生"
-        return [f"終了する日は、効力発生日（{since}）以後の日にしてください。"]
+        is_coming = (ended.valid_from or date.min) > timezone.localdate()
+        way = f"実施しない場合は、終了ではなく、「変更する」の「{ended.event}の取りやめ」から申請します。"
+        return [f"終了する日は、効力発生日（{since}）以後の日にしてください。{way if is_coming else ''}"]
     if ended.valid_to is not None and (following := _following(ended)):
         if following.valid_from <= max(record.ends_on, timezone.localdate()):
             return [

@@ -4,16 +4,17 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import cached_property
+from itertools import dropwhile
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySet, When
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from disclosures.appeals.rules import UPHOLDING, not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
-from disclosures.cases.open_points import DONE, WAITS, with_waits
+from disclosures.cases.open_points import DONE, EXECUTE, WAITS, awaits_execution, with_waits
 from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.codes import StepCode
@@ -21,7 +22,6 @@ from disclosures.deadlines.notices import deadline_runs, left_on
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
-from disclosures.decisions.outcomes import SHOWING
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
@@ -30,11 +30,8 @@ from disclosures.models import (
     CopyState,
     DisclosureRequest,
     Document,
-    Execution,
-    Handover,
     Letter,
     LetterKind,
-    Outcome,
     Referral,
     RequestCorrection,
     RequestStatus,
@@ -117,6 +114,9 @@ class RequestsToDecide(OnOfficeDays):
         if current(steps) or not owed:
             step = current(steps) or awaited(steps) or steps[-1]
             form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
+            later = dropwhile(lambda one: one.code != StepCode.DECIDED, steps)
+            if left := [one.title for one in later if one is not step and current([one])]:
+                term += f"ほかに必要な対応：{'、'.join(left)}"
             return self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
         # The law's deadline runs while a department is asked, so its last week is late too.
         task = self.line(case, verb="所管課に回答を督促する", detail=f"所管課の回答待ち　{term}".strip())
@@ -176,23 +176,23 @@ class RequestsToFinish(TaskSource):
         # Former registers hold withdrawals that nobody closed.
         ended = ended.exclude(status=RequestStatus.WITHDRAWN, received_on__lt=self.day - timedelta(days=365))
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
-        ended = ended.exclude(pk__in=DisclosureRequest.objects.filter(deadline_runs()))  # those are listed as due
-        return ended.filter(erased_on=None).exclude(pk__in=under_way).exclude(pk__in=appealed)
+        # Those are listed as due, but a part that was notified does not wait for the rest.
+        is_due = Q(pk__in=DisclosureRequest.objects.filter(deadline_runs()))
+        is_listed = Case(
+            When(is_due, then=awaits_execution()), default=~Q(pk__in=under_way), output_field=BooleanField()
+        )
+        return ended.filter(is_listed, erased_on=None).exclude(pk__in=appealed)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, is_replaced=False)
-        shown = shown.filter(case__authority_lost_on=None, case__death_known_on=None)
-        handed = Handover.objects.standing().filter(execution__isnull=False)
-        left = Document.objects.standing().filter(outcome__in=handed.values("execution__outcome"))
-        left = left.exclude(pk__in=handed.values("document"))
-        owed = shown.filter(~Q(pk__in=Execution.objects.standing().values("outcome")) | Q(documents__in=left))
-        return super().read(with_waits(rows).annotate(awaits_execution=Exists(owed), has_won=Exists(_UPHELD)))
+        return super().read(with_waits(rows).annotate(is_running=deadline_runs(), has_won=Exists(_UPHELD)))
 
     def task(self, row: Any) -> Task:
-        # After a ruling, only the documents themselves tell what is left.
-        is_owed = row.waits_for == DONE and (awaited_executions(row) if row.has_won else row.awaits_execution)
-        code = StepCode.EXECUTE if is_owed else row.waits_for
-        return self.line(row, verb=verb_of(code, WAITS[row.waits_for]))
+        code = EXECUTE if row.is_running else row.waits_for
+        if row.has_won and row.waits_for in (DONE, EXECUTE):  # only the documents themselves tell what is left
+            code = EXECUTE if awaited_executions(row) else DONE
+        # Under the same URL the home would merge this row into that of the decision on the rest.
+        url = f"{row.get_absolute_url()}#main" if row.is_running else ""
+        return self.line(row, verb=verb_of(code, WAITS[row.waits_for]), step_url=url)
 
 
 @register

@@ -10,7 +10,7 @@ from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, 
 
 from common.repeated_reads import read_once
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
-from disclosures.decisions.outcomes import ACCEPTING
+from disclosures.decisions.outcomes import ACCEPTING, SHOWING
 from disclosures.execution.recipients import untold
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
 from disclosures.kinds import ACT_BEGINS, RequestKind
@@ -21,6 +21,7 @@ from disclosures.models import (
     DisclosureRequest,
     Document,
     Execution,
+    Handover,
     Outcome,
     OutcomeKind,
     RecipientNotice,
@@ -107,9 +108,20 @@ POINTS: Sequence[OpenPoint] = (
     ),
     OpenPoint("recipient", "提供先への通知", "通知していない提供先があります", RecipientNotice, untold()),
 )  # fmt: skip
-UNDECIDED, DONE = "undecided", "done"
-WAITS = {point.code: point.waits for point in POINTS} | {UNDECIDED: "決定", DONE: "終了"}
+UNDECIDED, EXECUTE, DONE = "undecided", "execute", "done"
+WAITS = {point.code: point.waits for point in POINTS} | {UNDECIDED: "決定", EXECUTE: "開示の実施", DONE: "終了"}
 _NOTHING_DECIDED = "決定がありません"
+
+
+def awaits_execution() -> Exists:
+    """The requests with a notified disclosure that is not carried out in full. It does not bar the closing."""
+    shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, is_replaced=False)
+    shown = shown.filter(case__authority_lost_on=None, case__death_known_on=None, notified_on__isnull=False)
+    handed = Handover.objects.standing().filter(execution__isnull=False)
+    left = Document.objects.standing().filter(outcome__in=handed.values("execution__outcome"))
+    left = left.exclude(pk__in=handed.values("document"))
+    owed = shown.filter(~Q(pk__in=Execution.objects.standing().values("outcome")) | Q(documents__in=left))
+    return Exists(owed)
 
 
 def with_waits(rows: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
@@ -120,6 +132,7 @@ def with_waits(rows: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]
             When(status=RequestStatus.CLOSED, then=Value("")),
             *cases,
             When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
+            When(awaits_execution(), then=Value(EXECUTE)),
             default=Value(DONE),
             output_field=CharField(),
         )

@@ -170,3 +170,17 @@ def test_no_letter_is_written_about_a_decision_whose_successor_was_notified(peop
     successor = notified(again(outcome.case), kind=OutcomeKind.REFUSED, reason="理由")
     assert letter.case.letters.get().status == "dropped"
     assert [one.outcome for one in subjects_of(again(outcome.case))] == [successor]
+
+
+def test_what_is_owed_on_a_decided_part_is_on_the_home_while_the_rest_is_open(people):
+    outcome = notified(part="相談票", leaves_rest=True)
+    home = browser(people[0]).get("/").content.decode()
+    assert ("開示を実施する" in home, "決定を入力" in home) == (True, True)
+    executed(outcome)
+    assert "requests_to_finish" not in groups(people[0])
+    assert "費用の受領" in groups(people[0])["requests"].rows[0].detail
+
+
+def test_the_list_names_the_disclosure_before_the_closing(people):
+    notified()
+    assert [row.waits_for for row in browser(people[0]).get(reverse("request_list")).context["rows"]] == ["execute"]

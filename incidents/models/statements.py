@@ -220,6 +220,11 @@ class StatementSection(SealableRow):
         super().save(*args, **kwargs)
 
     @property
+    def is_empty_advice(self) -> bool:
+        """Unlike the items that the law numbers, it does not keep its heading without a text."""
+        return self.key == "advice" and not self.text.strip()
+
+    @property
     def printed_text(self) -> str:
         """An open item says when it will be answered."""
         if not self.follow_up_on:

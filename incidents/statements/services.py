@@ -315,6 +315,8 @@ def issue_statement(
         dispatch.options = {"records_telling": records_telling, "persons": persons}
         if row.paper_day != drafted_day:
             _take_sections(row, actor, "issue_statement", only=DATE_SECTION)
+        for section in (one for one in row.sections.all() if one.is_empty_advice and not one.is_removed):
+            section.store_as(actor, action="issue_statement", is_removed=True)
         issued_on = dispatch.issued_on or issued_on
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
         with imprint.using(author=organ_name(form_items.sender(row))):

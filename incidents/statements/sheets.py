@@ -42,7 +42,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
         "sections": [
             {"key": row.key, "heading": row.heading, "style": row.style, "text": row.printed_text}
             for row in (statement.sections.all() if sections is None else sections)
-            if not row.is_removed
+            if not row.is_removed and (statement.status != StatementStatus.DRAFT or not row.is_empty_advice)
         ],
     }
 

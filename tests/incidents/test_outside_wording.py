@@ -9,6 +9,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind
 from incidents.publication.polite_style import polite
 from incidents.publication.wording import proposed_summary
+from incidents.statements import sheets
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.timeline.services import edit_event
 from tests.dispatches import desk as approval
@@ -16,6 +17,7 @@ from tests.incidents.factories import edited
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import MARK, TODAY, _people, leak, opened, send
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
+from tests.incidents.test_statements import edited as edited_paper
 from tests.upgrade.finishing import words
 from tests.wards import shared
 from tests.writes import nothing_written
@@ -92,7 +94,11 @@ def test_the_letter_says_what_to_watch_for_and_what_is_being_done(people):
 
 def test_the_letter_warns_of_no_misuse_where_nothing_leaked(people):
     incident = leak(leakage="no", loss="yes", **WORDED)
-    assert not texts(drafted(incident, LETTER, day=TODAY)).get("advice")
+    letter = drafted(incident, LETTER, day=TODAY)
+    assert not texts(letter).get("advice")
+    assert "advice" not in [one["key"] for one in sheets.values(letter)["sections"]]
+    letter = issued(edited_paper(complete(letter), advice=""), TODAY)
+    assert "advice" not in [one["key"] for one in sheets.values(letter)["sections"]]
 
 
 def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(people):

@@ -158,7 +158,8 @@ def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
     row = locked(complaint, actor, "reopen_complaint", ["key"])
     _note_reason(row, reason, on, actor, "reopen_complaint")
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
-        _note(row, row.closed_on, row.opened("answer"), actor, "reopen_complaint", STAND_IN)
+        answer = f"再開前の回答（{row.get_result_display()}）：{row.opened('answer')}"
+        _note(row, row.closed_on, answer, actor, "reopen_complaint", STAND_IN)
     row.status, row.closed_on, row.result = ComplaintStatus.OPEN, None, ""
     return row.store_as(actor, action="reopen_complaint", reason=STAND_IN, is_closed_early=False)
 

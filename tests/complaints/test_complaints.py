@@ -55,7 +55,7 @@ def test_the_office_receives_answers_and_reopens_and_nothing_typed_reaches_the_t
     post(client, "reopen_complaint", row.pk, reason="豊玉様から再度の連絡")
     page = client.get(row.get_absolute_url())
     assert [words for _, words in page.context["notes"]] == [
-        "豊玉様に説明",
+        "再開前の回答（説明）：豊玉様に説明",
         "経過の取消し：豊玉様ではない",
         "対応の再開：豊玉様から再度の連絡",
     ]

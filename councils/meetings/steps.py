@@ -24,7 +24,7 @@ from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from councils.papers.readiness import distribution_obstacles, outdated_contents, unnumbered
-from dispatches.models import Dispatch, Mode, Status, approval_mode
+from dispatches.models import LAPSED, Dispatch, Mode, Status, approval_mode
 from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from notices.models import JobState
 from organization import rules
@@ -106,7 +106,11 @@ class MeetingSteps:
         title, meeting, notice = "開催通知の発出", self.meeting, self.notice
         dispatch = None if self.has_opened else Dispatch.objects.of(convening.PAPER_KIND, meeting.pk).first()
         if dispatch and dispatch.stage in UNDER_WAY:
-            return self._under_way(title, dispatch, "開催通知", "convene_meeting")
+            step = self._under_way(title, dispatch, "開催通知", "convene_meeting")
+            is_refreshed = dispatch.stage == LAPSED and not dispatch.paper_kind.changes(meeting, dispatch)
+            if is_refreshed and awaits_request(convening.PAPER_KIND, meeting):
+                return request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼")
+            return step
         if dispatch and dispatch.status == Status.CANCELLED:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出した通知は、取り消されています。", button=button)

@@ -29,3 +29,5 @@ class Command(ProjectCommand):
             raise CommandError(f"利用者「{options['username']}」は登録されていません。")
         services.restore_sign_in(user, forget_factors=options["forget_factors"], actor=SYSTEM, reason=options["reason"])
         self.stdout.write(f"{user.name}さんのログインの停止を解除しました。")
+        if options["forget_factors"]:
+            self.stdout.write("二段階認証の登録を削除し、すべての端末のログインを終了しました。")

@@ -27,7 +27,10 @@ GIVEN = {
         *("finding_list", "view_auditfinding", "audit_list", "view_audit", "audit_precheck"),
         *("answer_audit", "attach_audit_evidence", "add_finding", "edit_finding", "print_audit", "print_improvement"),
     ],
-    "answer_self_check": [action for action in SAFEGUARDS if action != "report_log_incident"],
+    "answer_self_check": [
+        *(action for action in SAFEGUARDS if action != "report_log_incident"),
+        *("rotation_list", "inspection_list"),  # the figures of a 課's board lead there
+    ],
     "report_remedy": [],
 }
 OF_ITS_STAFF = {action for deed, others in GIVEN.items() for action in (deed, *others)}

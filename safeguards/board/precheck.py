@@ -28,8 +28,10 @@ def _self_checks(about: About) -> Iterator[Fault | str]:
 
 def _log_reviews(about: About) -> Iterator[Fault | str]:
     scopes = [Scope(year, about.day) for year in range(fiscal_year.of(about.since), fiscal_year.of(about.day) + 1)]
+    for scope in scopes:
+        scope.departments = set(about.departments)
     periods = [one for scope in scopes for one in evidence.periods(scope, evidence.systems(scope))]
-    due = [one for one in periods if one.department_id in about.departments and about.since <= one.due_on < about.day]
+    due = [one for one in periods if about.since <= one.due_on < about.day]
     missing = [one for one in due if one.reviewed_on is None or one.reviewed_on > about.day]
     yield f"直近1年に期限が到来したログの点検：対象{len(due):,}件、点検済{len(due) - len(missing):,}件"
     for one in missing:

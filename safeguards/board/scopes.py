@@ -2,11 +2,12 @@
 
 from collections.abc import Collection
 from datetime import date
+from functools import cached_property
 
 from history.writing import Actor
 from organization import rules
 from organization.lineage import Lineage
-from organization.models import DepartmentKind, User
+from organization.models import Department, DepartmentKind, User
 from safeguards.models import SafeguardPlan
 from web.figures import DONE, OPEN, OVERDUE, day_within
 
@@ -22,13 +23,23 @@ class Scope:
     def __init__(self, year: int, today: date, only: Collection[int] | None = None) -> None:
         self.year, self.today, self.day = year, today, day_within(year, today)
         self.plan = SafeguardPlan.objects.filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
-        self.lineage = Lineage(self.day)
-        self.lines = {
+        self._only = only
+
+    @cached_property
+    def lineage(self) -> Lineage:
+        return Lineage(self.day)
+
+    @cached_property
+    def lines(self) -> dict[Department, set[int]]:
+        return {
             one: self.lineage.with_predecessors(pk)
             for pk, one in self.lineage.departments.items()
-            if one.kind == DepartmentKind.SECTION and (only is None or pk in only)
+            if one.kind == DepartmentKind.SECTION and (self._only is None or pk in self._only)
         }
-        self.departments = set[int]().union(*self.lines.values())
+
+    @cached_property
+    def departments(self) -> set[int]:
+        return set[int]().union(*self.lines.values())
 
     def state(self, is_done: bool, due_on: date | None) -> str:
         """Of something that is owed."""

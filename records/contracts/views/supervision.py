@@ -15,7 +15,7 @@ from history import changes
 from history.errors import DomainError
 from organization import rules
 from organization.lineage import Lineage
-from records.contracts.contractor_checks import check_items
+from records.contracts.contractor_checks import check_items, unmet_checks
 from records.contracts.forms.supervision import CorrectSupervisionForm, SupervisionForm
 from records.contracts.inspection_status import departments_of, state_in_year
 from records.contracts.inspections import INSPECTED, next_inspections
@@ -104,7 +104,10 @@ class AddSupervisionView(RecordFormView):
         return self.call_service(values=form.values(), **given)
 
     def form_options(self) -> dict[str, Any]:
-        return {"items": check_items(self.today) if self.kwargs["kind"] is OUTSOURCING else None}
+        if self.kwargs["kind"] is not OUTSOURCING:
+            return {"items": None}
+        (unmet,) = unmet_checks([self.object.outsourcing_id]).values()  # the checklist may have lost them since
+        return {"items": check_items(self.today, [{"item": item} for item in unmet])}
 
 
 class CorrectSupervisionView(ServiceFormView):

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from django.db.models import Min, Model, Q, QuerySet
+from django.db.models import Exists, Min, Model, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from common.wareki import format_date
@@ -117,6 +117,15 @@ def _records(kind: RecordKind, here: str = "activity", there: str = "activity") 
     return Source(kind.short, kind.model, kind.identity, here, there, title, ends=end_in_effect())
 
 
+def _handled_sensitive(source: Source) -> Answer:
+    """The activity keeps the data when a record ends. If it declared them then or later, its later なし is believed."""
+    declared = ActivityVersion.objects.filter(
+        activity=OuterRef(source.there), has_sensitive=True, valid_to__gte=OuterRef("valid_to")
+    )
+    undeclared = replace(source, condition=~Q(valid_to__lte=SENSITIVE_SINCE) & Q(~Exists(declared)))
+    return Answer("sensitive_data", SensitiveData.YES, "は「含む」です", undeclared, outlasts=True)
+
+
 _ACTIVITY, _PROVIDER = activity_of(), activity_of("providing_activity", "提供する業務")
 _UNCONFIRMED = Cause("unconfirmed", "要配慮個人情報・特定個人情報が未確認の記録票")
 
@@ -143,6 +152,6 @@ _HANDLING = [*map(_records, KINDS.values()), _records(OUT_OF_PURPOSE, there="pro
 _SIGNS = [
     SensitiveItems(),
     Answer("has_sensitive", True, "は「含む」です", FILES_OF_ACTIVITY),
-    *(Answer("sensitive_data", SensitiveData.YES, "は「含む」です", source) for source in _HANDLING),
+    *map(_handled_sensitive, _HANDLING),
 ]
 register(ActivityRelation, "implies-sensitive-activity", Implies(_SIGNS, "has_sensitive", "あり", SENSITIVE_SINCE))

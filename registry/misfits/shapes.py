@@ -138,6 +138,7 @@ class Answer:
     value: object
     words: str = ""
     source: Source | None = None
+    outlasts: bool = False  # it still holds once the other entry has ended
 
     @property
     def condition(self) -> Q:
@@ -189,7 +190,10 @@ class Implies(Shape):
 
     def suspects(self, day: date) -> Q:
         lasts = Q(valid_to=None) | Q(valid_to__gt=day)
-        signs = [one.source.exists(one.condition, lasts) if one.source else one.condition for one in self.signs]
+        signs = [
+            one.source.exists(one.condition, Q() if one.outlasts else lasts) if one.source else one.condition
+            for one in self.signs
+        ]
         return ~Q((self.field, True)) & reduce(or_, signs)
 
     def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:
@@ -213,7 +217,7 @@ class Implies(Shape):
             yield from ((row, row, "", "") for row in rows)
             return
         for row, entries in zip(rows, reading.entries(source, rows, [sign.field]), strict=True):
-            lasting = [versions[-1] for versions in entries if not reading.is_over(versions[-1])]
+            lasting = [versions[-1] for versions in entries if sign.outlasts or not reading.is_over(versions[-1])]
             yield from ((row, one, source.key(one), f"{source.named(one)}の") for one in lasting)
 
 

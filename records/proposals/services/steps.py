@@ -161,8 +161,9 @@ def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Propo
     records = proposal.records()
     if any(record.status in [*SETTLED, Status.REJECTED] for record in records):
         raise AlreadySettled
-    if proposal.status == Status.SUBMITTED:
-        _tell_providers(proposal, records, f"案件「{proposal.title}」が取り下げられました。", actor)
+    if proposal.status in (Status.SUBMITTED, *WAITING):
+        pending = [record for record in records if record.valid_from is None]
+        _tell_providers(proposal, pending, f"案件「{proposal.title}」が取り下げられました。", actor)
     if proposal.inquiries.filter(waits_for=Party.IT).exists():
         tell_roles(proposal, [Role.IT], "が取り下げられました。照会への回答は不要です。", actor=actor)
     for record in records:

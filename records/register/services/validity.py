@@ -24,6 +24,7 @@ from records.proposals.services.errors import (
     SamePairInForce,
 )
 from records.proposals.services.notifications import notify
+from records.register.services.providers import notifies_provider
 from records.sheets.kinds import kind_of
 from records.states import Status
 from registry.coming import CARRY, timeline_of
@@ -34,6 +35,7 @@ from registry.transfers.holders import heirs_of
 _GONE, _DAY = (Status.WITHDRAWN, Status.REJECTED), timedelta(days=1)
 
 
+@notifies_provider
 def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
     """Give a record its validity and end the version that it replaces; also after a correction of its dates.
 
@@ -117,7 +119,8 @@ def _until(record: RecordVersion, following: date | None, ended: date | None) ->
     return end and max(end, record.valid_from or end)
 
 
-def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
+@notifies_provider
+def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
     """Undo `put_into_force` for a record whose first day has not come; the version before goes on as its paper says.
 
     Raises InForce for one that has been used already, DomainError for one on which another was built.
@@ -138,7 +141,8 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
         realign(record, Write(actor, action, reason))
 
 
-def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
+@notifies_provider
+def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:
     """Undo `put_into_force` of a decision that was entered wrongly, also of a record that has been used meanwhile.
 
     The caller has seen to it that nothing follows the record.

@@ -29,6 +29,7 @@ from records.register.services.endings import ending, reminder_days
 from records.review.inquiring import questions
 from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.states import UNDECIDED, Status
+from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
 from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
@@ -330,7 +331,8 @@ class ContractsToRenew(TaskSource):
 
     def task(self, row: DueContracts) -> Task:
         state = row.batch.shown_state if row.batch else ("waiting", "未入力")
-        detail = f"外部委託{len(row.contracts)}件　{format_date(row.last_day)}まで"
+        earliest = "最も早いものは" if row.contracts[-1].last_day != row.last_day else ""
+        detail = f"外部委託{len(row.contracts)}件　{earliest}{format_date(row.last_day)}まで"
         return self.line(row, detail=detail, state=state)
 
 
@@ -421,6 +423,9 @@ class SurveysUnderWay(TaskSource):
         return super().read(rows.annotate(asked=Count("sheets"), submitted=submitted))
 
     def task(self, row: Any) -> Task:
+        if count := unasked_count(row):
+            step = {"verb": "状況調査の対象を更新する", "step_url": reverse("refresh_survey", args=[row.pk])}
+            return self.line(row, detail=f"調査に未反映の記録{count:,}件", button="更新", **step)
         done = {"verb": "状況調査を締め切る", "button": "締切り", "step_url": reverse("close_survey", args=[row.pk])}
         return self.line(
             row, state=("in_force", row.get_status_display()), **done if row.submitted == row.asked else {}

@@ -125,13 +125,16 @@ def by_department(found: Iterable[Due], day: date) -> dict[Department, list[Due]
 
 
 def unasked_count(survey: Survey) -> int:
-    """How many records of the survey's year have no row: those that came into force since; one statement."""
+    """How many records of the survey's year have no row, or have left the year and are still asked; one query."""
     parts = []
     for kind in KINDS_ASKED:
-        asked = SurveyRow.objects.filter(survey=survey, **{kind.identity: OuterRef(kind.identity)})
+        asked = SurveyRow.objects.filter(survey=survey, in_scope=True, **{kind.identity: OuterRef(kind.identity)})
         new = kind.model.objects.filter(_meanwhile(survey.fiscal_year)).exclude(Exists(asked)).order_by()
         code = Value(kind.code, output_field=CharField())
         parts.append(new.values(code=code, identity=F(kind.identity)).distinct())
+        due = kind.model.objects.filter(_meanwhile(survey.fiscal_year), **{kind.identity: OuterRef(kind.identity)})
+        gone = SurveyRow.objects.filter(~Exists(due), survey=survey, in_scope=True).exclude(**{kind.identity: None})
+        parts.append(gone.order_by().values(code=code, identity=F(kind.identity)))
     return parts[0].union(*parts[1:], all=True).count()
 
 

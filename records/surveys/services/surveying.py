@@ -110,7 +110,7 @@ def _ask_further(survey: Survey, department: Department, due: list[Due], actor: 
         sheet.status, sheet.submitted_on, sheet.return_reason = SheetStatus.DRAFT, None, COUNTED
     sheet.store_as(actor, action="refresh_survey")
     _add_rows(sheet, due, actor, "refresh_survey")
-    tell_department(sheet, f"{survey}：{COUNTED}", on, actor)
+    tell_department(sheet, f"{survey}：{COUNTED}{due_words(survey.due_on, on)}", on, actor)
 
 
 def _add_rows(sheet: SurveySheet, found: Iterable[Due], actor: Actor, action: str) -> None:

@@ -171,7 +171,10 @@ class SurveyStepView(ServiceFormView):
 class RefreshSurveyView(SurveyStepView):
     service = surveying.refresh_survey
     submit_label = "対象を更新"
-    explanation = "調査の開始後に効力が生じた記録を追加します。行が追加された提出済みの調査票は、課に返却します。"
+    explanation = (
+        "調査の開始後に効力が生じた記録を追加し、取りやめになった記録を対象外にします。"
+        "行が追加された提出済みの調査票は、課に返却します。回答期限を過ぎている場合は、続けて期限を変更してください。"
+    )
     success_message = "対象を更新し、{result}件を追加しました。"
 
 
@@ -191,7 +194,7 @@ class CloseSurveyView(SurveyStepView):
 
     def get_explanation(self) -> str:
         unasked = surveys.unasked_count(self.object)
-        warning = f"調査に含まれていない記録が{unasked}件あります。先に、調査のページで「対象を更新」を押してください。"
+        warning = f"調査に未反映の記録が{unasked}件あります。先に、調査のページで「対象を更新」を押してください。"
         return (warning if unasked else "") + self.explanation
 
 

@@ -364,13 +364,18 @@ register(UnlistedRecipients, PROVISION)
 
 @register
 class UnmetConditions(Rule):
-    """A condition of the council, until it is reported as met."""
+    """A condition of the council, until it is reported as met or all its sheets are called off."""
 
     code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal
     related = ["department__parent", "transferred_to__parent"]
 
     def rows(self, day: date) -> QuerySet:
-        return Proposal.objects.with_unmet_conditions().filter(status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
+        goes_ahead = Q()
+        for kind in KINDS.values():
+            sheets = kind.model.objects.filter(proposal=OuterRef("pk"), is_called_off=False)
+            goes_ahead |= Q(Exists(sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
+        unmet = Proposal.objects.with_unmet_conditions()
+        return unmet.filter(goes_ahead, status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
 
     def read(self, rows: Any) -> QuerySet:
         had_some = Proposal.history.filter(id=OuterRef("pk")).exclude(conditions="", report_conditions="")

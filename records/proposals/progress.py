@@ -53,7 +53,7 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
     actions.discard("undo_acceptance" if any(record.status in RESULTS for record in records) else "undo_decision")
     if proposal.is_waiting and not is_revisable(records):
         actions -= {"reopen_proposal", "return_proposal"}
-    if not proposal.has_unmet_conditions:
+    if not proposal.has_unmet_conditions or all(record.is_called_off for record in records):
         actions.discard("fulfil_conditions")
     if proposal.conditions_met_on is None:
         actions.discard("undo_fulfilment")

@@ -38,6 +38,11 @@ class PlanChange(DepartmentScoped, TrackedModel):
         """Its page."""
         return reverse("view_planchange", args=[self.pk])
 
+    @property
+    def is_final(self) -> bool:
+        """Whether it calls off a start or a change, which no undo brings back."""
+        return self.on is None and any(one["key"].endswith("start") for one in self.members[:1])
+
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """What was accepted is open to all staff, as its entries are."""

@@ -84,7 +84,7 @@ def change_menu(
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
         after = "" if last == line[0] or its.names_last_day else f"（{format_date(last.valid_from)}より後）"
         options.append(Option(f"終了する{after}", its.steps[ending], its.url(last, ending)))
-    if may_undo and changes and not waiting:
+    if may_undo and changes and not waiting and not changes[0].is_final:
         options.append(
             Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
         )

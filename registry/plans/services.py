@@ -143,7 +143,7 @@ def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanCh
         )
     if change.on:
         _apply(change, change.on, change.day, write)
-    elif change.members[0]["key"].endswith("start"):
+    elif change.is_final:
         raise DomainError("開始または変更の取りやめは、取り消せません。行う場合は、改めて起案してください。")
     for member in () if change.on else change.members:
         its = TIMELINES[member["key"].partition("-")[0]]

@@ -51,4 +51,6 @@ def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) 
     version = next((one for one in withdrawn if one.replaces_id == (newest and newest.pk)), None)
     if version is None or not rules.may_on(user, register.undo_withdrawal, version):
         return []
+    if version.history.latest("history_id").action != register.withdraw:  # called off, which is final
+        return []
     return [(f"{'変更の' if newest else ''}取下げを取消し", reverse(register.undo_withdrawal, args=[version.pk]))]

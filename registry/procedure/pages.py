@@ -55,6 +55,8 @@ class EntryPage:
     def __init__(self, user: User, versions: Sequence[Version], day: date, today: date) -> None:
         register, compare = self.register, type(self).compare
         self.pending = pending = next((one for one in versions if one.status in UNDECIDED), None)
+        is_submitted = pending is not None and pending.status == ActivityStatus.SUBMITTED
+        self.needs_return = is_submitted and not rules.may(user, register.register)
         self.registered = registered = [one for one in versions if one.status == ActivityStatus.REGISTERED]
         in_force = next((one for one in registered if one.in_force(day)), None)
         # A first draft that was withdrawn stays to be read by those who saw it.

@@ -75,6 +75,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "misfits": found,
         "changed_facts": changed[0].fact if changed else [],
         "has_begun": has_begun,
+        "is_over": has_begun and not record.in_force(today),
         "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],

@@ -13,10 +13,12 @@ from common.countdown import Countdown
 from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.candidates import candidates
+from councils.agenda.services.carry_overs import unfinished, waiting_items
 from councils.meetings.discrepancies import discrepancies
 from councils.minutes.changes import outdated_headings
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.models import (
+    AgendaItem,
     Amendment,
     Attendance,
     BlockKind,
@@ -134,6 +136,32 @@ class Candidates(Secretariats, Proposals):
         if self.may(["choose_meeting"]):
             return self.line(row, step_url=reverse("choose_meeting", args=[row.pk]))
         return self.line(row, verb="審議会の結果を登録する", button="登録")  # the meetings are kept elsewhere
+
+
+@register
+class CarriedItems(Secretariats):
+    """Typed items that were put off, or whose meeting was cancelled."""
+
+    code, title, order = "carried_items", "持越しの議題", 51
+    verb, button = "持越しの議題を次第に追加する", "追加"
+    actions, counted_in, related = ("create_meeting",), "meeting_list", ["meeting"]
+
+    def probe(self) -> QuerySet:
+        return unfinished().filter(meeting__held_on__gte=self.day - matters.OFFERED)
+
+    def rows(self) -> QuerySet:
+        return waiting_items(self.day)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        ahead = Meeting.objects.filter(body=OuterRef("meeting__body"), status__in=readiness.UNDER_WAY)
+        first = ahead.exclude(pk=OuterRef("meeting")).order_by("held_on").values("pk")[:1]
+        return super().read(rows.annotate(next_meeting=Subquery(first)))
+
+    def task(self, row: AgendaItem) -> Task:
+        task = Task(row.title, row.meeting.get_absolute_url(), state=("waiting", "持越し"), since=row.meeting.held_on)
+        if meeting := getattr(row, "next_meeting", None):
+            return replace(task, step_url=reverse("view_agenda", args=[meeting]))
+        return replace(task, verb="つぎの会議を登録する", button="登録", step_url=reverse("create_meeting"))
 
 
 @register

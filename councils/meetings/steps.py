@@ -88,7 +88,7 @@ class MeetingSteps:
         title, links = "次第の作成", [Link("次第", self._url("view_agenda"))]
         if "add_carried_items" in self.may and (carried := carried_over(self.meeting).count()):
             button = self._button("add_carried_items", "持越しの議題を追加", post=True)
-            note = f"前回の会議から持ち越された議題が{carried}件あります。"
+            note = f"以前の会議から持ち越された議題が{carried}件あります。"
             return Step(title, optional=bool(self.lines), note=note, links=links, button=button)
         if not self.lines:
             note = "受理済みの案件や報告事項を議題にします。"

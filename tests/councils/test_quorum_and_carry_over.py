@@ -8,21 +8,24 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.agenda.candidates import candidates
-from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.agenda import add_block, add_item, give_number, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items, carried_over
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services import meetings
 from councils.meetings.services.attendance import NobodyAttends, call_members, record_presence
 from councils.meetings.services.convening import preview_convocation
-from councils.meetings.services.meeting_undos import reopen_meeting
+from councils.meetings.services.meeting_undos import reopen_meeting, undo_cancellation
 from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, begin_items, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
+from councils.papers.services import add_paper, attach
+from councils.tasks import CarriedItems
 from history.writing import SYSTEM
 from organization.models import Role
 from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import consulted, sitting, told
+from tests.files.conftest import pdf
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, accepted
@@ -213,3 +216,33 @@ def test_the_board_names_those_who_have_left(ward, client, monkeypatch):
     client.force_login(secretary)
     shown = client.get(reverse("run_meeting", args=[meeting.pk])).context
     assert (shown["present"], len(shown["away"])) == (1, 2)
+
+
+def test_a_typed_item_waits_with_its_paper_however_its_meetings_end(ward):
+    held, _, secretary = ward
+    first, second, third, fourth = (meeting_of(held.term, COUNCIL_DATE + timedelta(days)) for days in (9, 5, 20, 30))
+    block = add_block(first, kind="consultation", actor=SYSTEM)
+    item, unwanted = (add_item(block, title=title, actor=SYSTEM) for title in ("基準の見直し", "誤り"))
+    number = give_number(item, actor=SYSTEM)
+    paper = add_paper(item, title="基準案", text="本文", actor=SYSTEM)
+    attach(paper, name="別紙", content=pdf(), file_name="別紙.pdf", actor=SYSTEM)
+    remove_agenda_item(unwanted, actor=SYSTEM)
+
+    def listed():
+        source = CarriedItems(secretary, COUNCIL_DATE, {})
+        return [source.task(row).title for row in source.read(source.own_rows())]
+
+    for cancelled, following in [(first, second), (second, third)]:
+        meetings.cancel_meeting(cancelled, reason=REASON, actor=SYSTEM)
+        assert listed() == [item.title]
+        (taken,) = add_carried_items(following, actor=secretary)
+        add_paper(taken, title="追加", text="本文", actor=SYSTEM)
+        assert (taken.consultation, listed()) == (number, [])
+    assert undo_cancellation(first, reason=REASON, number=99, actor=SYSTEM) == [item]
+    meetings.abandon_meeting(third, actor=SYSTEM)
+    assert listed() == [item.title]
+    (taken,) = add_carried_items(fourth, actor=secretary)
+    papers = [(one.title, one.attachments.count()) for one in taken.papers.all()]
+    assert papers == [("基準案", 1), ("追加", 0), ("追加", 0)]
+    remove_agenda_item(taken, actor=SYSTEM)
+    assert listed() == []

@@ -1,36 +1,84 @@
-"""持越し: the items without a proposal that the last meeting put off. A proposal or a matter is offered again."""
+"""持越し: typed items that were put off, or whose meeting was cancelled. A proposal or a matter is offered again."""
+
+from datetime import date
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.lookups import Exact
 
+from councils.agenda.matters import OFFERED
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.locks import locked_meeting
-from councils.models import AgendaItem, Meeting, Result
+from councils.models import AgendaItem, Meeting, MeetingStatus, Result
+from councils.papers.services import add_paper, attach
+from files.services import content_of
 from history.writing import Actor
 
 _COPIED = ("title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground")
+_PUT_OFF = Q(is_removed=False, outcome__result=Result.CONTINUED, outcome__is_undone=False)
+_CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
+
+
+def unfinished() -> QuerySet[AgendaItem]:
+    """Also those that were taken up or removed on purpose. If a copy's meeting is cancelled, its original waits."""
+    return AgendaItem.objects.filter(_PUT_OFF | Q(is_removed=True, carried_from=None), proposal=None, matter_kind="")
+
+
+def _dropped() -> Q:
+    """Removed by a cancellation, whose reason it then bears, and not by somebody before."""
+    last = AgendaItem.history.filter(id=OuterRef("pk")).order_by("-history_id").values("history_change_reason")
+    ended = Meeting.history.filter(id=OuterRef("meeting"), action="cancel_meeting").order_by("-history_id")
+    return Q(Exact(Subquery(last[:1]), Subquery(ended.values("history_change_reason")[:1])))
+
+
+def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
+    """The recent ones that were neither taken up nor typed again. Removing the copy gives an item up.
+
+    Those of the meeting `last` are included even if they are old or given up.
+    """
+    later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
+    is_copy = Q(carried_from=OuterRef("pk"))
+    is_same = Q(title=OuterRef("title")) | Q(consultation=OuterRef("consultation")) | Q(incident=OuterRef("incident"))
+    taken = later.filter(is_copy | is_same & ~Q(meeting=OuterRef("meeting")), is_removed=False)
+    is_owed = Q(~Exists(later.filter(is_copy, ~_CANCELLED)), meeting__held_on__gte=day - OFFERED)
+    is_offered = is_owed if last is None else is_owed | Q(meeting=last)
+    return unfinished().filter(_PUT_OFF | _dropped(), ~Exists(taken), is_offered)
 
 
 def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """Those that are on no later agenda yet; one query."""
+    """Those that `meeting` can take; one query. It may be held before the day of a meeting that it replaces."""
     earlier = Q(held_on__lt=meeting.held_on) | Q(held_on=meeting.held_on, pk__lt=meeting.pk)
-    last = Meeting.objects.held().filter(earlier, body=meeting.body_id).values("pk")[:1]
-    taken = AgendaItem.objects.filter(carried_from=OuterRef("pk"), is_removed=False).order_by()
-    put_off = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)
-    typed = AgendaItem.objects.filter(proposal=None, matter_kind="", is_removed=False)
-    return typed.filter(put_off, ~Exists(taken), meeting=last)
+    held = Meeting.objects.held().filter(earlier, body=meeting.body_id).values("pk")
+    items = waiting_items(meeting.held_on, held[:1])
+    return items.filter(Q(is_removed=True) | Q(meeting__in=held), meeting__body=meeting.body_id)
 
 
 @transaction.atomic
 def add_carried_items(meeting: Meeting, *, actor: Actor) -> list[AgendaItem]:
-    """Put them on the agenda; a 諮問 keeps its number."""
+    """Put them on the agenda with their papers; a 諮問 keeps its number."""
     action = "add_carried_items"
     meeting = locked_meeting(meeting, actor, action)
     added = []
-    for old in carried_over(meeting).select_related("block"):
+    for source in carried_over(meeting).select_related("block"):
+        old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source  # as it was last prepared
         block = meeting.blocks.filter(kind=old.block.kind, is_removed=False).last()
         block = block or add_block(meeting, kind=old.block.kind, actor=actor)
         item = add_item(block, actor=actor, **{name: getattr(old, name) for name in _COPIED})
-        item.carried_from, item.consultation = old, old.consultation
+        item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))
+        _copy_papers(old, item, actor)
     return added
+
+
+def _copy_papers(old: AgendaItem, item: AgendaItem, actor: Actor) -> None:
+    """As drafts, because they were written for another day."""
+    for paper in old.papers.all():
+        if paper.is_removed and paper.history.latest("history_id").action != "remove_agenda_item":
+            continue
+        values = {name: getattr(paper, name) for name in ("title", "text", "dated", "senders", "on_desk")}
+        if paper.file:
+            values |= {"content": content_of(paper.file), "file_name": paper.file.name}
+        copy = add_paper(item, actor=actor, **values)
+        for one in paper.attachments.filter(is_removed=False):
+            if file := (one.same_as or one).file:
+                attach(copy, name=one.name, content=content_of(file), file_name=file.name, actor=actor)

@@ -5,6 +5,7 @@ from typing import Any
 from django.db import transaction
 
 from councils.agenda.candidates import ROUTES, standing, waiting
+from councils.agenda.matters import open_items
 from councils.meetings import notifications
 from councils.meetings.locks import locked_meeting
 from councils.meetings.services.attendance import record_presence
@@ -75,7 +76,7 @@ def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: int | None = None) -> list[AgendaItem]:
     """中止の取消し, with the agenda and its papers; `number`: where another meeting has taken its own.
 
-    Returns the items that stay removed, because their proposal has gone another way since. Raises ValidationError.
+    Returns the items that stay removed, because they have gone another way since. Raises ValidationError.
     """
     action = "undo_cancellation"
     meeting = locked_meeting(meeting, actor, action)
@@ -122,10 +123,12 @@ def _can_return(item: AgendaItem, cancelled: Any) -> bool:
     if item.carried_from is not None:
         source = item.carried_from
         is_taken = source.carried_to.filter(is_removed=False).exists()
-        return not is_taken and Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED).exists()
+        put_off = Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED)
+        return not is_taken and (source.is_removed or put_off.exists())
     kind = item.block.kind if item.block.kind in ROUTES else BlockKind.REPORT
     if item.proposal is None:
-        return True
+        elsewhere = open_items(item.matter_kind, item.matter_row) if item.matter_row else item.carried_to.all()
+        return not elsewhere.filter(is_removed=False).exists()
     # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
     is_as_then = not item.proposal.history.filter(history_date__gt=cancelled.history_date).exists()
     fits = is_as_then or waiting(kind).filter(pk=item.proposal.pk).exists()

@@ -276,5 +276,8 @@ class CancelMeetingView(MeetingFormView):
     service = services.cancel_meeting
     heading = "会議の中止"
     submit_label = "会議を中止"
-    explanation = "付議した案件は付議待ちに戻り、所管課に通知します。この回の番号は、つぎの会議で使えます。"
+    explanation = (
+        "付議した案件は付議待ちに戻り、所管課に通知します。直接入力した議題は、資料とともにつぎの会議へ持ち越します。"
+        "この回の番号は、つぎの会議で使えます。"
+    )
     success_message = "会議を中止しました。委員には、事務局から連絡してください。"

@@ -173,6 +173,12 @@ class AnswerComplaintView(ComplaintFormView):
         referrals = self.object.referrals.standing()
         if referrals.waiting().exists():
             return "所管課が、照会にまだ回答していません。"
+        last = referrals.select_related("department").order_by("pk").last()
+        if last and last.department_id != self.object.department_id:
+            return (
+                f"最後の照会先（{last.department.name}）は、この苦情の所管課として登録されていません。"
+                "所管課を改める場合は、先に苦情を編集してください。"
+            )
         is_untold = self.object.department_id and not referrals.exists()
         return "所管課に照会していません。「取扱いを改善」とする場合は、照会が必要です。" if is_untold else ""
 

@@ -221,3 +221,13 @@ def test_a_complaint_of_a_leak_waits_for_the_office_until_it_is_reported_or_dism
         services.report_complaint_incident(row, values=values, token=uuid.uuid4(), **report)
     cancel_incident(incident, reason="誤り", actor=office)
     assert waiting()
+
+
+def test_the_answer_warns_where_another_department_was_asked_last(client):
+    first, second = DepartmentFactory(), DepartmentFactory()
+    row = complaint(department=first)
+    client.force_login(person(Role.OFFICE))
+    for one in (first, second):
+        referral = services.refer_complaint(row, department=one, text="確認", due_on=DAY, on=DAY, actor=SYSTEM)
+        services.answer_complaint_referral(referral, answer="確認済み", on=DAY, actor=SYSTEM)
+        assert ("最後の照会先" in client.get(reverse("answer_complaint", args=[row.pk])).text) == (one == second)

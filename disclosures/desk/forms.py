@@ -167,7 +167,8 @@ class RowsForm(LetterForm):
                 choices=[("", "選択してください"), *((name, name) for name in found)],
                 initial=defaults.likely_purpose(found, about),
             )
-            self.optional_notes = {_PURPOSE: "台帳と異なるとき", f"purpose_{department.pk}": "", **self.optional_notes}
+            notes = {_PURPOSE: "台帳から選択しない場合は必須", f"purpose_{department.pk}": "選択または入力が必須"}
+            self.optional_notes = notes | self.optional_notes
             self.needed -= {_PURPOSE}
         self.defaults = {self.add_prefix(name): self[name].initial for name in self.fields}
         typed = self._edited(sent) if is_overtaken else {}

@@ -10,6 +10,7 @@ from django.urls import reverse
 from common.wareki import format_date
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
+from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.desk.bends import BENDS
@@ -306,3 +307,18 @@ def test_a_request_that_is_gone_gives_back_what_was_typed_under_its_label(desk):
     values = desk_form(desk.clerk.get(desk.case.get_absolute_url()))[1] | {"number": "第7号"}
     gone = desk.clerk.post(reverse("advance_request", args=[desk.case.pk + 99]), values)
     assert (gone.status_code, "文書番号：第7号" in gone.text) == (404, True)
+
+
+def test_an_unsent_correction_leads_the_desk_and_a_dismissal_ends_the_wait(desk):
+    case = received(TODAY, values={"intake": "post"}, proofs=[])
+    row = ask_request_correction(case, text="住民票の写し", asked_on=TODAY, due_on=LAST, on=TODAY, actor=SYSTEM)
+    row.store_as(SYSTEM, action="edit_request", is_notice_unsent=True)
+    leads = current(steps_of(again(case), RULES, TODAY)).title
+    row.store_as(SYSTEM, action="edit_request", is_notice_unsent=False)
+    decided(again(case), OutcomeKind.DISMISSED, reason="補正がないため。", decided_on=TODAY, on=TODAY)
+    assert (leads, "補正待ち" in desk.clerk.get(case.get_absolute_url()).text) == ("補正の求め", False)
+
+
+def test_the_purpose_says_when_it_is_required(desk):
+    purpose = desk.clerk.get(desk.case.get_absolute_url()).context["rows"][0]
+    assert all("必須" in field.optional_note for field in purpose.fields)

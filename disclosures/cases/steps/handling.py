@@ -52,6 +52,8 @@ def receipt(progress: Progress) -> Iterator[Step]:
     if progress.is_open and (missing := unproven(case)):
         yield Step(
             "本人確認",
+            # The letter that asks for the papers comes first.
+            optional=any(row.is_notice_unsent and not row.corrected_on for row in progress.rows("corrections")),
             note=f"{'、'.join(missing)}を確認する書類が必要です。",
             links=progress.links("補正を求める", "ask_request_correction"),
             button=progress.button("確認書類を登録", "edit_request"),

@@ -69,6 +69,7 @@ _SHEET = States(_DECIDED, through=_with_proposal)
 _PLAN_IS_OPEN = Q(plan__closed_on=None, plan__self_check=True)
 # Former registers hold withdrawals that nobody closed.
 _OLD_WITHDRAWAL = Q(status="withdrawn", received_on__lt=timezone.localdate() - timedelta(days=365))
+_UNANSWERED = apps.get_model("incidents.SpreadAnswer").objects.waiting()
 STATES = {
     "organization.AccessChange": States("approved rejected done"),
     "registry.ActivityVersion": States("registered withdrawn"),
@@ -88,7 +89,11 @@ STATES = {
     "dispatches.Dispatch": States("dropped sent replaced cancelled", through=_of_dispatch),
     "incidents.Incident": States("closed cancelled"),
     "incidents.Statement": States("issued dropped", through=_of_paper),
-    "incidents.Spread": States("closed", through=lambda row: row.answers.all()),
+    "incidents.Spread": States(
+        "closed",
+        through=lambda row: row.answers.all(),
+        only=~Q(pk__in=_UNANSWERED.filter(department=None).values("spread")),  # that answer is held to waiting
+    ),
     "disclosures.DisclosureRequest": States("closed", Q(erased_on=None) & ~_OLD_WITHDRAWAL, _of_request),
     "disclosures.Copy": States(
         "approved returned", ~Q(document__case__status="closed"), lambda row: [row.document, row.document.case]
@@ -113,7 +118,11 @@ STATES = {
     "reports.AnnualReport": States("issued", through=lambda row: _papers("annual-report", row)),
     # These have no column for it: a day says that they are done.
     "incidents.Measure": States(only=Q(pk__in=apps.get_model("incidents.Measure").objects.promised())),
-    "incidents.SpreadAnswer": States(only=Q(pk__in=apps.get_model("incidents.SpreadAnswer").objects.waiting())),
+    "incidents.SpreadAnswer": States(
+        only=Q(pk__in=_UNANSWERED),
+        through=lambda row: [] if row.department_id else [row.spread],
+        waits={"": "for a body outside the municipality, whose answer the office enters"},
+    ),
     "disclosures.Referral": States(only=Q(answered_on=None, is_removed=False, case__status="open")),
     "complaints.ComplaintReferral": States(
         only=Q(pk__in=apps.get_model("complaints.ComplaintReferral").objects.waiting())

@@ -215,6 +215,8 @@ def _look(facts: Facts) -> list[Point]:
         return [
             Point(PointKind.CORRECT, f"評価書を修正し、提出して公表する（{look}）", "規則第14条", "start_assessment")
         ]
-    since = max([*days, *([look.looked_on] if look else [])])
+    # A 修正 changes single entries, and is no look at the whole.
+    assessed = [known[0] for known in map(known_day, facts.done) if known] or [min(days)]
+    since = max([*assessed, *([look.looked_on] if look else [])])
     words = f"評価書を見直す（{format_date(since)}から1年）"
     return [Point(PointKind.LOOK, words, "規則第14条", "look_at_assessment", years_after(since, 1))]

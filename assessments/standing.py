@@ -35,7 +35,7 @@ REVIEW_MEETINGS: list[Callable[[], dict[str, Any]]] = []
 class Standing:
     """事務の状況 on a day; `done` are the rounds that were finished, the newest first.
 
-    `accidents`: those of its 実施機関 that count on the day, or may.
+    `accidents`: those of its 実施機関 that count on the day, or may. `finished`: `done` with the 修正 among them.
     """
 
     work: AssessedWork
@@ -45,6 +45,7 @@ class Standing:
     points: list[Point]
     accidents: list[Accident]
     policy: AssessmentPolicy | None = None
+    finished: Sequence[Assessment] = ()
 
     @property
     def departments(self) -> str:
@@ -153,7 +154,7 @@ def _standing(work: AssessedWork, day: date, ward: Ward) -> Standing:
     corrections = [one for one in over if one.occasion == Occasion.CORRECTION]
     look = YearlyLook(looked_on=work.looked_on, needs_correction=work.needs_correction) if work.looked_on else None
     facts = Facts(work, threshold, ward.policy, running, done, corrections, look, accidents)
-    return Standing(work, threshold, running, done, points_of(facts, day), recent, ward.policy)
+    return Standing(work, threshold, running, done, points_of(facts, day), recent, ward.policy, over)
 
 
 def _is_over(assessment: Assessment, day: date) -> bool:

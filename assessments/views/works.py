@@ -101,7 +101,7 @@ class RemoveAssessedWorkView(WorkFormView):
 def _rounds(work: AssessedWork, now: Standing) -> list[tuple[Assessment, list[Any]]]:
     """The assessments, the newest first, each with the versions of its 評価書; two statements."""
     rows = work.assessments.standing().prefetch_related("sheets__file")
-    order = {row.pk: place for place, row in enumerate([*([now.running] if now.running else []), *now.done])}
+    order = {row.pk: place for place, row in enumerate([*([now.running] if now.running else []), *now.finished])}
     found = sorted(rows, key=lambda row: (order.get(row.pk, len(order)), -row.pk))
     return [(row, [sheet for sheet in row.sheets.all() if not sheet.is_removed]) for row in found]
 

@@ -10,7 +10,9 @@ from assessments.services.works import end_assessed_work
 from assessments.standing import standings
 from common.protection import Level
 from history.writing import SYSTEM
-from tests.assessments.factories import TODAY, assessed, counted, heard, started, work
+from organization.models import Role
+from tests.assessments.factories import TODAY, assessed, counted, heard, published, started, submitted, with_sheet, work
+from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
 
@@ -91,3 +93,12 @@ def test_after_its_end_the_commission_is_told_and_the_sheet_stays_published_for_
     assert points() == []
     assert points(date(2027, 6, 3)) == []
     assert points(date(2027, 6, 3) + timedelta(days=1)) == [("end", None)]
+
+
+def test_a_correction_is_listed_by_its_day_and_is_no_yearly_look(client):
+    row = work(persons=1_000)
+    first = assessed(row)
+    correction = published(submitted(with_sheet(started(row, occasion=Occasion.CORRECTION)), TODAY), TODAY)
+    client.force_login(person(Role.OFFICE))
+    listed = [one for one, _ in client.get(row.get_absolute_url()).context["rounds"]]
+    assert (listed, points()[0]) == ([correction, first], ("look", date(2025, 1, 10)))

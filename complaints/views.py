@@ -172,7 +172,10 @@ class AnswerComplaintView(ComplaintFormView):
     def warning(self) -> str:
         referrals = self.object.referrals.standing()
         if referrals.waiting().exists():
-            return "所管課が、照会にまだ回答していません。"
+            return (
+                "所管課が、照会にまだ回答していません。照会は、登録後も所管課の要対応に残ります。"
+                "取下げなどで回答が不要になった場合は、照会のページで「照会の取消し」を押してください。"
+            )
         last = referrals.select_related("department").order_by("pk").last()
         if last and last.department_id != self.object.department_id:
             return (

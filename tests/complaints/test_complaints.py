@@ -231,3 +231,10 @@ def test_the_answer_warns_where_another_department_was_asked_last(client):
         referral = services.refer_complaint(row, department=one, text="確認", due_on=DAY, on=DAY, actor=SYSTEM)
         services.answer_complaint_referral(referral, answer="確認済み", on=DAY, actor=SYSTEM)
         assert ("最後の照会先" in client.get(reverse("answer_complaint", args=[row.pk])).text) == (one == second)
+
+
+def test_the_closing_names_the_way_to_end_a_referral(client):
+    row = complaint(department=DepartmentFactory())
+    services.refer_complaint(row, department=row.department, text="確認", due_on=DAY, on=DAY, actor=SYSTEM)
+    client.force_login(person(Role.OFFICE))
+    assert "「照会の取消し」" in client.get(reverse("answer_complaint", args=[row.pk])).text

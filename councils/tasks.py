@@ -166,7 +166,7 @@ class CarriedItems(Secretariats):
 
 @register
 class PapersToReport(Secretariats):
-    """Those issued since the council last met, once a meeting is ahead. The agenda offers older ones too."""
+    """Those put off or issued since the council last met, once a meeting is ahead. The agenda offers older ones too."""
 
     code, title, order = "papers_to_report", "審議会に未報告の書類", 51
     verb, button = "報告を会議の次第に追加する", "追加"
@@ -175,7 +175,8 @@ class PapersToReport(Secretariats):
 
     def read(self, rows: QuerySet) -> list[matters.Matter]:
         last = Meeting.objects.held().filter(body__kind=BodyKind.COUNCIL).aggregate(day=Max("held_on"))["day"]
-        return [one for one in matters.waiting(self.day) if one.is_paper and one.row.issued_on >= (last or date.min)]
+        papers = (one for one in matters.waiting(self.day) if one.is_paper)
+        return [one for one in papers if one.row.was_listed or one.row.issued_on >= (last or date.min)]
 
     def task(self, row: matters.Matter) -> Task:
         url = reverse("bring_matter", query={"matter": row.key})

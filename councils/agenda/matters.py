@@ -204,7 +204,7 @@ def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
         its = _ON_AGENDA.filter(matter_kind=kind.code, matter_row=OuterRef("pk"))
         is_over = Q(outcome__is_undone=False) & (Q(outcome__result=Result.CONTINUED) if kind.is_paper else Q())
         rows = kind.rows(day) if also_listed else kind.rows(day).filter(~Exists(its.exclude(is_over)))
-        found += map(kind, rows.order_by("pk"))
+        found += map(kind, rows.annotate(was_listed=Exists(its)).order_by("pk"))
     return found
 
 

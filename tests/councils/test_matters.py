@@ -136,3 +136,18 @@ def test_a_replaced_report_and_that_of_a_cancelled_incident_are_not_offered(toda
     case.status, case.cancel_reason = "cancelled", "誤り"
     case.save_as(SYSTEM, action="load_demo")
     assert matters.waiting(today) == []
+
+
+def test_a_report_that_was_put_off_is_a_task_again(term, today):
+    name_ward("見本区", actor=SYSTEM)
+    day, office = today - timedelta(days=5), person(Role.OFFICE)
+    reports.table_issued(fiscal_year.of(day) - 1, day)
+    reports.issued(fiscal_year.of(day) - 1, day)
+    first = sitting(held_on=today - timedelta(days=2), term=term)
+    item = bring_matter(first, matter=matters.waiting(today)[0], actor=SYSTEM)
+    record_outcome(item, result=Result.CONTINUED, actor=SYSTEM)
+    adjourned(first)
+    second = meeting_of(term, held_on=today + timedelta(days=9))
+    assert len(tasks(office, "papers_to_report")) == 1
+    bring_matter(second, matter=matters.waiting(today)[0], actor=SYSTEM)
+    assert tasks(office, "papers_to_report") == []

@@ -178,6 +178,7 @@ def test_nothing_is_distributed_while_a_paper_is_missing_or_a_draft(secretary, m
     assert answer.status_code == 422
     assert "資料がありません：資料のない報告" in words
     assert "資料1（案の報告）は、未確定です。" in words
+    assert "「この資料を確定する」" in words
     assert not Job.objects.exists()
 
 

@@ -155,3 +155,9 @@ class Outcome(OfMeeting, TrackedModel):
 
     def __str__(self) -> str:
         return self.phrase
+
+    @property
+    def result_words(self) -> str:
+        """The result, with its phrase where that differs."""
+        result = self.get_result_display()
+        return result if self.phrase == result else f"{result}（{self.phrase}）"

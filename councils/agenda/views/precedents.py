@@ -35,7 +35,7 @@ _MEETING_URL = link_to("view_meeting", "meeting_id")
 def outcome_words(item: AgendaItem) -> str:
     """What came of it, with the words; empty before."""
     outcome = getattr(item, "outcome", None)
-    return "" if outcome is None or outcome.is_undone else f"{outcome.get_result_display()}（{outcome.phrase}）"
+    return "" if outcome is None or outcome.is_undone else outcome.result_words
 
 
 def _passages(item: AgendaItem) -> str:

@@ -153,9 +153,14 @@ class RequestDesk(Desk[Letter]):
             "is_appealed": self.is_appealed and case.status == RequestStatus.DECIDED,
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
             "changeable": next(changeable, None),
-            "issued": self.asked if self.asked and self.asked.status == LetterStatus.ISSUED else None,
+            "issued": self.issued,
             "next_approval": None if shown else next(iter(self.waiting), None),
         }  # fmt: skip
+
+    @property
+    def issued(self) -> Letter | None:
+        """The letter that was asked for, once it is issued."""
+        return self.asked if self.asked and self.asked.status == LetterStatus.ISSUED else None
 
     def _opened(self, url: str) -> str:
         return f"{self.case.get_absolute_url()}?{_OPEN}={url}" if Route.of(url).name in _RECEIPTS else url
@@ -170,13 +175,13 @@ class RequestDesk(Desk[Letter]):
         return found
 
     def _beside(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, object]:
-        """The letter of the step; else one that is under way, or the decision's until the closing. A logged look."""
+        """The step's letter; else one asked for or under way, or the decision's until the closing. A logged look."""
         if "view_letter" not in self.may or self.is_standby:
             return {}
         own = now.paper if (now := current(steps)) else None
         if "fragment" in shown or "why" in shown:  # the step has logged its own look
             return {"has_paper": True, "letter": own, "paper": shown.get("fragment"), "why": shown.get("why", "")}
-        letter: Any = own or offered_letter(self.case, self.papers)
+        letter: Any = own or self.issued or offered_letter(self.case, self.papers)
         if letter is None:
             return {}
         title = step.name if (step := awaited(steps)) else "処理の経過"

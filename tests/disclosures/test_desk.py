@@ -17,6 +17,7 @@ from disclosures.desk.bends import BENDS
 from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.deaths import record_death
 from dispatches.models import Mode
+from dispatches.services.afterwards import record_sending
 from history.writing import SYSTEM
 from home.inbox import inbox_of
 from organization.models import Department, Role
@@ -322,3 +323,13 @@ def test_an_unsent_correction_leads_the_desk_and_a_dismissal_ends_the_wait(desk)
 def test_the_purpose_says_when_it_is_required(desk):
     purpose = desk.clerk.get(desk.case.get_absolute_url()).context["rows"][0]
     assert all("必須" in field.optional_note for field in purpose.fields)
+
+
+def test_the_preview_shows_the_sent_letter_that_was_asked_for(desk):
+    case = on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22))
+    press(desk.clerk, case, **SUBMIT)
+    press(desk.head, case)
+    url, letter = press(desk.clerk, case)["Location"], case.letters.issued().get()
+    if not letter.sent_on:
+        record_sending(dispatch_of(letter), sent_on=TODAY, way="letter", on=TODAY, actor=SYSTEM)
+    assert desk.clerk.get(url).context.get("letter") == letter

@@ -37,6 +37,7 @@ CHANGED = "決裁を依頼した後に、書類の内容が変わりました。
 LAPSE = "lapse_approval"
 _TO_APPROVE, _TO_SEND = "papers_to_approve", "papers_to_send"
 _LAPSED = "宛先または内容が変わったため、決裁が無効になりました"
+_REQUEST_LAPSED = "宛先または内容が変わったため、決裁依頼が無効になりました"
 _ASKED_AGAIN = "起案者が最新の内容で改めて依頼するまで、決裁できません。"
 _DRAFTER = "起案者は、自分が作成または編集した書類を決裁できません。"
 
@@ -300,7 +301,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
     standing = Standing.of(kind, kind.lock(dispatch.row))
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
-        _tell_drafter(dispatch, _LAPSED)
+        _tell_drafter(dispatch, _LAPSED if dispatch.approval == Approval.APPROVED else _REQUEST_LAPSED)
         reset(dispatch, keeps_digest=True)
         save(dispatch, SYSTEM, LAPSE)
 

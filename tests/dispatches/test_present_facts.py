@@ -73,8 +73,8 @@ def url(route, letter):
     return reverse(route, args=[letter.case_id, letter.pk])
 
 
-def lapses(user):
-    return Notice.objects.filter(user=user, text__contains="決裁が無効").count()
+def lapses(user, what="決裁"):
+    return Notice.objects.filter(user=user, text__contains=f"{what}が無効").count()
 
 
 def test_a_personal_snapshot_has_only_digests_and_compares_nothing_after_the_erasure(desk):
@@ -225,7 +225,7 @@ def test_a_letter_that_goes_stale_before_its_approval_returns_to_its_drafter(des
     page = clerk.get(case.get_absolute_url()).text
     assert ("決裁待ち" in page, url("redraft_letter", desk.letter) in page) == (False, True)
     clerk.post(reverse("read_all_notices"))  # any write stores the lapse
-    assert ("papers_to_approve" in groups(desk.head), lapses(desk.clerk)) == (False, 1)
+    assert ("papers_to_approve" in groups(desk.head), lapses(desk.clerk, "決裁依頼")) == (False, 1)
     assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "決裁無効"
     late = head.post(approval, form)
     assert (late.status_code, NEW in late.text, "差し戻して" in late.text) == (409, True, False)

@@ -173,6 +173,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return bool(self.all_conditions) and self.conditions_met_on is None
 
     @property
+    def is_called_off(self) -> bool:
+        """Whether none of its sheets goes ahead. It takes queries: not for lists."""
+        return all(one.is_called_off or one.status in (Status.WITHDRAWN, Status.REJECTED) for one in self.records())
+
+    @property
     def is_waiting(self) -> bool:
         """Whether it was accepted and waits for the council."""
         return self.status in WAITING

@@ -10,6 +10,7 @@ from django.utils import timezone
 from history.bulk import create_all_as
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
+from notices.models import Notice
 from organization.models import Role
 from records.importing.businesses import Business
 from records.models import Linkage, Proposal
@@ -18,7 +19,13 @@ from records.proposals.services.conditions import fulfil_conditions, undo_fulfil
 from records.proposals.services.drafting import remove_record
 from records.proposals.services.errors import NotRevisable, SamePairInForce
 from records.proposals.services.locks import file_version
-from records.proposals.services.settling import accept_proposal, decide_proposal, report_instead, report_proposal
+from records.proposals.services.settling import (
+    accept_proposal,
+    decide_proposal,
+    reject_proposal,
+    report_instead,
+    report_proposal,
+)
 from records.proposals.services.undoing import CannotUndo, HasSuccessor, undo_acceptance, undo_decision, undo_withdrawal
 from records.register.services.record_ends import end_record
 from records.register.services.reversals import NotReversible, undo_migration, undo_record_removal
@@ -219,3 +226,23 @@ def test_conditions_that_were_met_are_so_again_when_the_later_ones_are_undone(ca
     decide_proposal(proposal, council_date=COUNCIL_DATE, consultation_number="5", conditions="条件", actor=SYSTEM)
     undone = undo_decision(proposal, route=Route.CONSULTATION, reason=REASON, actor=cast[2])
     assert (undone.conditions_met_on, undone.conditions_report) == (COUNCIL_DATE, "周知済み")
+
+
+def test_the_provider_hears_of_a_rejection(client):
+    proposal, office = accepted(OUT_OF_PURPOSE, **factories.FOR_COUNCIL), person(Role.OFFICE)
+    provider = person(Role.CLERK, the_record(proposal).providing_department)
+    reject_proposal(proposal, council_date=timezone.localdate(), consultation_number="1", reason=REASON, actor=office)
+    notice = Notice.objects.get(user=provider, text__contains="不承認")
+    client.force_login(provider)
+    assert client.get(notice.url).status_code == 200
+    undo_decision(proposal, reason=REASON, actor=office)
+    assert "取り消されました" in Notice.objects.filter(user=provider).latest("pk").text
+
+
+def test_conditions_are_not_owed_once_every_sheet_is_called_off(client):
+    given = {"council_date": COUNCIL_DATE, "consultation_number": "1", "conditions": "暗号化すること"}
+    proposal = decide_proposal(accepted(), **given, actor=SYSTEM)
+    client.force_login(person(Role.OFFICE))
+    assert "（未対応）" in client.get(proposal.get_absolute_url()).text
+    the_record(proposal).store_as(SYSTEM, action="accept_plan_change", is_called_off=True, valid_from=None)
+    assert "（取りやめのため対応不要）" in client.get(proposal.get_absolute_url()).text

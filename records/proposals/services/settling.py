@@ -25,7 +25,7 @@ from records.proposals.services.errors import (
 )
 from records.proposals.services.routes import offered_routes
 from records.proposals.services.steps import handed_in_on, move
-from records.proposals.services.telling import tell_department
+from records.proposals.services.telling import notify_rejected_providers, tell_department
 from records.register.services.validity import put_into_force
 from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
@@ -132,6 +132,7 @@ def reject_proposal(
         record.store_as(actor, action="reject_proposal", reason=reason, status=Status.REJECTED)
     proposal.rejection_reason = reason
     tell_department(proposal, "は不承認となりました。", actor=actor)
+    notify_rejected_providers(proposal, "の目的外利用は、不承認となりました。", actor=actor)
     return _settle(proposal, records, actor, "reject_proposal", reason)
 
 

@@ -11,6 +11,7 @@ from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Department, Role
 from records.models import OutOfPurposeUseVersion, Proposal
+from records.states import Status
 
 
 def tell_department(proposal: Proposal, words: str, *, actor: Actor, task: str = "") -> None:
@@ -31,6 +32,14 @@ def ask_provider(proposal: Proposal, department: Department, *, actor: Actor) ->
     words = "の目的外利用について、提供課の確認を求められています。"
     uses = OutOfPurposeUseVersion.objects.filter(proposal=proposal, providing_department=department)
     _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor, [("confirmations", one) for one in uses])
+
+
+def notify_rejected_providers(proposal: Proposal, words: str, *, actor: Actor) -> None:
+    """Notify the other departments that had agreed to a 目的外利用 that is now 不承認."""
+    uses = OutOfPurposeUseVersion.objects.filter(proposal=proposal, status=Status.REJECTED)
+    for department in Department.objects.filter(pk__in=uses.values("providing_department")):
+        if department != proposal.owner:
+            _notify([Role.CLERK, Role.HEAD], department, proposal, words, actor)
 
 
 def tell_roles(proposal: Proposal, roles: list[Role], words: str, *, actor: Actor) -> None:

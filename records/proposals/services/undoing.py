@@ -18,7 +18,7 @@ from records.proposals.services.errors import AlreadyChanged, NothingToUndo, Sam
 from records.proposals.services.locks import lock_proposal
 from records.proposals.services.routes import suggested_route
 from records.proposals.services.settling import bracket_of
-from records.proposals.services.telling import tell_department
+from records.proposals.services.telling import notify_rejected_providers, tell_department
 from records.register.services.amending import require_latest
 from records.register.services.validity import leave_line, put_into_force, take_back_force
 from records.sheets.kinds import kind_of
@@ -60,6 +60,8 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
         raise NothingToUndo
     if not proposal.is_waiting:
         proposal.status = _last_status(proposal, WAITING) or Status.ACCEPTED
+    if any(record.status == Status.REJECTED for record in records):
+        notify_rejected_providers(proposal, "の目的外利用の不承認が、取り消されました。", actor=actor)
     for record in records:
         _take_back(record, proposal.status, reason, actor)
     routes = {Route(record.route) for record in records}

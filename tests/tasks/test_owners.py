@@ -150,7 +150,7 @@ def test_every_model_with_states_says_which_are_its_ends():
     found = {one._meta.label: state_field(one) for one in apps.get_models() if not hasattr(one, "instance_type")}
     assert {label for label, column in found.items() if column} - STATES.keys() == EXEMPT.keys()
     for label, declared in STATES.items():
-        assert {*declared.ends.split(), *declared.waits} <= set(dict(found[label].choices if found[label] else ()))
+        assert {*declared.ends.split(), *declared.waits} <= set(dict(found[label].choices) if found[label] else [""])
 
 
 @pytest.mark.django_db

@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from django.utils import timezone
+
 from common.repeated_reads import read_once, reading_once
 from common.wareki import PartialDate, format_date
 from dispatches import kinds, register
@@ -29,6 +31,7 @@ from incidents.publication.corrections import former_figure, require_present_fig
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements import completeness, composition, form_items, joint_releases, outside
 from incidents.statements.comparison import numbers_in
+from incidents.statements.contacts import contact_on
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
@@ -171,7 +174,14 @@ def needs_wording(statement: Statement) -> bool:
     has_lines = statement.kind == StatementKind.PRESS_RELEASE and incident.has_private_note
     if not is_worded(incident) or former_figure(incident, incident.public_summary):
         return True
+    if has_former_contact(incident):
+        return True
     return has_lines and facts_of(incident, statement.paper_day).has_unworded_lines
+
+
+def has_former_contact(incident: Incident) -> bool:
+    """Whether its 問合せ先 names a 課 that is gone. Only a person knows the successor's 係 and telephone."""
+    return contact_on(incident.contact, timezone.localdate()) != incident.contact
 
 
 def missing_parts(statement: Statement) -> list[Obstacle]:

@@ -31,6 +31,7 @@ from incidents.models import (
 from incidents.models.choices import Harm
 from incidents.publication.wording import LETTER_TITLE, public_title, public_words
 from incidents.statements import citing
+from incidents.statements.contacts import contact_on
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET, WITHDRAWN
 from incidents.timeline import printed_rows
@@ -59,6 +60,7 @@ _ADVICE = {
 }
 # What a press release says of the facts that it must tell and that the case still lacks.
 PENDING = {**dict.fromkeys(("persons", "data_items", "cause"), UNKNOWN_YET), "after": "再発防止策は、検討中です。"}
+DONE = "（実施済み）"  # follows a measure; the past tense would misstate a practice that goes on
 _UNPUBLISHED = {
     Publication.AT_ONCE.value: "未公表（速やかに公表する予定）",
     Publication.BATCH.value: "未公表（他の事故とまとめて公表する予定）",
@@ -124,6 +126,8 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
 
 def says_the_same(key: str, drafted: str, now: str) -> bool:
     """Whether two drafts of a section tell the same facts, though an earlier release worded the first."""
+    if drafted.count(DONE) < now.count(DONE):  # a promise that has been kept since is still true
+        drafted, now = drafted.replace(DONE, ""), now.replace(DONE, "")
     return _in_todays_words(key, drafted) == _in_todays_words(key, now)
 
 
@@ -279,7 +283,7 @@ def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:
     name = facts.departments[0] if facts.departments else ""
-    return facts.incident.contact or f"{name}\n電話　{TO_FILL}"
+    return contact_on(facts.incident.contact, facts.day) or f"{name}\n電話　{TO_FILL}"
 
 
 def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:

@@ -44,6 +44,7 @@ class Facts:
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
+    done_measures: Sequence[str] = ()
 
     @property
     def last_day(self) -> PartialDate:
@@ -76,12 +77,14 @@ def facts_of(incident: Incident, day: date) -> Facts:
     for one in quantities:
         figures[one.counted].append(str(one))
     releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
+    measures = list(incident.measures.in_use())
     return Facts(
         incident=incident,
         day=day,
         strands={strand: _strand(events, strand, day) for strand in Strand.values},
         figures=figures,
-        measures=list(incident.measures.in_use().values_list("text", flat=True)),
+        measures=[one.text for one in measures],
+        done_measures=[one.text for one in measures if one.done_on and one.done_on <= day],
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),

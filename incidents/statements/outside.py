@@ -7,7 +7,7 @@ from dataclasses import replace
 from common.wareki import BLANK
 from incidents.models import Strand
 from incidents.publication.polite_style import polite
-from incidents.statements.composition import told_words
+from incidents.statements.composition import DONE, told_words
 from incidents.statements.facts import Facts
 from incidents.timeline.printed_rows import Entry, in_order
 
@@ -25,7 +25,8 @@ def for_outside(facts: Facts) -> Facts:
     told = {line.day.start for line in strands[Strand.COURSE]}
     untold = [Entry(day, "", text) for day, text in days if day and day.start not in told]
     strands[Strand.COURSE] = in_order([*strands[Strand.COURSE], *untold])
-    return replace(facts, incident=incident, strands=strands, measures=[*map(_measure, facts.measures)], is_polite=True)
+    measures = [_measure(one) + (DONE if one in facts.done_measures else "") for one in facts.measures]
+    return replace(facts, incident=incident, strands=strands, measures=measures, is_polite=True)
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:

@@ -1,5 +1,7 @@
 """The letter and the press release say what happened, in です・ます, and are issued as they were approved."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 
@@ -12,12 +14,14 @@ from incidents.publication.wording import proposed_summary
 from incidents.statements import sheets
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.timeline.services import edit_event
+from organization.reorganizing import NewDepartment, reorganize
 from tests.dispatches import desk as approval
 from tests.incidents.factories import edited
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import MARK, TODAY, _people, leak, opened, send
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.incidents.test_statements import edited as edited_paper
+from tests.organization.factories import DepartmentFactory
 from tests.upgrade.finishing import words
 from tests.wards import shared
 from tests.writes import nothing_written
@@ -149,3 +153,36 @@ def test_a_release_that_an_earlier_version_drafted_keeps_its_approval(people):
     approval.approved(complete(drafted(incident, RELEASE, day=TODAY)), approval.office())
     incident.store_as(SYSTEM, action="word_incident", has_private_note=True)
     assert texts(issued(Statement.objects.get(), TODAY))["cause"] == "確認不足"
+
+
+@pytest.mark.parametrize(
+    ("typed", "heirs", "expected"),
+    [
+        ("練馬区　区民部 税務課", ["収納課"], "練馬区　区民部 収納課"),
+        ("区民部税務課管理係", ["区民税務課"], "区民部 区民税務課管理係"),
+        ("税務課（旧税務課）", ["課税課", "納税課"], "課税課、納税課（旧税務課）"),
+    ],
+)
+def test_a_contact_follows_a_reorganization_and_is_confirmed_again(people, typed, heirs, expected):
+    office, old = people[0], DepartmentFactory(name="税務課")
+    incident = leak(**WORDED | {"contact": f"{typed}\n電話　1234"})
+    reorganize([old], [NewDepartment(one, old.parent, "課長") for one in heirs], on=TODAY, actor=SYSTEM, reason="改正")
+    assert texts(drafted(incident, RELEASE, day=TODAY - timedelta(days=1)))["contact"] == incident.contact
+    for kind in (LETTER, RELEASE):
+        paper = drafted(incident, kind, day=TODAY)
+        assert texts(paper)["contact"] == f"{expected}\n電話　1234"
+    shown = opened(office, incident, f"?paper={paper.pk}")
+    assert "組織改正" in words(shown)
+    assert send(office, shown, "この文で確定").status_code == 303
+    assert Incident.objects.get().contact == f"{expected}\n電話　1234"
+    assert "この文で確定" not in words(opened(office, incident, f"?paper={paper.pk}"))
+
+
+def test_a_measure_that_is_done_says_so_and_voids_no_approval(people):
+    approval.choose()
+    incident = leak(cause="確認不足", **WORDED)
+    edit_measures(incident, values={"text": "研修を行う。"}, on=TODAY, actor=SYSTEM)
+    approval.approved(complete(drafted(incident, RELEASE, day=TODAY)), approval.office())
+    incident.measures.get().store_as(SYSTEM, action="edit_measures", done_on=TODAY)
+    assert not Standing.of(STATEMENTS, Statement.objects.get()).changes
+    assert "研修を行います。（実施済み）" in texts(drafted(incident, RELEASE, day=TODAY))["after"]

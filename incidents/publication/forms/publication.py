@@ -15,6 +15,8 @@ from incidents.models.choices import Harm
 from incidents.publication import wording
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
+from incidents.statements.checks import has_former_contact
+from incidents.statements.contacts import contact_on
 from incidents.statements.facts import facts_of
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
@@ -112,6 +114,9 @@ class WordingForm(SummaryForm):
             self.fields[name] = text_box(label, 2, required=False, initial=event.public_text)
         self.optional_notes = self.optional_notes | dict.fromkeys(self.lines, "空欄の場合は記載しない")
         self.SECTIONS = (("プレスリリースに記載する経緯（対外的な文に書き直します）", tuple(self.lines)),)
+        if has_former_contact(incident):
+            note = "組織改正のため、課名を承継先に改めています。課名、係名、所在地および電話番号を確認してください。"
+            self.fields["contact"].help_text = note
         if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
             del self.fields["names_checked"]
 
@@ -123,7 +128,7 @@ class WordingForm(SummaryForm):
     def of(cls, incident: Incident) -> dict[str, Any]:
         """The office's wording, else the proposal; the contact is the first 所管 until another is named."""
         ours, names = municipality.current(), facts_of(incident, timezone.localdate()).departments
-        contact, _, telephone = incident.contact.partition(_TELEPHONE)
+        contact, _, telephone = contact_on(incident.contact, timezone.localdate()).partition(_TELEPHONE)
         return {
             "public_title": incident.public_title or wording.proposed_title(incident),
             "public_summary": wording.public_words(incident),

@@ -165,6 +165,10 @@ class AnswerComplaintView(ComplaintFormView):
     form_class = forms.AnswerForm
     service = services.answer_complaint
     heading = "回答の登録"
+    explanation = (
+        "文書で回答する場合、回答書の作成、決裁および送付は、このシステムの外で行います。"
+        "送付した日を「回答した日」に、文書番号と要旨を「回答の内容」に入力してください。"
+    )
     submit_label = "登録"
     shows_texts = True
 

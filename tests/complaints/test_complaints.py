@@ -238,3 +238,8 @@ def test_the_closing_names_the_way_to_end_a_referral(client):
     services.refer_complaint(row, department=row.department, text="確認", due_on=DAY, on=DAY, actor=SYSTEM)
     client.force_login(person(Role.OFFICE))
     assert "「照会の取消し」" in client.get(reverse("answer_complaint", args=[row.pk])).text
+
+
+def test_the_closing_says_how_to_note_a_written_answer(client):
+    client.force_login(person(Role.OFFICE))
+    assert "回答書" in client.get(reverse("answer_complaint", args=[complaint().pk])).text

@@ -127,7 +127,7 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
         else:
             yield f"{side.words}が選択されていません。業務登録番号は、効力が生じるまでに必要です。"
         return
-    first, _ = kind_of(side.record).period(side.record)
+    first, end = kind_of(side.record).period(side.record)
     versions = registered.get(side.activity_id, [])
     standing = versions if first is None else [version for version in versions if version.in_force(first)]
     if not standing:
@@ -137,6 +137,9 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
         yield f"{side.words}は、{standing[-1].department.name}の所管です（案件の所管課と異なります）。"
     elif side.name and folded(side.name) not in {folded(one.name) for one in standing}:
         yield f"業務の名称が、{side.words}の「{standing[-1].name}」と異なります。"
+    abolished = next((one.abolished_on for one in versions if one.abolished_on), None)
+    if standing and abolished and not side.record.is_end and (end is None or abolished < end):
+        yield f"{side.words}は、{format_date(abolished)}に廃止となります。記録票の期間または業務を見直してください。"
 
 
 def _basis_fits(reading: Reading) -> Finding | None:

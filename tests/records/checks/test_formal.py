@@ -1,6 +1,9 @@
 """形式の点検 F1–F11: what a step would refuse is seen before, and what does not fit is named once, sheet by sheet."""
 
+from datetime import date
+
 import pytest
+from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
@@ -10,6 +13,7 @@ from records.proposals.services.steps import request_approval
 from records.review.checks import RULES, Level
 from records.review.checks.running import check_file
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
+from registry.services import abolish_activity
 from tests.organization.factories import person
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
@@ -145,3 +149,15 @@ def test_what_is_quoted_stands_in_a_source():
     quoted = [passage for rule in RULES.values() for passage in rule.passages if passage.quoted]
     assert len(quoted) >= 20
     assert [passage.words for passage in quoted if fold(passage.words) not in excerpts()] == []
+
+
+def test_a_sheet_that_outlasts_its_activity_is_told_so_on_the_page_of_a_step(client):
+    version = registered_activity(number_as_printed="0545-01")
+    abolish_activity(version, on=date(2025, 2, 1), reason="終了のため", actor=SYSTEM)
+    given = {"activity_number": "0545-01", "activity_name": version.name, "continues_from": ""}
+    given |= {"period_from": "R6.4.1", "period_to": "R7.1.31"}
+    proposal = draft(PROVISION, department=version.department, **UNDER_THE_ACT["provision"] | given)
+    assert lines(proposal, "F6") == []
+    edited(the_record(proposal), period_to="R7.3.31")
+    client.force_login(person(Role.CLERK, version.department))
+    assert "令和7年2月1日に廃止" in client.get(reverse("request_approval", args=[proposal.pk])).text

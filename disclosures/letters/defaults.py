@@ -18,6 +18,7 @@ from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Rev
 from file_register.defaults import typed_counter
 from file_register.models import PersonalFileVersion
 from organization.models import Department
+from organization.models.departments import successors_on
 from printing.prose.filling import letters
 from registry.models import ActivityVersion
 
@@ -109,10 +110,12 @@ def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
     holders = Holders(letter.case)
     found: dict[Department, dict[str, str]] = {}
     own = [one for one in holders.departments() if holders.organ_of(one) == letter.organ]
+    # A request keeps the department that had it, while a reorganization moves the registers.
+    holder_of = {heir: one for one in own for heir in successors_on(one, letter.paper_day)} | {one: one for one in own}
     for model, register in ((ActivityVersion, "業務登録"), (PersonalFileVersion, "ファイル簿")):
-        rows = model.objects.as_of(letter.paper_day).filter(department__in=own).exclude(purpose="")
+        rows = model.objects.as_of(letter.paper_day).filter(department__in=list(holder_of)).exclude(purpose="")
         for row in rows.select_related("department").order_by("name"):
-            found.setdefault(row.department, {})[f"{register}「{row.name}」"] = row.purpose
+            found.setdefault(holder_of[row.department], {})[f"{register}「{row.name}」"] = row.purpose
     return found
 
 

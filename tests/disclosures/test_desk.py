@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from common.wareki import format_date
 from disclosures.cases.steps import steps_of
@@ -22,6 +23,7 @@ from history.writing import SYSTEM
 from home.inbox import inbox_of
 from organization.models import Department, Role
 from organization.permissions import RULES
+from organization.reorganizing import NewDepartment, reorganize
 from printing.models import SheetLayout
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import edited, on_the_way, text, ward
@@ -333,3 +335,9 @@ def test_the_preview_shows_the_sent_letter_that_was_asked_for(desk):
     if not letter.sent_on:
         record_sending(dispatch_of(letter), sent_on=TODAY, way="letter", on=TODAY, actor=SYSTEM)
     assert desk.clerk.get(url).context.get("letter") == letter
+
+
+def test_the_purposes_of_a_department_that_is_gone_are_found_under_its_successor(desk):
+    old, today = desk.case.referrals.get().department, timezone.localdate()
+    reorganize([old], [NewDepartment("承継課", old.parent, "課長")], on=today, actor=SYSTEM, reason="改正")
+    assert "業務登録「健康相談」から" in desk.clerk.get(desk.case.get_absolute_url()).text

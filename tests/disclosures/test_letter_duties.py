@@ -81,7 +81,7 @@ def test_the_requester_hears_of_a_transfer_after_the_conference_and_the_transfer
     with pytest.raises(ValidationError, match="協議の記録がない"):
         notify_outcome(outcome, notified_on=day, **BY)
     notice = drafted(outcome.case, paper_day=day)
-    with pytest.raises(ValidationError, match="移送書が未発出"):
+    with pytest.raises(ValidationError, match=r"移送書が未発出.*請求者への通知書"):
         issued(notice)
     transfer = edited(drafted(outcome.case, LetterKind.TRANSFER, day + DAY))
     given = {"number": "1", "paper_day": day + DAY, "texts": {}, "lock": transfer.lock, "actor": SYSTEM}

@@ -24,7 +24,8 @@ def require_transferred(notice: Letter) -> None:
     first = _sent(outcome).filter(Q(organ=notice.organ) | Q(organ=None)).first()
     if first is None:
         raise ValidationError(
-            "移送書が未発出または未送付です。移送先と協議の上、先に移送書を発出して送付してください。"
+            "移送書が未発出または未送付のため、請求者への通知書は、まだ発出できません。"
+            "移送先と協議の上、先に移送書を発出して送付してください。"
             "別に作成した移送書で移送したときは、先に「通知日のみ登録」をしてください。"
         )
     if notice.paper_day < first.paper_day:

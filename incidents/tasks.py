@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, cast
 
 from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
@@ -25,6 +25,8 @@ from incidents.models import (
     Spread,
     SpreadAnswer,
     SpreadStatus,
+    Statement,
+    StatementStatus,
     TimelineEvent,
     YearlyTable,
 )
@@ -152,6 +154,25 @@ class IncidentsToClose(Incidents):
     code, title, order = "incidents_to_close", "終了していない事故", 16
     verb, button, assumed_days = "事故の対応を進めて終了する", "対応", 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
+
+
+@register
+class DraftsLeft(Incidents):
+    """Incidents that were closed or cancelled within the last year, and still have the draft of a paper."""
+
+    code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
+    verb, button, form, assumed_days = "対応を再開し、下書きを発出するか取りやめる", "再開", "reopen_incident", 30
+    actions, announces_arrival = ("reopen_incident", "drop_statement"), False
+
+    def rows(self) -> QuerySet:
+        drafts = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.DRAFT, key__erased_at=None)
+        return Incident.objects.filter(Exists(drafts), ended_on__gt=self.day - timedelta(days=365))
+
+    def task(self, row: Incident) -> Task:
+        task = super().task(row)
+        if row.status == IncidentStatus.CLOSED:  # its papers can be neither issued nor dropped
+            return task
+        return replace(task, verb="下書きを発出するか取りやめる", button="確認", step_url="")
 
 
 @register

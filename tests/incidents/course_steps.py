@@ -259,9 +259,17 @@ class IncidentSteps(Sending, Course):
             "complete_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
             "close_incident": lambda: reporting.close_incident(case, measures="研修を行う。", due_on=TODAY, **BY),
             "record_sending": lambda: self.record_sending(Dispatch.objects.get(pk=row)),
-            "decide_publication": lambda: self.decide_publication(case, Publication.WITHHELD),
+            "decide_publication": lambda: self.withhold_or_correct(case),
             "publish_incident": lambda: self.publish_incident(case),
         }[route.url_name]()
+
+    def withhold_or_correct(self, case):
+        if not case.published_facts:
+            return self.decide_publication(case, Publication.WITHHELD)
+        given = {"publication_ground": "理由", "public_summary": case.public_summary, "names_checked": True}
+        return publishing.decide_publication(
+            case, publication=case.publication, reason="訂正", lock=case.lock, **given, **BY
+        )
 
     def sent(self):
         return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]

@@ -1,6 +1,7 @@
 """For each task source, how its task is made and who has it (`driving.Case`); or why it cannot be driven."""
 
 from datetime import date, timedelta
+from uuid import uuid4
 
 from django.urls import reverse
 
@@ -16,9 +17,11 @@ from dispatches.models import ApprovalPolicy
 from dispatches.services import approvals
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident
+from incidents.models import StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
+from incidents.statements.services import draft_statement
 from organization.models import Role, Ward
 from records.models import Party
 from records.review.services import inquiries
@@ -300,6 +303,13 @@ def closed_with_a_measure(w):
 
 
 @start(incidents.answered)
+def closed_with_a_draft(w):
+    given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": DAY, "token": uuid4()}
+    draft_statement(w.incident, actor=w.office, **given)
+    close_incident(w.incident, on=DAY, actor=w.office)
+
+
+@start(incidents.answered)
 def publication_decided(w):
     given = {"publication_ground": REASON, "public_summary": "通知を誤って送付しました。", "names_checked": True}
     decide_publication(
@@ -321,6 +331,7 @@ def publication_outdated(w):
 
 INCIDENTS = [
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
+    Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
     Case("incidents.PublicationsToCorrect", publication_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
     Case("incidents.PublicationsToDo", publication_decided, "office"),

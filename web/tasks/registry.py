@@ -2,7 +2,7 @@
 
 from datetime import date
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db.models import QuerySet
@@ -31,7 +31,7 @@ def register(source: Source, **options: Any) -> Source:
     actions = {*declared.actions, *(declared.calendar.actions if declared.calendar else ())}
     if unknown := (actions - RULES.keys()) | ({declared.counted_in} - {None, *PAGES}):
         raise ImproperlyConfigured(f"{source.__name__} names what is no action or no list of the menu: {unknown}")
-    _SOURCES.append((with_fallback(source, declared.actions), options))
+    _SOURCES.append((with_fallback(cast(type, source), declared.actions), options))
     return source
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import reduce
 from operator import attrgetter, or_
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from django.db.models import Case, F, Model, QuerySet, When
 from django.urls import reverse
@@ -118,7 +118,7 @@ class TaskSource:
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
-        self.key: Hashable = type(self), *options.values()  # several sources may have one code
+        self.key = cast(Hashable, (type(self), *options.values()))  # several sources may have one code
         vars(self).update(options)
 
     def rows(self) -> QuerySet:

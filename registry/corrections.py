@@ -133,7 +133,7 @@ class Activities(Register):
         """The one that submitted it, unless the business has left that since."""
         rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
-        lasting = list(departments.lasting(change.activity_id, timezone.localdate()))
+        lasting = list(departments.lasting(change.activity_id, timezone.localdate())) or [self.last(change)]
         owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]
         if owner.department_id != change.department_id:
             change.refresh_from_db()

@@ -128,7 +128,10 @@ class Files(Register):
         """A file that was no longer held on the day of a transfer did not go with it."""
         while last.moved and on <= last.valid_from:
             forget_move(last, last.valid_from, write)
+            before = last.replaces
             store(last, write, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            for draft in last.replaced_by.exclude(status=FileStatus.WITHDRAWN):
+                store(draft, write, replaces=before)
             last = self.last(last)
         return last
 
@@ -243,10 +246,10 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
-    """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
+    """What was registered with it goes back with it; any other registered file bars a first one's undo."""
     for file in version.companions.filter(status=FileStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
-    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).filter(status=FileStatus.REGISTERED)
     if version.is_first and (names := named(one.name for one in files.exclude(filed_with=version))):
         yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

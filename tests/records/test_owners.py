@@ -37,7 +37,7 @@ from tests.records.factories import section, the_record, token
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity, submitted_activity
 from tests.wards import shared
-from tests.writes import nothing_written, refused
+from tests.writes import nothing_written, refused, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 NUMBER, REASON = "9004-06", "見本の理由"
@@ -237,6 +237,10 @@ def test_a_files_abolition_is_corrected_past_a_transfer_and_back_which_can_still
     files.abolish_personal_file(version, on=TODAY - DAY, **WHY)
     transfer = move(ward)
     moved = files.correct_file_abolition(version, on=TODAY + DAY, **WHY)
+    with rolled_back():
+        draft = files.revise_personal_file(moved, reason=REASON, actor=person(Role.CLERK, ward.new))
+        files.correct_file_abolition(moved, on=TODAY - DAY, **WHY)
+        assert fresh(draft).replaces == version
     back = files.correct_file_abolition(moved, on=TODAY - DAY, **WHY)
     assert (moved.department, back, back.valid_to, back.department) == (ward.new, version, TODAY - DAY, ward.old)
     undo_activity_transfer(transfer, **WHY)

@@ -87,6 +87,7 @@ def an_activity_is_where_its_transfers_have_taken_it(ward, rows):
 def a_change_is_with_a_department_that_has_its_activity_or_will(ward, rows):
     for change in (one for one in rows.activities if one.status in UNDECIDED and one.replaces_id):
         lasting = [one for one in rows.course(change) if (one.valid_to or date.max) > rows.today]
+        lasting = lasting or rows.course(change)[-1:]  # it was filed before an abolition whose day has come since
         assert rows.heir(change.department_id) in [rows.heir(one.department_id) for one in lasting], change.pk
 
 

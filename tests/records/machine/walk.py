@@ -104,7 +104,7 @@ class Walk:
         ward.random, self.log, self.resting = Random(seed), [], {}
         try:
             with tried():
-                ward.look()
+                self.check(ward.rows)  # rows are read on first use, which must not come after the first step
                 yield
         except Exception as fault:
             fault.add_note("\n".join([f"The walk of seed {seed!r} from {ward.first_day}:", *self.log]))

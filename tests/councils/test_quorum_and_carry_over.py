@@ -245,4 +245,4 @@ def test_a_typed_item_waits_with_its_paper_however_its_meetings_end(ward):
     papers = [(one.title, one.attachments.count()) for one in taken.papers.all()]
     assert papers == [("基準案", 1), ("追加", 0), ("追加", 0)]
     remove_agenda_item(taken, actor=SYSTEM)
-    assert listed() == []
+    assert listed() == [item.title]

@@ -32,15 +32,12 @@ def _dropped() -> Q:
 
 
 def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
-    """The recent ones that were neither taken up nor typed again. Removing the copy gives an item up.
-
-    Those of the meeting `last` are included even if they are old or given up.
-    """
+    """The recent ones that were neither taken up nor typed again. Those of the meeting `last` never expire."""
     later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
     is_copy = Q(carried_from=OuterRef("pk"))
     is_same = Q(title=OuterRef("title")) | Q(consultation=OuterRef("consultation")) | Q(incident=OuterRef("incident"))
     taken = later.filter(is_copy | is_same & ~Q(meeting=OuterRef("meeting")), is_removed=False)
-    is_owed = Q(~Exists(later.filter(is_copy, ~_CANCELLED)), meeting__held_on__gte=day - OFFERED)
+    is_owed = Q(meeting__held_on__gte=day - OFFERED)
     is_offered = is_owed if last is None else is_owed | Q(meeting=last)
     return unfinished().filter(_PUT_OFF | _dropped(), ~Exists(taken), is_offered)
 

@@ -133,7 +133,8 @@ class Progress:
         """A meeting is arranged while the hearing runs. The result of one that is kept elsewhere is typed."""
         typed = self._link(one.action, _BUTTONS[one.action]) if can_enter else []
         if row.review_day:
-            return Step(one.label, note=f"{format_date(row.review_day)}の会議の結果を待っています。", links=typed)
+            note = f"{format_date(row.review_day)}の会議の結果を待っています。会議で結果を登録すると、ここに入ります。"
+            return Step(one.label, note=note, links=typed)
         if one.action not in self.may:
             return Step(one.label, note=localize("情報公開課が手続を行います。"))
         if "bring_matter" not in self.may:

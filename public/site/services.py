@@ -104,7 +104,7 @@ def _work(job: Job, progress: Progress) -> None:
     built = build(report)
     with jobs.completing(job, progress):
         store_export(built, actor=job.owner)
-        job.message = "ZIPを作成しました。ダウンロードして公表サイトに掲載し、掲載を記録してください。"
+        job.message = "ZIPを作成しました。「結果を開く」からダウンロードして掲載し、掲載を記録してください。"
         job.result_url = reverse("site_status")
 
 

@@ -246,10 +246,14 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
-    """What was registered with it goes back with it; any other registered file bars a first one's undo."""
+    """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
     for file in version.companions.filter(status=FileStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
-    files = PersonalFileVersion.objects.all().serving(version.activity_id).filter(status=FileStatus.REGISTERED)
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FileStatus.WITHDRAWN)
+    # A file that was already under way before the registration does not rest on it.
+    since = version.history.filter(status=version.status).order_by("history_id").values("history_date")[:1]
+    earlier = PersonalFileVersion.history.filter(history_date__lt=since).values("id")
+    files = files.exclude(valid_from=None, pk__in=earlier)
     if version.is_first and (names := named(one.name for one in files.exclude(filed_with=version))):
         yield Effect(f"個人情報ファイル{names}が、この業務を利用しています。先にファイルから業務を外してください。")

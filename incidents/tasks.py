@@ -161,18 +161,18 @@ class DraftsLeft(Incidents):
     """Incidents that were closed or cancelled within the last year, and still have the draft of a paper."""
 
     code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
-    verb, button, form, assumed_days = "対応を再開し、下書きを発出するか取りやめる", "再開", "reopen_incident", 30
+    verb, button, form, assumed_days = "対応を再開して下書きを処理する", "再開", "reopen_incident", 30
     actions, announces_arrival = ("reopen_incident", "drop_statement"), False
 
     def rows(self) -> QuerySet:
-        drafts = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.DRAFT, key__erased_at=None)
+        drafts = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.DRAFT)
         return Incident.objects.filter(Exists(drafts), ended_on__gt=self.day - timedelta(days=365))
 
     def task(self, row: Incident) -> Task:
         task = super().task(row)
         if row.status == IncidentStatus.CLOSED:  # its papers can be neither issued nor dropped
             return task
-        return replace(task, verb="下書きを発出するか取りやめる", button="確認", step_url="")
+        return replace(task, verb="下書きの発出または取りやめを行う", button="確認", step_url="")
 
 
 @register

@@ -20,6 +20,7 @@ from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading, unfolded
 from tests.e2e.leading import Walk
+from tests.e2e.test_incident_case import say_what_happened
 from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.sweep
@@ -198,6 +199,7 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     office.look(page, "sending")
     walk.next("登録")
     field(page, "問合せ先の電話番号").fill("03-0000-1234")
+    say_what_happened(page, "納付書の印刷用データ", "ransomware", "")
     walk.next("この文で確定")
     office.paper(fill_statement)
     walk.next("「直ちに公表」に決定")
@@ -212,6 +214,8 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     office.press()
     expect(page.locator("main")).to_contain_text("残りの45,213名")
     office.paper(fill_statement)
+    assert "訂正" in office.primary  # of the public page, which still has the first count
+    office.press()
     office.paper(fill_statement)
     assert fold("48,213") in office.texts[-1]
     told = [(one.audience, one.persons) for one in incident.tellings.in_use()]

@@ -74,6 +74,13 @@ def answer(page, persons):
     expect(heading(page)).to_have_text(TITLE)
 
 
+def say_what_happened(page, what, way, whom):
+    """The parts of the sentence for outside."""
+    page.locator("[name=what]").fill(what)
+    page.locator("[name=way]").select_option(way)
+    page.locator("[name=whom]").fill(whom)
+
+
 def draft(page, kind, law=""):
     """A sheet drafted from the facts, on the page on which it is read."""
     page.get_by_role("link", name=re.compile(r"^書類( \d+)?$")).click()
@@ -84,6 +91,7 @@ def draft(page, kind, law=""):
     page.get_by_role("button", name="下書き作成").click()
     if kind == "本人への通知":  # the first paper for outside
         field(page, "問合せ先の電話番号").fill("000-0000")
+        say_what_happened(page, "メールアドレス", "mail", "他の受信者")
         page.get_by_role("button", name="この文で確定").click()
         page.get_by_role("button", name="保存して確認").wait_for()
         page.locator("#h-paper a").click()

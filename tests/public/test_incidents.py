@@ -130,9 +130,9 @@ def test_everybody_finds_a_published_case_by_its_words_and_not_by_those_of_the_s
     assert found("別の世帯") == [address(incident)]
     assert found("書類の誤送付") == []
     kind = incident.kind
-    kind.name = "封入誤り"
+    as_published, kind.name = kind.name, "封入誤り"
     kind.save_as(SYSTEM, action="edit_reference")
-    assert found("封入誤り") == [address(incident)]
+    assert (found(as_published), found("封入誤り")) == ([address(incident)], [])  # until it is corrected
     cancel_incident(incident, reason="事故ではなかった", actor=SYSTEM)
     assert found("別の世帯") == []
 

@@ -70,7 +70,7 @@ def listed(route, user):
 def tasks(source):
     return {
         (task.url, task.title): {"title": task.title, "detail": task.detail, "state": task.state[1], "day": task.day}
-        for found in queries.find([type(source)(source.user, source.day, {}, **source.options)])
+        for found in queries.find_own([type(source)(source.user, source.day, {}, **source.options)])
         for task in found.read(found.total)
     }
 

@@ -77,7 +77,8 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)
         yield from safeguards.board_lines(ward, row_count)
-        yield from site.site_lines(is_whole=most_rounds > 1)
+        if row_count <= growth.FEW:  # beyond, it would take longer than all the rest: `--site` measures it
+            yield from site.site_lines(is_whole=most_rounds > 1)
 
 
 def site_lines(row_count: int, most_rounds: int) -> Iterator[Line]:

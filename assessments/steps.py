@@ -120,21 +120,28 @@ class Progress:
             if is_next and row.heard_from:
                 is_ahead = row.heard_from > self.today
                 note = f"{row.hearing_words}実施予定" if is_ahead else f"{note}まで実施中"
-            return Step(one.label, done=not is_next, note=note, links=self._link(one.action, "編集"))
+            lacks_opinions = one == procedure.HEARING and not (is_next or row.heard_opinions)
+            links = self._link(one.action, "意見と対応を入力" if lacks_opinions else "編集")
+            return Step(one.label, done=not is_next, note=note, links=links)
         missing = procedure.missing_before(row, one.field, self.standing.policy, self.today)
         if one.field == "reviewed_on" and (row.heard_until or not missing):
             return self._review(row, one, can_enter=not missing)
         if missing:
             return Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}")
         note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
-        return Step(one.label, note=note, button=self._button(one.action))
+        query = {GO_ON: 1} if one.field == "submitted_on" else None
+        return Step(one.label, note=note, button=self._button(one.action, query=query))
 
     def _review(self, row: Assessment, one: procedure.Step, *, can_enter: bool) -> Step:
         """A meeting is arranged while the hearing runs. The result of one that is kept elsewhere is typed."""
-        typed = self._link(one.action, _BUTTONS[one.action]) if can_enter else []
+        label = "他の機関の点検結果を登録" if row.review_day else _BUTTONS[one.action]
+        typed = self._link(one.action, label) if can_enter else []
         if row.review_day:
             note = f"{format_date(row.review_day)}の会議の結果を待っています。会議で結果を登録すると、ここに入ります。"
-            return Step(one.label, note=note, links=typed)
+            button = None
+            if row.review_day <= self.today and {one.action, "bring_matter"} <= set(self.may):
+                button = Button("会議で結果を記録", reverse("view_meeting", args=[row.review_meeting]))
+            return Step(one.label, note=note, links=typed, button=button)
         if one.action not in self.may:
             return Step(one.label, note=localize("情報公開課が手続を行います。"))
         if "bring_matter" not in self.may:

@@ -177,6 +177,12 @@ class SheetForm(CaseForm):
         label="版の説明", max_length=100, required=False, help_text="例：公示した案、点検後の修正、提出版"
     )
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    optional_notes = {"basic_file": "提出までに必要。同じ日付で添付します"}
+
+    def __init__(self, *args: Any, needs_basic: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["file"] = CheckedFileField(label="評価書のファイル", purpose=SHEET)
+        if needs_basic:
+            self.fields["basic_file"] = CheckedFileField(
+                label="併せて提出する基礎項目評価書", purpose=SHEET, required=False
+            )

@@ -89,12 +89,27 @@ class AssessedWorkForm(CaseForm):
         return {name: self.cleaned_data[name] for name in (*WORK_FIELDS, *sent)}
 
 
-class RegisterWorkForm(AssessedWorkForm):
+def _figure(label: str, help_text: str) -> forms.IntegerField:
+    box = forms.NumberInput(attrs={"class": "w-date"})
+    return forms.IntegerField(
+        label=label, required=False, min_value=0, max_value=MOST_PERSONS, help_text=help_text, widget=box
+    )
+
+
+class FiguresForm(CaseForm):
+    """The two figures of the しきい値判断."""
+
+    persons = _figure("対象人数（人）", "事務のすべての特定個人情報ファイルに記録されている本人の数")
+    handlers = _figure("取扱者数（人）", "特定個人情報ファイルを取り扱う職員と委託先の従業者の数")
+
+
+class RegisterWorkForm(FiguresForm, AssessedWorkForm):
     """事務の登録."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
-    field_order = ("department", "name")
+    field_order = ("department", "name", "persons", "handlers")
+    optional_notes = dict.fromkeys(("persons", "handlers"), "本日時点。後からでも入力できます")
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -164,21 +179,13 @@ class EndWorkForm(LockedForm):
     )
 
 
-def _figure(label: str, help_text: str) -> forms.IntegerField:
-    box = forms.NumberInput(attrs={"class": "w-date"})
-    return forms.IntegerField(
-        label=label, required=False, min_value=0, max_value=MOST_PERSONS, help_text=help_text, widget=box
-    )
-
-
-class CountWorkForm(CaseForm):
+class CountWorkForm(FiguresForm):
     """人数の記入."""
 
     optional_notes = dict.fromkeys(("persons", "handlers"), "少なくとも一方は必須")
+    field_order = ("counted_on",)
 
     counted_on = day_box("基準日")
-    persons = _figure("対象人数（人）", "事務のすべての特定個人情報ファイルに記録されている本人の数")
-    handlers = _figure("取扱者数（人）", "特定個人情報ファイルを取り扱う職員と委託先の従業者の数")
     note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
 

@@ -45,6 +45,7 @@ class Assessment(CountedSaves, TrackedModel):
     has_basic_sheet: bool
     has_meeting = False
     review_day: date | None = None
+    review_meeting: int | None = None
 
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="assessments", verbose_name="事務")
     status = models.CharField("状態", max_length=8, choices=AssessmentStatus, default=AssessmentStatus.RUNNING)

@@ -14,7 +14,7 @@ from organization import rules
 from web.editing import ServiceFormView
 from web.steps import awaited
 
-_IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment"]
+_IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment", "publish_assessment"]
 
 
 class WorkFormView(ServiceFormView):
@@ -33,7 +33,7 @@ class WorkFormView(ServiceFormView):
         return self.subject
 
     def get_next_url(self, result: Any) -> Any:
-        """A plan that cannot fit is warned of. With `GO_ON`, the department's next form follows at once."""
+        """A plan that cannot fit is warned of. With `GO_ON`, the user's next form follows at once."""
         work = self.subject or result
         for standing in standings(AssessedWork.objects.standing().filter(pk=work.pk), self.today):
             if standing.step and standing.step.warning:

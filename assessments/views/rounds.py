@@ -23,6 +23,7 @@ from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
 from assessments.standing import Standing, standings
 from assessments.views.base import AssessmentFormView, WorkFormView
+from common.wareki import format_date
 from web.forms import ReasonForm
 
 
@@ -60,6 +61,15 @@ class ReviewAssessmentView(AssessmentFormView):
     form_class = ReviewForm
     service = services.review_assessment
     heading = "第三者点検"
+
+    def get_explanation(self) -> str:
+        running = standings(AssessedWork.objects.filter(pk=self.subject.pk), self.today)[0].running
+        if not (running and running.review_day):
+            return ""
+        return (
+            f"この評価は、{format_date(running.review_day)}の会議の次第にあります。その結果は、会議で記録すると反映されます。"
+            "他の機関の点検結果をここに登録する場合は、会議の次第から議題を削除してください。"
+        )
 
 
 class SubmitAssessmentView(AssessmentFormView):

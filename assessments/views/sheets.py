@@ -2,10 +2,14 @@
 
 from typing import Any
 
+from django.db import transaction
+
 from assessments.forms.rounds import SheetForm
 from assessments.models import LEVELS, AssessmentSheet
+from assessments.procedure import sheet_levels
 from assessments.services import sheets as services
 from assessments.views.base import AssessmentFormView, WorkFormView
+from common.protection import Level
 from web.forms import ReasonForm
 
 
@@ -23,6 +27,19 @@ class AttachAssessmentSheetView(AssessmentFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"level": self.request.GET.get("level", self.object.level), "dated_on": self.today}
+
+    def form_options(self) -> dict[str, Any]:
+        asks_for_basic = self.request.GET.get("level") == str(Level.BASIC.value)
+        return {"needs_basic": len(sheet_levels(self.object)) > 1 and not asks_for_basic}
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        given = dict(form.cleaned_data)
+        basic = given.pop("basic_file", None)
+        sheet = self.call_service(**given)
+        if basic:
+            self.call_service(**given | {"level": Level.BASIC, "file": basic})
+        return sheet
 
 
 class RemoveAssessmentSheetView(WorkFormView):

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
@@ -10,6 +11,7 @@ from django.views.decorators.http import require_GET
 from assessments.forms.works import EditWorkForm, EndWorkForm, RegisterWorkForm
 from assessments.models import AssessedWork, Assessment
 from assessments.services import works as services
+from assessments.services.keeping import count_assessed_work
 from assessments.standing import Standing, standings
 from assessments.steps import Progress
 from assessments.thresholds import told
@@ -71,8 +73,16 @@ class RegisterAssessedWorkView(WorkFormView):
     submit_label = "登録"
 
     def get_initial(self) -> dict[str, Any]:
-        asked = self.request.GET
-        return {name: asked[name] for name in ("name", "activity", "department", "held_from") if name in asked}
+        asked, names = self.request.GET, ("name", "activity", "department", "held_from", "persons")
+        return {name: asked[name] for name in names if name in asked}
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        work = super().perform(form)
+        figures = {name: form.cleaned_data[name] for name in ("persons", "handlers")}
+        if any(number is not None for number in figures.values()):
+            count_assessed_work(work, counted_on=self.today, on=self.today, actor=self.user, **figures)
+        return work
 
 
 class EditAssessedWorkView(WorkFormView):

@@ -219,7 +219,11 @@ def follow(outcome: Outcome, actor: Actor) -> None:
 
 
 def review_meetings() -> dict[str, Any]:
-    """For `assessments.standing`: the day of the meeting that has a round, and whether any meeting could take it."""
+    """For `assessments.standing`: the meeting that has a round, its day, and whether any meeting could take it."""
     later = Meeting.objects.filter(status__in=AHEAD)
-    days = open_items(Review.code, OuterRef("pk")).values("meeting__held_on")
-    return {"review_day": Subquery(days[:1]), "has_meeting": Exists(later)}
+    items = open_items(Review.code, OuterRef("pk"))
+    return {
+        "review_meeting": Subquery(items.values("meeting")[:1]),
+        "review_day": Subquery(items.values("meeting__held_on")[:1]),
+        "has_meeting": Exists(later),
+    }

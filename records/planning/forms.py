@@ -12,7 +12,7 @@ from common.municipality import localize, localize_lazy
 from organization import modules, rules
 from organization.models import Department, User
 from records.models import ProvisionVersion
-from records.planning.procedures import PERSONS, UNKNOWN, Plan
+from records.planning.procedures import PERSONS, UNKNOWN, Plan, band_for
 from records.proposals.forms.proposals import TokenForm
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.models import ActivityVersion
@@ -115,8 +115,16 @@ class QuestionsForm(WardForm):
     department: Any = forms.ModelChoiceField(label="所管課", queryset=None, required=False, empty_label=None)
     makes_file = _yes_or_no("5　個人を検索できる名簿やデータベースを新たに作成しますか", "紙の台帳も含みます。")
     uses_numbers = _yes_or_no("6　個人番号（マイナンバー）を取り扱いますか")
-    persons = forms.ChoiceField(
+    headcount = forms.IntegerField(
         label="7　対象となる人は何人の見込みですか",
+        required=False,
+        min_value=0,
+        max_value=999_999_999,
+        widget=forms.NumberInput(attrs={"class": "w-date"}),
+        help_text="例：350000",
+    )
+    persons = forms.ChoiceField(
+        label="人数の規模",
         choices=[(code, band.label) for code, band in PERSONS.items()],
         required=False,
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
@@ -133,7 +141,8 @@ class QuestionsForm(WardForm):
         "kind": "複数選択可",
         "uses_cloud": "",
         "connects": "",
-        "persons": "5か6が「はい」の場合",
+        "headcount": "5か6が「はい」の場合",
+        "persons": "7の人数が分からない場合",
         "start": "提出期限の計算に使用します",
     }
 
@@ -177,15 +186,25 @@ class QuestionsForm(WardForm):
             self.add_error(
                 "connects", f"1で「{INTENTIONS[LINKAGE.code]}」を選択しています。どちらかの回答を修正してください。"
             )
-        if (given.get("makes_file") or given.get("uses_numbers")) and given.get("persons") == "":
-            self.add_error("persons", "人数の見込みを選択してください。分からない場合は「未定」を選択します。")
+        self._validate_persons(given)
         return given
+
+    def _validate_persons(self, given: dict[str, Any]) -> None:
+        band = PERSONS.get(given.get("persons", ""), UNKNOWN)
+        if given.get("headcount") is not None:
+            if band not in (UNKNOWN, band_for(given["headcount"])):
+                self.add_error("headcount", f"選択した規模（{band.label}）と合いません。どちらかを修正してください。")
+        elif (given.get("makes_file") or given.get("uses_numbers")) and given.get("persons") == "":
+            self.add_error(
+                "persons", "人数を入力するか、規模を選択してください。分からない場合は「未定」を選択します。"
+            )
 
     def plan(self) -> Plan:
         """The valid answers."""
         given = self.cleaned_data
         implied = {OUTSOURCING.code: given["uses_cloud"], LINKAGE.code: given["connects"]}
         activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
+        headcount = given["headcount"]
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
             kinds=[KINDS[code] for code, _ in intentions() if code in codes],
@@ -195,7 +214,8 @@ class QuestionsForm(WardForm):
             providing_activity=given["providing_activity"] if OUT_OF_PURPOSE.code in codes else None,
             makes_file=given["makes_file"],
             uses_numbers=given["uses_numbers"],
-            persons=PERSONS.get(given["persons"], UNKNOWN),
+            persons=PERSONS.get(given["persons"], UNKNOWN) if headcount is None else band_for(headcount),
+            headcount=headcount,
             uses_cloud=given["uses_cloud"],
             connects=given["connects"],
             start=given["start"],

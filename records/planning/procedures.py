@@ -50,6 +50,11 @@ UNKNOWN = Persons(None, None)
 PERSONS = _bands() | {"unknown": UNKNOWN}
 
 
+def band_for(headcount: int) -> Persons:
+    """The band in which a number of persons lies."""
+    return [one for one in _bands().values() if (one.lowest or 0) <= headcount][-1]
+
+
 @dataclass(frozen=True)
 class Plan:
     """A department's answers. `activity` is None for a business that is not registered; it has only its name."""
@@ -66,6 +71,7 @@ class Plan:
     uses_cloud: bool | None = None
     connects: bool | None = None
     start: PartialDate = BLANK
+    headcount: int | None = None
 
     @property
     def title(self) -> str:
@@ -103,12 +109,13 @@ def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
 
 
 def _prefilled(
-    one: Procedure, department_id: int, name: str, activity: Activity | None, first_day: date | None = None
+    one: Procedure, department_id: int, name: str, activity: Activity | None, plan: Plan | None = None
 ) -> Procedure:
     """Its link with what the first page can be told: the department, and the business once that is registered."""
     if one.is_needed is False:
         return one
     registered = (activity.number or name) if activity else ""
+    first_day = plan.start.start if plan and plan.start else None
     known = {
         "activity": {"name": name},
         "file": {"activities": registered},
@@ -117,6 +124,7 @@ def _prefilled(
             "activity": registered,
             "go_on": "1",
             "held_from": format_date(first_day) if first_day else "",
+            "persons": str(plan.headcount) if plan and plan.headcount else "",
         },
     }[one.code]
     return replace(one, url=f"{one.url}?{urlencode(known | {'department': department_id})}")
@@ -140,8 +148,7 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
     """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
     activity = plan.activity.activity if plan.activity else None
     found = [_registration(plan), _file(plan, day), _assessment(plan)]
-    first_day = plan.start.start if plan.start else None
-    return [_prefilled(one, plan.department.pk, plan.activity_name, activity, first_day) for one in found]
+    return [_prefilled(one, plan.department.pk, plan.activity_name, activity, plan) for one in found]
 
 
 def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day: date) -> list[Procedure]:
@@ -162,7 +169,7 @@ def _persons_of(record: RecordVersion) -> Persons:
     count = band_of(record.volume if hasattr(record, "volume") else questions()["persons"].words(record))
     if count is None or count.unit not in ("人", ""):
         return UNKNOWN
-    band = [one for one in _bands().values() if (one.lowest or 0) <= (count.lowest or 0)][-1]
+    band = band_for(count.lowest or 0)
     if band.highest is None or (count.highest is not None and count.highest <= band.highest):
         return band
     return Persons(band.lowest, None) if band.lowest else UNKNOWN

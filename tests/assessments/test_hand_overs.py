@@ -19,6 +19,7 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from notices.services import tell
 from organization.models import Role
+from records.planning.forms import QuestionsForm
 from tests.assessments.factories import (
     TODAY,
     assessed,
@@ -127,7 +128,7 @@ def test_a_submission_asks_for_each_sheet_of_its_level(people):
     assert sorted(row.sheets.values_list("level", flat=True)) == [Level.BASIC, Level.ALL]
 
 
-def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set_day):
+def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set_day):
     (clerk, office, _), walk, held_on = people, Walk(), DAY + timedelta(days=40)
     seed_layouts(SYSTEM)
     term = TermFactory(starts_on=DAY - timedelta(days=100), ends_on=DAY + timedelta(days=500))
@@ -140,16 +141,14 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     walk.home(clerk)
     walk.press("必要な手続を調べる*")
     walk.press("次へ", uses_numbers=True)
-    answers = {"makes_file": "no", "persons": "300000", "start": "R9.6.1"}
+    answers = {"makes_file": "no", "headcount": "350000", "start": "R9.6.1"}
     walk.press("必要な手続を確認", activity_name="地方税の賦課", **answers)
     walk.press("評価対象の事務を登録")
-    walk.press("登録")
-    walk.press("登録", persons="350000", handlers="600")
+    walk.press("登録", handlers="600")
     assert "しきい値判断：基礎項目評価および全項目評価" in walk.page.response.text
     walk.press("評価を開始")
     walk.press("評価書を添付*")
-    assert "基礎項目評価書の添付" in walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf())).response.text
-    walk.press("添付", file=SimpleUploadedFile("基礎.pdf", pdf()))
+    walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf()), basic_file=SimpleUploadedFile("基礎.pdf", pdf()))
     walk.press("保存", heard_from="R8.12.31", heard_until="R9.1.30")
 
     walk.home(office)
@@ -159,6 +158,10 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     meeting.refresh_from_db()
     item = meeting.items.get(matter_kind="assessment")
     assert (item.consultation.number, item.papers.get().is_ready) == (1, True)
+    typed = Visitor(office).client.get(reverse("review_assessment", args=[Assessment.objects.get().work_id]))
+    assert "令和9年2月9日の会議の次第にあります" in typed.text
+    assert tasks(clerk, "assessments")[0].is_awaited
+    assert tasks(office, "assessments")[0].step_url == meeting.get_absolute_url()
     walk.home(office)
     walk.press("記録*")
     walk.press("全員出席で開会*")
@@ -168,7 +171,6 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
     walk.home(office)
     walk.press("提出日を登録*")
     walk.press("保存")
-    walk.press("公表日を登録*")
     walk.press("保存", is_shown=True)
     public = Visitor()
     page = public.open(reverse("public_assessments"))
@@ -183,7 +185,22 @@ def test_from_the_first_question_to_the_publication_in_24_page_loads(people, set
         words for words in ("第三者点検が終わりました", "提出しました", "公表されました") if words not in told
     ] == []
     assert not Notice.objects.filter(user=office, text__contains="つぎの手順", read_at=None).exists()
-    walk.check(24)
+    walk.check(21)
+
+
+def test_a_hearing_that_is_over_asks_for_its_opinions(people, set_day):
+    clerk, _, department = people
+    row = started(work(department, persons=350_000))
+    assert "意見と対応を入力" not in hear(clerk, row, DAY, DAY + timedelta(days=30)).response.text
+    set_day(DAY + timedelta(days=31))
+    assert "意見と対応を入力" in Visitor(clerk).client.get(row.work.get_absolute_url()).text
+
+
+def test_a_headcount_outside_the_chosen_band_is_refused(people):
+    answers = {"activity": "new", "activity_name": "賦課", "makes_file": "no", "uses_numbers": "yes"}
+    for band, count, fits in [("1000", 9999, True), ("1000", 10000, False), ("unknown", 5, True), ("", 0, True)]:
+        form = QuestionsForm(answers | {"persons": band, "headcount": count}, actor=people[0], day=DAY)
+        assert list(form.errors) == ([] if fits else ["headcount"])
 
 
 def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):

@@ -127,7 +127,8 @@ class Progress:
         if one.field == "reviewed_on" and (row.heard_until or not missing):
             return self._review(row, one, can_enter=not missing)
         if missing:
-            return Step(one.label, note=f"{one.citation}。先に必要な手順：{'、'.join(missing)}")
+            whose = "" if one.action in self.may or one == procedure.HEARING else localize("情報公開課が登録します。")
+            return Step(one.label, note=f"{one.citation}。{whose}先に必要な手順：{'、'.join(missing)}")
         note = str(one.citation) if one.action in self.may else localize("情報公開課が登録します。")
         query = {GO_ON: 1} if one.field == "submitted_on" else None
         return Step(one.label, note=note, button=self._button(one.action, query=query))

@@ -67,7 +67,9 @@ class HearingForm(LockedForm):
         help_text=localize_lazy("30日（区の方針がそれより長い場合は、その日数）に満たない場合に入力します。"),
     )
     heard_opinions = text_box(
-        "住民等の意見と対応", required=False, help_text="意見の件数と評価書の見直しの内容。氏名は入力しないでください。"
+        "住民等の意見と対応",
+        required=False,
+        help_text="意見の件数と評価書の見直しの内容。提出の登録でも入力できます。氏名は入力しないでください。",
     )
 
 
@@ -100,10 +102,13 @@ class StepDayForm(DayForm, LockedForm):
 
 
 class SubmissionForm(StepDayForm):
-    """With a field for each 評価書 that is still missing."""
+    """With a field for each 評価書 that is still missing, and for a hearing's opinions if nobody has entered them."""
 
-    def __init__(self, *args: Any, missing: Sequence[int], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, missing: Sequence[int], lacks_opinions: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if lacks_opinions:
+            hint = "まだ入力されていません。意見がなかった場合は、その旨を入力します。氏名は入力しないでください。"
+            self.fields["heard_opinions"] = text_box("住民等の意見と対応", required=False, help_text=hint)
         for level in missing:
             self.fields[f"sheet_{level}"] = CheckedFileField(label=sheet_name(level), purpose=SHEET)
 

@@ -147,11 +147,13 @@ def printed_names(work: AssessedWork) -> dict[str, str]:
 
 
 @transaction.atomic
-def submit_assessment(row: Assessment, *, submitted_on: date, lock: int, on: date, actor: Actor) -> Assessment:
+def submit_assessment(
+    row: Assessment, *, submitted_on: date, lock: int, on: date, actor: Actor, heard_opinions: str = ""
+) -> Assessment:
     """個人情報保護委員会への提出. Raises StepsMissing without the steps before it and each 評価書."""
     row = locked_assessment(row, actor, "submit_assessment", lock)
     _require_steps(row, "submitted_on", on)
-    row.submitted_on = submitted_on
+    row.submitted_on, row.heard_opinions = submitted_on, heard_opinions or row.heard_opinions
     require_past(row, {"submitted_on": submitted_on}, on)
     with handing_on(row, on, actor):
         return row.store_as(actor, action="submit_assessment")

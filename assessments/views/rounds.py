@@ -1,5 +1,6 @@
 """評価の手順のページ: each step is written on a page of its own."""
 
+from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
@@ -15,7 +16,7 @@ from assessments.forms.rounds import (
     SubmissionForm,
     TakeOverForm,
 )
-from assessments.models import AssessedWork, Occasion
+from assessments.models import LEAST_HEARING, AssessedWork, AssessmentPolicy, Occasion
 from assessments.procedure import missing_sheets
 from assessments.services import assessing as services
 from assessments.services import past
@@ -56,6 +57,14 @@ class HearAssessmentView(AssessmentFormView):
     service = services.hear_assessment
     heading = "公示と住民等の意見聴取"
 
+    def get_explanation(self) -> str:
+        if self.object.heard_until:
+            return ""
+        policy = AssessmentPolicy.objects.as_of(self.today).first()
+        days = policy.hearing_days if policy else LEAST_HEARING
+        last = self.today + timedelta(days=days - 1)
+        return f"期間は{days}日以上です。本日公示する場合、末日は{format_date(last)}以降です。"
+
 
 class ReviewAssessmentView(AssessmentFormView):
     form_class = ReviewForm
@@ -80,7 +89,9 @@ class SubmitAssessmentView(AssessmentFormView):
 
     def form_options(self) -> dict[str, Any]:
         day = {"name": "submitted_on", "label": "委員会へ提出した日", "on": self.today}
-        return day | {"missing": missing_sheets(self.object)}
+        was_asked = "heard_opinions" in self.request.POST
+        lacks_opinions = bool(self.object.heard_until) and (was_asked or not self.object.heard_opinions)
+        return day | {"missing": missing_sheets(self.object), "lacks_opinions": lacks_opinions}
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:
@@ -88,7 +99,8 @@ class SubmitAssessmentView(AssessmentFormView):
         for level in missing_sheets(self.object):
             sheet = {"level": level, "dated_on": self.today, "note": "提出版", "file": given[f"sheet_{level}"]}
             attach_assessment_sheet(self.object, on=self.today, actor=self.user, **sheet)
-        return self.call_service(submitted_on=given["submitted_on"], lock=given["lock"])
+        opinions = given.get("heard_opinions", "")
+        return self.call_service(submitted_on=given["submitted_on"], heard_opinions=opinions, lock=given["lock"])
 
 
 class PublishAssessmentView(AssessmentFormView):

@@ -106,6 +106,7 @@ class BringForm(WardForm):
         rows = Meeting.objects.filter(status__in=matters.AHEAD).select_related("body").order_by("held_on", "pk")
         field.queryset, field.label_from_instance = rows, lambda row: f"{row}（{format_date(row.held_on)}）"
         chosen = next((one for one in offered if one.key == self.initial.get("matter")), None)
+        self.date_rule = chosen.date_rule if chosen else ""
         if chosen and (last := getattr(chosen.row, "heard_until", None)):
             field.queryset = rows.filter(held_on__gt=last)
 

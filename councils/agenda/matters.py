@@ -62,6 +62,11 @@ class Matter:
         """Its 資料."""
         return content_of(self.row.file)
 
+    @property
+    def date_rule(self) -> str:
+        """Which meetings can take it, as a sentence; empty where any can."""
+        return ""
+
     def require_fitting(self, meeting: Meeting) -> None:
         """Raise DomainError for a meeting that comes too early."""
 
@@ -101,9 +106,14 @@ class Review(Matter):
         sheet = self.row.sheets.standing().filter(level=self.row.level, file__type=FileType.PDF).last()
         return content_of(sheet.file) if sheet else None
 
+    @property
+    def date_rule(self) -> str:
+        last = self.row.heard_until
+        return f"第三者点検は、意見聴取の末日（{format_date(last)}）より後の会議に諮ってください。" if last else ""
+
     def require_fitting(self, meeting: Meeting) -> None:
         if (last := self.row.heard_until) and meeting.held_on <= last:
-            raise DomainError(f"第三者点検は、意見聴取の末日（{format_date(last)}）より後の会議を選択してください。")
+            raise DomainError(self.date_rule)
 
     def settle(self, outcome: Outcome, actor: Actor) -> None:
         opinions = "\n".join(filter(None, [outcome.phrase, outcome.conditions]))

@@ -14,6 +14,7 @@ from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet, remove_assessment_sheet
 from common.protection import Level
 from councils.meetings.services.convening import convene_meeting
+from councils.models import Meeting
 from files.forms import Upload
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -170,7 +171,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
 
     walk.home(office)
     walk.press("提出日を登録*")
-    walk.press("保存")
+    walk.press("保存", heard_opinions="意見なし")
     walk.press("保存", is_shown=True)
     public = Visitor()
     page = public.open(reverse("public_assessments"))
@@ -180,12 +181,30 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     assert (row.status, row.work.held_from, row.reviewed_on) == (AssessmentStatus.DONE, date(2027, 6, 1), held_on)
     assert (row.review_body, row.printed_departments) == (meeting.body.name, "税務課")
     assert "委託先を明記すること。" in row.review_opinions
+    assert row.heard_opinions == "意見なし"
     told = "".join(Notice.objects.filter(user=clerk).values_list("text", flat=True))
     assert [
         words for words in ("第三者点検が終わりました", "提出しました", "公表されました") if words not in told
     ] == []
     assert not Notice.objects.filter(user=office, text__contains="つぎの手順", read_at=None).exists()
     walk.check(21)
+
+
+def test_a_meeting_that_is_created_for_a_review_has_it_on_the_agenda_or_is_not_saved(people):
+    clerk, office, department = people
+    term, walk = TermFactory(starts_on=DAY - timedelta(days=100), ends_on=DAY + timedelta(days=500)), Walk()
+    early = meeting_of(term, held_on=DAY + timedelta(days=10))
+    hear(clerk, started(work(department, persons=350_000)), DAY, DAY + timedelta(days=30))
+    walk.home(office)
+    rule = "意見聴取の末日（令和9年1月30日）より後の会議"
+    assert rule in walk.press("会議の次第に追加*").response.text
+    page, visitor = walk.press("会議を登録"), Visitor(office)
+    assert rule in page.response.text
+    page = visitor.press(page, page.primary()[0], {"held_on": "R9.1.30"})
+    assert (page.response.status_code, list(Meeting.objects.all())) == (422, [early])
+    for _ in range(2):  # a double click
+        assert visitor.press(page, page.primary()[0], {"held_on": "R9.2.1"}).response.status_code == 200
+    assert Meeting.objects.get(items__matter_kind="assessment").held_on == date(2027, 2, 1)
 
 
 def test_a_hearing_that_is_over_asks_for_its_opinions(people, set_day):

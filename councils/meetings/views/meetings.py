@@ -7,16 +7,19 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common.text import row_number
-from councils.agenda import agenda
+from councils.agenda import agenda, matters
 from councils.agenda.changes import agenda_changes
+from councils.agenda.services.matters import bring_matter
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import (
     CancelMeetingForm,
@@ -117,7 +120,26 @@ class CreateMeetingView(ServiceFormView):
     list_page = ("審議会の会議", "meeting_list")
     success_message = "{result}を登録しました。"
 
+    @cached_property
+    def matter(self) -> matters.Matter | None:
+        """What the meeting is created for, from `?matter=`. A form that is sent twice still finds it."""
+        key = self.request.GET.get("matter")
+        offered = matters.waiting(self.today, also_listed=self.request.method == "POST") if key else []
+        return next((one for one in offered if one.key == key), None)
+
+    def get_explanation(self) -> str:
+        return f"「{self.matter}」を、この会議の次第に追加します。{self.matter.date_rule}" if self.matter else ""
+
+    @transaction.atomic
+    def perform(self, form: Any) -> Any:
+        meeting = super().perform(form)
+        if self.matter and self.request.POST.get("then") == "matter":
+            bring_matter(meeting, matter=self.matter, actor=self.user)
+        return meeting
+
     def get_next_url(self, result: Any) -> Any:
+        if self.matter and self.request.POST.get("then") == "matter":
+            return result
         if matter := self.request.GET.get("matter"):
             return reverse("bring_matter", query={"matter": matter})
         if proposal := row_number(self.request.GET.get("proposal", "")):

@@ -110,7 +110,9 @@ class Progress:
         for one in procedure.steps_of(row, policy):
             step = self._step(row, one, is_next=one == following)
             if point and point.publish_by and one == following:
-                limit = point.warning or f"公表の期限は{format_date(point.publish_by)}です。"
+                target = days.get(one.field, point.publish_by)
+                own = f"この手順の目安は{format_date(target)}、" if target != point.publish_by else ""
+                limit = point.warning or f"{own}公表の期限は{format_date(point.publish_by)}です。"
                 step = replace(step, note=f"{step.note.removesuffix('。')}。{limit}")
             yield replace(step, due=days.get(one.field), code=one.action)
 

@@ -109,7 +109,7 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
     field_order = ("department", "name", "persons", "handlers")
-    optional_notes = dict.fromkeys(("persons", "handlers"), "本日時点。後からでも入力できます")
+    optional_notes = dict.fromkeys(("persons", "handlers"), "本日時点の数または見込み")
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

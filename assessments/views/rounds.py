@@ -24,6 +24,7 @@ from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
 from assessments.standing import Standing, standings
 from assessments.views.base import AssessmentFormView, WorkFormView
+from common.municipality import localize
 from common.wareki import format_date
 from web.forms import ReasonForm
 
@@ -63,7 +64,8 @@ class HearAssessmentView(AssessmentFormView):
         policy = AssessmentPolicy.objects.as_of(self.today).first()
         days = policy.hearing_days if policy else LEAST_HEARING
         last = self.today + timedelta(days=days - 1)
-        return f"期間は{days}日以上です。本日公示する場合、末日は{format_date(last)}以降です。"
+        site = localize("保存しても公示はされません。公表ページへの掲載は、情報公開課に依頼してください。")
+        return f"期間は{days}日以上です。本日公示する場合、末日は{format_date(last)}以降です。{site}"
 
 
 class ReviewAssessmentView(AssessmentFormView):

@@ -147,7 +147,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     walk.press("評価対象の事務を登録")
     walk.press("登録", handlers="600")
     assert "しきい値判断：基礎項目評価および全項目評価" in walk.page.response.text
-    walk.press("評価を開始")
+    assert "この手順の目安は令和9年3月20日、公表の期限は令和9年5月31日" in walk.press("評価を開始").response.text
     walk.press("評価書を添付*")
     walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf()), basic_file=SimpleUploadedFile("基礎.pdf", pdf()))
     walk.press("保存", heard_from="R8.12.31", heard_until="R9.1.30")

@@ -27,7 +27,7 @@ from common.protection import Level
 from file_register.models import FileCount, PersonalFileVersion
 from incidents.duties.holders import organ_key
 
-# The council's app annotates a round with its `review_meeting` and `review_day`, and `has_meeting`, any ahead.
+# The council's app annotates a round with its `review_meeting` and `review_day`, and the `last_meeting_day` planned.
 REVIEW_MEETINGS: list[Callable[[], dict[str, Any]]] = []
 
 

@@ -32,6 +32,7 @@ _OCCASIONS = {
 }
 _JUDGEMENT, _TO_AGENDA = "しきい値判断", "会議の次第に追加"
 SHEET = "attach_assessment_sheet"
+NOT_POSTED = "意見募集は、このシステムの公表ページに未掲載です。"
 GO_ON = "go_on"  # in a form's URL: after saving, open the form of the next step
 
 
@@ -124,6 +125,10 @@ class Progress:
                 note = f"{row.hearing_words}実施予定" if is_ahead else f"{note}まで実施中"
             lacks_opinions = one == procedure.HEARING and not (is_next or row.heard_opinions)
             links = self._link(one.action, "意見と対応を入力" if lacks_opinions else "編集")
+            if is_next and row.heard_from and not row.shown:
+                note += f"。{NOT_POSTED}"
+                if post := self._button("show_assessment", "意見募集を掲載", row.pk):
+                    links.append(Link(post.label, post.url))
             return Step(one.label, done=not is_next, note=note, links=links)
         missing = procedure.missing_before(row, one.field, self.standing.policy, self.today)
         if one.field == "reviewed_on" and (row.heard_until or not missing):
@@ -149,8 +154,9 @@ class Progress:
             return Step(one.label, note=localize("情報公開課が手続を行います。"))
         if "bring_matter" not in self.may:
             return Step(one.label, note=str(one.citation), button=self._button(one.action) if can_enter else None)
-        url = reverse("bring_matter", query={"matter": f"assessment-{row.pk}"})
-        if row.has_meeting or not can_enter:
+        fits = row.last_meeting_day and row.last_meeting_day > (row.heard_until or date.min)
+        url = reverse("bring_matter" if fits else "create_meeting", query={"matter": f"assessment-{row.pk}"})
+        if row.last_meeting_day or not can_enter:
             return Step(one.label, note=str(one.citation), links=typed, button=Button(_TO_AGENDA, url))
         return Step(one.label, note=str(one.citation), links=[Link(_TO_AGENDA, url)], button=self._button(one.action))
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import date
 
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse, reverse_lazy
@@ -10,7 +11,7 @@ from assessments.listing import by_urgency
 from assessments.models import AssessedWork, Assessment, Occasion, WorkDepartment
 from assessments.points import PointKind
 from assessments.standing import Standing, standings
-from assessments.steps import Progress
+from assessments.steps import NOT_POSTED, Progress
 from common.wareki import format_date
 from organization import modules
 from organization.charge_holders import staffed
@@ -54,6 +55,9 @@ class Assessments(TaskSource):
         # The words of a running round may name a later step.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
         words = [row.departments, duty, f"つぎの処理：{step.title}" if step else "", point.warning]
+        running = row.running
+        if running and not running.shown and "show_assessment" in may and (running.heard_until or date.min) >= self.day:
+            words.append(NOT_POSTED)
         task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last)
         if step and step.button:
             task = replace(task, step_url=step.button.url, button=step.button.label)

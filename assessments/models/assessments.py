@@ -43,7 +43,7 @@ class Assessment(CountedSaves, TrackedModel):
     # Annotated by `standings`.
     has_sheet: bool
     has_basic_sheet: bool
-    has_meeting = False
+    last_meeting_day: date | None = None
     review_day: date | None = None
     review_meeting: int | None = None
 

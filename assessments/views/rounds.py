@@ -64,7 +64,7 @@ class HearAssessmentView(AssessmentFormView):
         policy = AssessmentPolicy.objects.as_of(self.today).first()
         days = policy.hearing_days if policy else LEAST_HEARING
         last = self.today + timedelta(days=days - 1)
-        site = localize("保存しても公示はされません。公表ページへの掲載は、情報公開課に依頼してください。")
+        site = localize("保存しても公示はされません。公表ページへの掲載は、情報公開課が行います。")
         return f"期間は{days}日以上です。本日公示する場合、末日は{format_date(last)}以降です。{site}"
 
 
@@ -110,6 +110,10 @@ class PublishAssessmentView(AssessmentFormView):
     service = services.publish_assessment
     heading = "評価書の公表"
     explanation = "公表した日を登録すると、評価が終了します。公表ページへの掲載も、ここで選択できます。"
+
+    def get_initial(self) -> dict[str, Any]:
+        """Residents who were asked on the public page look for the result there."""
+        return super().get_initial() | {"is_shown": bool(self.object.shown)}
 
     def form_options(self) -> dict[str, Any]:
         return {"name": "published_on", "label": "公表した日", "on": self.today}

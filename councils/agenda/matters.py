@@ -229,11 +229,11 @@ def follow(outcome: Outcome, actor: Actor) -> None:
 
 
 def review_meetings() -> dict[str, Any]:
-    """For `assessments.standing`: the meeting that has a round, its day, and whether any meeting could take it."""
+    """For `assessments.standing`: the meeting that has a round, its day, and the day of the last one planned."""
     later = Meeting.objects.filter(status__in=AHEAD)
     items = open_items(Review.code, OuterRef("pk"))
     return {
         "review_meeting": Subquery(items.values("meeting")[:1]),
         "review_day": Subquery(items.values("meeting__held_on")[:1]),
-        "has_meeting": Exists(later),
+        "last_meeting_day": Subquery(later.order_by("-held_on").values("held_on")[:1]),
     }

@@ -204,7 +204,7 @@ class QuestionsForm(WardForm):
         given = self.cleaned_data
         implied = {OUTSOURCING.code: given["uses_cloud"], LINKAGE.code: given["connects"]}
         activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
-        headcount = given["headcount"]
+        headcount = given.get("headcount")  # the interview does not ask it
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
             kinds=[KINDS[code] for code, _ in intentions() if code in codes],

@@ -197,8 +197,8 @@ def test_a_meeting_that_is_created_for_a_review_has_it_on_the_agenda_or_is_not_s
     hear(clerk, started(work(department, persons=350_000)), DAY, DAY + timedelta(days=30))
     walk.home(office)
     rule = "意見聴取の末日（令和9年1月30日）より後の会議"
-    assert rule in walk.press("会議の次第に追加*").response.text
-    page, visitor = walk.press("会議を登録"), Visitor(office)
+    assert "公表ページに未掲載" in tasks(office, "assessments")[0].detail
+    page, visitor = walk.press("会議の次第に追加*"), Visitor(office)
     assert rule in page.response.text
     page = visitor.press(page, page.primary()[0], {"held_on": "R9.1.30"})
     assert (page.response.status_code, list(Meeting.objects.all())) == (422, [early])
@@ -237,6 +237,7 @@ def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):
     assert client.post(url, {"is_shown": "on"}).status_code == 422
     assert (client.post(url, values).status_code, statuses()) == (303, [200, 404])
     assert row.hearing_words in public.get(reverse("public_assessments")).text
+    assert client.get(reverse("publish_assessment", args=[row.work_id])).context["form"]["is_shown"].value()
     assert (client.post(url, {}).status_code, statuses()) == (303, [404, 404])
 
 

@@ -128,7 +128,7 @@ class CreateMeetingView(ServiceFormView):
         return next((one for one in offered if one.key == key), None)
 
     def get_explanation(self) -> str:
-        return f"「{self.matter}」を、この会議の次第に追加します。{self.matter.date_rule}" if self.matter else ""
+        return f"「{self.matter}」を扱う会議を、新たに登録します。{self.matter.date_rule}" if self.matter else ""
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:

@@ -32,6 +32,8 @@ class FallsToHead(TaskSource):
 class FallsToOffice(TaskSource):
     """`register` puts it before each source that has an action of `STOOD_IN_FOR`."""
 
+    is_for_calendar = False
+
     def is_offered(self) -> bool:
         return self._is_office() or super().is_offered()
 
@@ -46,8 +48,14 @@ class FallsToOffice(TaskSource):
         own = Q(pk__in=super().own_rows().values("pk") if super().is_offered() else [])
         return rows.filter(own | rules.unattended(rows.model, self.actions))
 
+    def calendar_items(self) -> Any:
+        """A date does not say whose it is, and the query that tells is costly to build."""
+        source = copy(self)
+        source.is_for_calendar = True
+        return super(FallsToOffice, source).calendar_items()
+
     def read(self, rows: QuerySet) -> QuerySet:
-        if self._is_office():
+        if self._is_office() and not self.is_for_calendar:
             same = rows.model._default_manager.filter(pk=OuterRef("pk"))
             rows = rows.annotate(
                 is_unattended=Exists(same.filter(rules.unattended(rows.model, self.actions))),

@@ -48,11 +48,12 @@ class FallsToOffice(TaskSource):
         own = Q(pk__in=super().own_rows().values("pk") if super().is_offered() else [])
         return rows.filter(own | rules.unattended(rows.model, self.actions))
 
-    def calendar_items(self) -> Any:
+    def calendar_items(self) -> QuerySet:
         """A date does not say whose it is, and the query that tells is costly to build."""
         source = copy(self)
         source.is_for_calendar = True
-        return super(FallsToOffice, source).calendar_items()
+        found: QuerySet = super(FallsToOffice, source).calendar_items()
+        return found
 
     def read(self, rows: QuerySet) -> QuerySet:
         if self._is_office() and not self.is_for_calendar:

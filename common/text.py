@@ -68,7 +68,7 @@ _STRAY_SELECTORS = re.compile(rf"(?<![^\s{_SELECTOR}])[{_SELECTOR}]+")  # behind
 SOFT_BREAK = re.compile("[\v\f\u2028\u2029]")  # Word's line and page breaks, Unicode's separators
 _AROUND = 10  # characters shown on either side of one that cannot be seen
 
-_LONGEST_KEY = 18  # figures of the largest key that a column holds
+_LARGEST_KEY = 2**63 - 1  # that a column holds
 
 
 def as_seen(text: str) -> str:
@@ -111,7 +111,8 @@ def control_fault(text: str) -> str:
 
 def row_number(text: str) -> int | None:
     """行の番号: the key of a row as an address or a form names it; None for what no column can hold as one."""
-    return int(text) if text.isascii() and text.isdecimal() and len(text) <= _LONGEST_KEY else None
+    is_number = text.isascii() and text.isdecimal() and len(text) <= len(str(_LARGEST_KEY))
+    return int(text) if is_number and int(text) <= _LARGEST_KEY else None
 
 
 def fold_dashes(text: str) -> str:

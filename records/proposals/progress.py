@@ -19,6 +19,7 @@ from records.proposals.self_approvals import OWN_FILINGS, self_approver_of
 from records.proposals.services.authorship import edited_since_return, is_own_work
 from records.proposals.services.settling import awaiting_provider, open_records
 from records.proposals.services.steps import is_revisable
+from records.proposals.services.undoing import is_finally_called_off
 from records.register.services.revisions import UNTOUCHED, is_untouched
 from records.review.services.completeness import missing_fields
 from records.sheets.buffering import Unsaved
@@ -51,6 +52,8 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
         actions.remove("submit_proposal")
     actions -= {action for action, route in _ROUTES.items() if not open_records(records, route)}
     actions.discard("undo_acceptance" if any(record.status in RESULTS for record in records) else "undo_decision")
+    if is_finally_called_off(records):
+        actions.discard("undo_acceptance")
     if proposal.is_waiting and not is_revisable(records):
         actions -= {"reopen_proposal", "return_proposal"}
     if not proposal.has_unmet_conditions or all(record.is_called_off for record in records):

@@ -564,6 +564,17 @@ def test_a_start_is_called_off_with_its_file_and_its_contract(ward):
         plans.undo_plan_change(PlanChange.objects.get(), reason=WHY, actor=ward.office)
 
 
+def test_a_called_off_start_cannot_be_accepted_again_without_effect(ward):
+    row, office = coming_activity(ward)[-1], Visitor(ward.office)
+    url = reverse("undo_acceptance", args=[row.proposal_id])
+    assert url in office.client.get(row.proposal.get_absolute_url()).text
+    replan(ward, row, FEBRUARY, None)
+    for undo in (undoing.undo_acceptance, undoing.undo_decision):
+        with refused(undoing.CannotUndo):
+            undo(row.proposal, reason=WHY, actor=ward.office)
+    assert url not in office.client.get(row.proposal.get_absolute_url()).text
+
+
 @pytest.mark.parametrize("code", ["activity", "file", "outsourcing"])
 def test_a_change_is_called_off_and_another_can_follow(ward, code):
     row = entry(ward, code)

@@ -3,6 +3,8 @@
 The trail keeps what was believed meanwhile; the right step is taken afterwards.
 """
 
+from collections.abc import Sequence
+
 from django.db import transaction
 
 from common.municipality import localize
@@ -114,10 +116,17 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     return lock_proposal(proposal)
 
 
+def is_finally_called_off(records: Sequence[RecordVersion]) -> bool:
+    """Whether each is a start or a change that was called off. Accepted again, none would come into force."""
+    return bool(records) and all(record.is_called_off and not record.is_end for record in records)
+
+
 def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str) -> Proposal:
     records = proposal.records()
     if any(record.status in RESULTS for record in records):
         raise CannotUndo("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
+    if is_finally_called_off(records):
+        raise CannotUndo("取りやめた案件の受理は、取り消せません。再び行う場合は、改めて起案してください。")
     for record in records:
         record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
         end_force(record, actor, action, reason)

@@ -180,7 +180,7 @@ def needs_wording(statement: Statement) -> bool:
 
 
 def has_former_contact(incident: Incident) -> bool:
-    """Whether its 問合せ先 names a 課 that is gone. Only a person knows the successor's 係 and telephone."""
+    """Whether its 問合せ先 names a 課 that is gone or renamed. Only a person knows the present 係 and telephone."""
     return contact_on(incident.contact, timezone.localdate()) != incident.contact
 
 

@@ -178,6 +178,27 @@ def test_a_contact_follows_a_reorganization_and_is_confirmed_again(people, typed
     assert "この文で確定" not in words(opened(office, incident, f"?paper={paper.pk}"))
 
 
+@pytest.mark.parametrize(
+    ("before", "after"), [("税務課", "課税課"), ("税務課", "区民税務課"), ("区民税務課", "税務課")]
+)
+def test_a_contact_follows_a_department_that_is_renamed_in_place(people, before, after):
+    office, unit = people[0], DepartmentFactory(name=before)
+    incident = leak(**WORDED | {"contact": f"{before}管理係\n電話　1234"})
+    unit.store_as(SYSTEM, action="edit_organization", name=after)
+    paper = drafted(incident, RELEASE, day=TODAY)
+    assert texts(paper)["contact"] == f"{after}管理係\n電話　1234"
+    assert send(office, opened(office, incident, f"?paper={paper.pk}"), "この文で確定").status_code == 303
+    assert "この文で確定" not in words(opened(office, incident, f"?paper={paper.pk}"))
+
+
+def test_a_contact_keeps_a_former_name_that_another_department_has_now(people):
+    other, renamed = DepartmentFactory(name="納税課"), DepartmentFactory(name="税務課")
+    renamed.store_as(SYSTEM, action="edit_organization", name="課税課")
+    other.store_as(SYSTEM, action="edit_organization", name="税務課")
+    incident = leak(**WORDED | {"contact": "税務課\n電話　1234"})
+    assert texts(drafted(incident, RELEASE, day=TODAY))["contact"] == incident.contact
+
+
 def test_a_measure_that_is_done_says_so_and_voids_no_approval(people):
     approval.choose()
     incident = leak(cause="確認不足", **WORDED)

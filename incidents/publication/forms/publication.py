@@ -115,7 +115,7 @@ class WordingForm(SummaryForm):
         self.optional_notes = self.optional_notes | dict.fromkeys(self.lines, "空欄の場合は記載しない")
         self.SECTIONS = (("プレスリリースに記載する経緯（対外的な文に書き直します）", tuple(self.lines)),)
         if has_former_contact(incident):
-            note = "組織改正のため、課名を承継先に改めています。課名、係名、所在地および電話番号を確認してください。"
+            note = "組織改正のため、課名を改めています。課名、係名、所在地および電話番号を確認してください。"
             self.fields["contact"].help_text = note
         if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
             del self.fields["names_checked"]

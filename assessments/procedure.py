@@ -70,6 +70,16 @@ def to_review(day: date) -> QuerySet[Assessment]:
     return rows.filter(by_policy | Q(level=Level.ALL, heard_until__isnull=False))
 
 
+def least_hearing_days(policy: AssessmentPolicy | None) -> int:
+    """How long a hearing lasts unless a reason is given."""
+    return policy.hearing_days if policy else LEAST_HEARING
+
+
+def earliest_hearing_end(policy: AssessmentPolicy | None, first: date) -> date:
+    """The last day of such a hearing that begins on `first`."""
+    return first + timedelta(days=least_hearing_days(policy) - 1)
+
+
 def last_days(row: Assessment, policy: AssessmentPolicy | None, publish_by: date | None) -> dict[str, date]:
     """By field, the last day of each step that has no day yet, counted back from `publish_by`; of a hearing, its start.
 
@@ -79,7 +89,7 @@ def last_days(row: Assessment, policy: AssessmentPolicy | None, publish_by: date
         return {}
     left = [step.field for step in steps_of(row, policy) if getattr(row, step.field) is None]
     since = max(filter(None, (getattr(row, name) for name in STEPS)), default=publish_by)
-    hearing = (policy.hearing_days if policy else LEAST_HEARING) if HEARING.field in left else 0
+    hearing = least_hearing_days(policy) if HEARING.field in left else 0
     needed = sum(_DAYS_FOR[field] for field in left)
     room, found, after = max(0, min(needed, (publish_by - since).days - hearing)), {}, 0
     for field in reversed(left):
@@ -92,8 +102,7 @@ def misfit(row: Assessment, policy: AssessmentPolicy | None, publish_by: date | 
     """Why the round cannot be published in time; empty while it can."""
     days = {"意見聴取の末日": row.heard_until}
     if row.heard_until is None and HEARING in steps_of(row, policy):
-        least = policy.hearing_days if policy else LEAST_HEARING
-        days["本日公示した場合の意見聴取の末日"] = today + timedelta(days=least - 1)
+        days["本日公示した場合の意見聴取の末日"] = earliest_hearing_end(policy, today)
     for name, day in (days | {"第三者点検の会議": row.review_day}).items():
         if publish_by and day and day >= publish_by:
             return (

@@ -8,14 +8,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from assessments.models import (
-    LEAST_HEARING,
     AssessedWork,
     Assessment,
     AssessmentPolicy,
     AssessmentStatus,
     Occasion,
 )
-from assessments.procedure import missing_before, missing_sheets, sheet_name
+from assessments.procedure import least_hearing_days, missing_before, missing_sheets, sheet_name
 from assessments.services.hand_overs import handing_on
 from assessments.services.rows import locked, locked_assessment, require_past, set_values
 from assessments.standing import standings
@@ -103,7 +102,7 @@ def hear_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on
     row = locked_assessment(row, actor, "hear_assessment", lock)
     set_values(row, values)
     policy = AssessmentPolicy.objects.as_of(on).first()
-    _require_long_hearing(row, policy.hearing_days if policy else LEAST_HEARING)
+    _require_long_hearing(row, least_hearing_days(policy))
     with handing_on(row, on, actor):
         return row.store_as(actor, action="hear_assessment")
 

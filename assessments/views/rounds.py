@@ -1,6 +1,5 @@
 """評価の手順のページ: each step is written on a page of its own."""
 
-from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
@@ -16,8 +15,8 @@ from assessments.forms.rounds import (
     SubmissionForm,
     TakeOverForm,
 )
-from assessments.models import LEAST_HEARING, AssessedWork, AssessmentPolicy, Occasion
-from assessments.procedure import missing_sheets
+from assessments.models import AssessedWork, AssessmentPolicy, Occasion
+from assessments.procedure import earliest_hearing_end, least_hearing_days, missing_sheets
 from assessments.services import assessing as services
 from assessments.services import past
 from assessments.services.public_entries import show_assessment
@@ -62,8 +61,8 @@ class HearAssessmentView(AssessmentFormView):
         if self.object.heard_until:
             return ""
         policy = AssessmentPolicy.objects.as_of(self.today).first()
-        days = policy.hearing_days if policy else LEAST_HEARING
-        last = self.today + timedelta(days=days - 1)
+        days = least_hearing_days(policy)
+        last = earliest_hearing_end(policy, self.today)
         site = localize("保存しても公示はされません。公表ページへの掲載は、情報公開課が行います。")
         return f"期間は{days}日以上です。本日公示する場合、末日は{format_date(last)}以降です。{site}"
 

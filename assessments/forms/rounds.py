@@ -184,8 +184,10 @@ class SheetForm(CaseForm):
 
     optional_notes = {"basic_file": "提出までに必要。同じ日付で添付します"}
 
-    def __init__(self, *args: Any, needs_basic: bool = False, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, needs_basic: bool = False, has_basic: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if has_basic:
+            self.optional_notes = {"basic_file": "添付済み。新しい版がある場合のみ"}
         self.fields["file"] = CheckedFileField(label="評価書のファイル", purpose=SHEET)
         if needs_basic:
             self.fields["basic_file"] = CheckedFileField(

@@ -6,7 +6,7 @@ from django.db import transaction
 
 from assessments.forms.rounds import SheetForm
 from assessments.models import LEVELS, AssessmentSheet
-from assessments.procedure import sheet_levels
+from assessments.procedure import missing_sheets, sheet_levels
 from assessments.services import sheets as services
 from assessments.views.base import AssessmentFormView, WorkFormView
 from common.protection import Level
@@ -30,7 +30,8 @@ class AttachAssessmentSheetView(AssessmentFormView):
 
     def form_options(self) -> dict[str, Any]:
         asks_for_basic = self.request.GET.get("level") == str(Level.BASIC.value)
-        return {"needs_basic": len(sheet_levels(self.object)) > 1 and not asks_for_basic}
+        needs_basic = len(sheet_levels(self.object)) > 1 and not asks_for_basic
+        return {"needs_basic": needs_basic, "has_basic": Level.BASIC not in missing_sheets(self.object)}
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:

@@ -129,6 +129,15 @@ def test_a_submission_asks_for_each_sheet_of_its_level(people):
     assert sorted(row.sheets.values_list("level", flat=True)) == [Level.BASIC, Level.ALL]
 
 
+def test_the_basic_sheet_is_called_needed_only_until_it_is_attached(people):
+    clerk, _, department = people
+    row = started(work(department, persons=350_000))
+    client, url = Visitor(clerk).client, reverse("attach_assessment_sheet", args=[row.work_id, row.pk])
+    assert "提出までに必要" in client.get(url).text
+    with_sheet(row)
+    assert "添付済み" in client.get(url).context["form"]["basic_file"].optional_note
+
+
 def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set_day):
     (clerk, office, _), walk, held_on = people, Walk(), DAY + timedelta(days=40)
     seed_layouts(SYSTEM)

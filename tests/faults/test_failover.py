@@ -35,7 +35,12 @@ from tests.organization.factories import person
 from tests.setup.ports import free_port
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("postgresql"), pytest.mark.sweep]
+pytestmark = [
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.only_on("postgresql"),
+    pytest.mark.sweep,
+    pytest.mark.usefixtures("true_clock"),  # the hosts keep the machine's time, and would find a session expired
+]
 SECONDS = float(os.environ.get("FAULT_SECONDS", "1"))  # of writing, before the primary dies and after it; of an absence
 CLIENTS = 4
 LIST = reverse_lazy("partner_list")

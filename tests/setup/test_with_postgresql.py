@@ -6,6 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import psycopg
 import pytest
 from django.conf import settings
 
@@ -125,3 +126,14 @@ def test_ctrl_c_reaches_the_command_and_the_cluster_is_removed():
     assert rest == "stopped\n"
     assert process.returncode == 130
     assert not cluster.exists()
+
+
+@pytest.mark.sweep
+def test_a_checkpoint_keeps_the_log_from_which_a_base_backup_has_just_started(running):
+    """pg_basebackup reserves the log only after its start, and the failover tests share their cluster with others."""
+    _, cluster = running
+    with psycopg.connect(host=str(cluster), user="ward", autocommit=True) as server:
+        (segment,) = server.execute("SELECT pg_walfile_name(pg_backup_start('copy', true))").fetchone()
+        server.execute("SELECT pg_switch_wal()")
+        server.execute("CHECKPOINT")
+        assert (segment,) in server.execute("SELECT name FROM pg_ls_waldir()").fetchall()

@@ -4,8 +4,11 @@ It knows no field's name: a form is sent as it opens, with what it requires or r
 """
 
 import re
+from contextlib import contextmanager
 from datetime import datetime, timedelta
+from hashlib import sha256
 from itertools import cycle, islice
+from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urljoin
 
@@ -20,6 +23,7 @@ from lxml import html
 from printing.prose.filling import TO_FILL
 
 OFFICE, DEPARTMENT = ("kokai-tanto", "kokai-kacho"), ("shuno-tanto", "shuno-kacho")
+ADMINISTRATOR = "kanri"
 # By the case's name: its model, who takes turns, and the status in which it has ended.
 ENDS = {
     "awaiting_approval": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
@@ -32,8 +36,12 @@ ENDS = {
     "approved_by_one_officer": ("records.Proposal", OFFICE, {"notified"}),
     "defence_in_draft": ("disclosures.Letter", OFFICE, {"issued"}),
     "ruling_awaiting_approval": ("disclosures.Letter", OFFICE, {"issued"}),
+    "move_awaiting_office": ("registry.PlanChange", OFFICE, {"registered"}),
+    "call_off_awaiting_head": ("registry.PlanChange", (DEPARTMENT[1], OFFICE[0]), {"registered"}),
+    "notified_before_execution": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
 }
 DAYS_AHEAD = 90
+OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
 
 
 def in_force(rows):
@@ -49,6 +57,66 @@ def hearing(rows):
     return [rows.get().status, rows.get().heard_until < timezone.localdate()]
 
 
+def recipients_around_update(rows):
+    """Lets the day of the 一括反映 come, and reads its file on the day before and on that day."""
+    from registry.copies.services import complete_due_updates
+
+    day = rows.get().on
+    moment = timezone.now() + (day - timezone.localdate())
+    versions = apps.get_model("file_register.PersonalFileVersion").objects.filter(name="納付の案内先ファイル（見本）")
+    with pytest.MonkeyPatch.context() as patched, transaction.atomic():
+        patched.setattr(timezone, "now", lambda: moment)
+        complete_due_updates(day)
+        recipients = [versions.as_of(on).get().recipients for on in (day - timedelta(days=1), day)]
+        transaction.set_rollback(True)
+    return recipients
+
+
+def companies(rows):
+    """Reads who was inspected and with what result, who has the contract today, and that sheet's subcontractors."""
+    contract = rows.get().outsourcing
+    inspection = contract.supervision.get(kind="inspection")
+    inspected = contract.versions.as_of(inspection.on).get()
+    present = contract.versions.as_of(timezone.localdate()).get()
+    subcontractors = [subcontract["name"] for subcontract in present.subcontracts]
+    return [inspected.partner_name, inspection.check_counts, present.partner_name, subcontractors]
+
+
+def merged_copy(rows):
+    """Reads whether another version is in force on the later day, and the field that each change has set."""
+    from registry.coming import timeline_of
+
+    superseded = rows.get()
+    day = timezone.localdate() + timedelta(days=DAYS_AHEAD)
+    version = timeline_of(superseded).versions(superseded).as_of(day).get()
+    return [version != superseded, version.purpose, version.responsible]
+
+
+def packet_files(rows):
+    """Reads whether the office downloads the packet and each upload with the bytes that were stored."""
+    distribution = rows.get()
+    client, _ = signed_in(OFFICE[0])
+    are_whole = []
+    for row in (distribution, *distribution.meeting.papers.all()):
+        content = client.get(reverse("download_file", args=[row.file_id])).getvalue()
+        are_whole.append(sha256(content).hexdigest() == row.file.digest)
+    return are_whole
+
+
+def public_sheet(rows):
+    """Reads the status, and whether a visitor downloads the file that was uploaded."""
+    assessment = rows.get()
+    response = Client().get(reverse("public_assessment_file", args=[assessment.sheets.get().pk, "xlsx"]))
+    return [assessment.status, response.getvalue() == (OUTSIDE / "assessment-hidden-sheet.xlsx").read_bytes()]
+
+
+def imported_user(rows):
+    """Reads the status, and whether the password in the file signs its user in."""
+    user = apps.get_model("organization.User").objects.get(username="reiji9")
+    return [rows.get().status, user.check_password("mihon-hajime-9")]
+
+
+BOTH_CHANGES = [True, "先に変わる目的（見本）", "収納管理課長（見本）"]
 # What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
 WAITING = {
     "accepted_change": ("records.LinkageVersion", in_force, [False, True]),
@@ -59,6 +127,17 @@ WAITING = {
     "published_incident": ("incidents.Incident", publication, ["open", "at_once", False]),
     "closed_without_publication": ("incidents.Incident", publication, ["closed", "", True]),
     "full_assessment": ("assessments.Assessment", hearing, ["running", True]),
+    "scheduled_entry_update": ("registry.EntryUpdate", recipients_around_update, ["見本収納協会", "見本納付機構"]),
+    "company_changed_after_inspection": (
+        "records.OutsourcingVersion",
+        companies,
+        ["見本封入株式会社", "否 1", "見本メーリング株式会社", ["見本運輸株式会社"]],
+    ),
+    "merged_contract": ("records.OutsourcingVersion", merged_copy, BOTH_CHANGES),
+    "merged_activity": ("registry.ActivityVersion", merged_copy, BOTH_CHANGES),
+    "distributed_packet": ("councils.Distribution", packet_files, [True, True, True]),
+    "published_assessment": ("assessments.Assessment", public_sheet, ["done", True]),
+    "import_with_passwords": ("exchange.ImportRun", imported_user, ["applied", False]),
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
@@ -131,8 +210,14 @@ def page_of(row, user):
     waiting = apps.get_model("dispatches.Dispatch").objects.to_approve().exclude(requested_by=user)
     if dispatch := waiting.filter(kind=getattr(row, "PAPER_KIND", ""), row=row.pk).first():
         return reverse("approve_dispatch", args=[dispatch.pk])
+    if row._meta.label == "registry.PlanChange":
+        return reverse("approve_plan_change" if row.status == "awaiting_head" else "accept_plan_change", args=[row.pk])
     if hasattr(row, "get_absolute_url"):
         return row.get_absolute_url()
+    if row._meta.label == "councils.Distribution":
+        return reverse("meeting_papers", args=[row.meeting_id])
+    if row._meta.label == "exchange.ImportRun":
+        return reverse("view_import", args=[row.pk])
     if hasattr(row, "work"):
         return reverse("view_assessedwork", args=[row.work_id])
     if hasattr(row, "activities"):
@@ -149,7 +234,8 @@ def signed_in(username):
 def look_at(name, key):
     """Raises Stranded unless the case stands as it was left, and its page opens."""
     model, read, expected = WAITING[name]
-    rows, (client, user) = apps.get_model(model).objects.filter(pk=key), signed_in(OFFICE[0])
+    rows = apps.get_model(model).objects.filter(pk=key)
+    client, user = signed_in(ADMINISTRATOR if read is imported_user else OFFICE[0])
     found = (client.get(page_of(rows.get(), user), follow=True).status_code, read(rows))
     if found != (200, expected):
         raise Stranded(f"{found} in place of {(200, expected)}")
@@ -191,12 +277,20 @@ def finish(name, key):
     raise Stranded("\n".join(log))
 
 
-def stranded(recorded):
-    """By its name, the pages of each case that cannot be finished. The clock goes on from the day of the backup."""
-    now, found = timezone.now, {}
+@contextmanager
+def day_of_backup(recorded):
+    """The clock goes on from the moment at which the cases were recorded."""
+    now = timezone.now
     since = now() - datetime.fromisoformat(recorded["moment"]) - timedelta(minutes=10)
     with pytest.MonkeyPatch.context() as patched:
         patched.setattr(timezone, "now", lambda: now() - since)
+        yield
+
+
+def stranded(recorded):
+    """By its name, the pages of each case that cannot be finished."""
+    found = {}
+    with day_of_backup(recorded):
         for name, key in recorded["keys"].items():
             try:
                 (look_at if name in WAITING else finish)(name, key)

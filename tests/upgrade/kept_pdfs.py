@@ -11,9 +11,10 @@ def digests():
 
     from audits.models import AuditPaper
     from audits.sheets import CODE as AUDIT_PAPER
-    from councils.models import Convocation
+    from councils.models import Convocation, Distribution
     from files import issued
     from files.models import KeptPaper
+    from files.services import content_of
     from incidents.models import Statement
     from incidents.statements.sheets import code_of
     from printing import output, sheets
@@ -32,6 +33,8 @@ def digests():
         found[f"{code} {pk}"] = sha256(pdf).hexdigest()
     for paper in kept.exclude(sheet__in=codes).order_by("pk"):  # encrypted uploads, such as a request's original
         found[f"{paper.sheet} {paper.row}"] = sha256(issued.content_of(paper)).hexdigest()
+    for distribution in Distribution.objects.order_by("pk"):
+        found[f"distribution {distribution.pk}"] = sha256(content_of(distribution.file)).hexdigest()
     return found
 
 

@@ -5,6 +5,7 @@ All in one process, which can read the tables between the restore and the migrat
 
 import json
 import sys
+from contextlib import nullcontext
 from io import StringIO
 from pathlib import Path
 
@@ -77,10 +78,10 @@ def first_round():
 
 
 def outdated_copies():
-    """By cause, each old text with its new one."""
-    from registry.copies.queries import outdated
+    """By cause, each old text with its new one, unless a 一括反映 is scheduled for it."""
+    from registry.copies.queries import waiting
 
-    found = outdated(timezone.localdate())
+    found = waiting(timezone.localdate())
     return {cause.title: sorted({line for one in entries for line in one.lines}) for cause, entries in found.items()}
 
 
@@ -97,6 +98,10 @@ def restore(backup):
         print(said.getvalue(), file=sys.stderr)  # the trail's faults, where the command fails
     after, figures = contents.tables(), StringIO()
     call_command("annual_report", 2021, "--format", "json", stdout=figures)
+    cases = work_under_way(backup)
+    with finishing.day_of_backup(cases) if cases else nullcontext():  # a later day brings tasks of its own
+        news = first_round()
+        outdated = outdated_copies()
     return {
         "said": said.getvalue(),
         "counts": contents.counts(before),
@@ -104,9 +109,9 @@ def restore(backup):
         "decrypted": contents.decrypted(json.loads(contents_file(backup).read_text())["decrypted"]),
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
-        "news": first_round(),
-        "outdated": outdated_copies(),
-        "stranded": finishing.stranded(cases) if (cases := work_under_way(backup)) else {},  # last: it writes
+        "news": news,
+        "outdated": outdated,
+        "stranded": finishing.stranded(cases) if cases else {},  # last: it writes
     }
 
 

@@ -3,16 +3,29 @@
 import json
 import uuid
 from datetime import timedelta
+from io import StringIO
 
+from django.core.management import call_command
 from django.db import transaction
 from django.utils import timezone
+from weasyprint import HTML
 
+from assessments.services.public_entries import show_assessment
+from assessments.services.sheets import attach_assessment_sheet
+from councils.agenda.services.agenda import add_block, add_item
+from councils.models import BlockKind, Term
+from councils.papers.packet import print_packet
+from councils.papers.services import add_paper, distribute
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services import draft_first_notice
+from disclosures.letters.services import draft_first_notice, issue_letter
 from disclosures.models import LetterKind, OutcomeKind, Ruling
-from dispatches.services.approvals import return_dispatch, submit_paper
+from dispatches.models import Way
+from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
+from dispatches.services.issues import Particulars
+from exchange.models import ImportRun
+from files.forms import Upload
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
@@ -21,6 +34,9 @@ from incidents.publication.services.publishing import decide_publication, publis
 from incidents.statements.services import draft_statement
 from organization.models import User
 from organization.paper_approvals import PaperApproval
+from records.contracts.services.partners import create_partner
+from records.contracts.services.successions import succeed_partner
+from records.contracts.services.supervision import add_supervision
 from records.interview.script import pages_of
 from records.interview.services import answer_questions, start_interview
 from records.planning.procedures import Plan
@@ -31,7 +47,10 @@ from records.register.services.amending import revise_record
 from records.register.services.record_ends import end_record
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
+from registry.copies import queries as copies
+from registry.copies.services import update_entries
 from registry.models import ActivityVersion
+from registry.plans.services import submit_plan_change
 from registry.services import (
     create_activity,
     edit_activity,
@@ -41,6 +60,7 @@ from registry.services import (
     submit_activity,
 )
 from tests.assessments import factories as assessments
+from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.file_register.factories import changed_file, registered_file
@@ -49,7 +69,9 @@ from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
 from tests.registry.factories import VALUES
-from tests.upgrade.finishing import DAYS_AHEAD
+from tests.registry.test_plans import plan_of
+from tests.upgrade.finishing import DAYS_AHEAD, OUTSIDE
+from web.tasks import reminders
 
 TODAY = timezone.localdate()
 LATER = TODAY + timedelta(days=DAYS_AHEAD)
@@ -263,6 +285,137 @@ def full_assessment():
     return assessments.heard(assessments.started(work, judged_on=ago(40), on=TODAY), first=ago(35))
 
 
+def changed_activity(version, day, **values):
+    clerk = user("shuno-tanto")
+    draft = revise_activity(version, reason="内容を改めるため（見本）", starts_on=day, actor=clerk)
+    draft = edit_activity(draft, values=values, lock=draft.lock, actor=clerk)
+    return register_activity(submit_activity(draft, actor=SYSTEM), on=day, actor=SYSTEM)
+
+
+def changed_contract(record, day, **values):
+    proposal = revise_record(
+        record,
+        title="外部委託の変更（見本）",
+        reason="契約を改めるため（見本）",
+        starts_on=day,
+        token=uuid.uuid4(),
+        actor=user("shuno-tanto"),
+    )
+    records.edited(records.the_record(proposal), **values)
+    return accepted(proposal)
+
+
+def partner(name):
+    return create_partner(values={"name": name}, token=uuid.uuid4(), actor=user("kokai-tanto"))
+
+
+def contract_with(name, **values):
+    return record_in_force(
+        OUTSOURCING, partner=partner(name), partner_name=name, continues_from="令和5年6月1日", **values
+    )
+
+
+def move_awaiting_office():
+    version = activity_in_force("分納の相談に関する業務（見本）")
+    planned = changed_activity(version, LATER, purpose="分納の計画を立てるため（見本）")
+    return submit_plan_change(
+        plan_of(planned, LATER),
+        on=LATER + timedelta(days=7),
+        reason="準備が遅れたため（見本）",
+        actor=user("shuno-kacho"),
+    )
+
+
+def call_off_awaiting_head():
+    planned = changed_contract(contract_with("見本配送株式会社"), LATER, items="住所、氏名、電話番号")
+    return submit_plan_change(
+        plan_of(planned, LATER), on=None, reason="計画を改めたため（見本）", actor=user("shuno-tanto")
+    )
+
+
+def scheduled_entry_update():
+    officer = user("kokai-tanto")
+    recipient = partner("見本収納協会")
+    registered_file(department(), on=ago(60), name="納付の案内先ファイル（見本）", recipients=recipient.name)
+    succeed_partner(recipient, successor=partner("見本納付機構"), on=LATER, reason="合併のため（見本）", actor=officer)
+    ((cause, entries),) = copies.waiting(TODAY).items()
+    chosen = [entry.key for entry in entries]
+    return update_entries(cause=cause.key, chosen=chosen, on=LATER, reason="合併のため（見本）", actor=officer)
+
+
+def company_changed_after_inspection():
+    """The former company has a subcontractor, a pledge, and an inspection that found a fault."""
+    subcontract = {"name": "見本運輸株式会社", "work": "納付書の配送（見本）", "permitted_on": "令和5年6月1日"}
+    record = contract_with("見本封入株式会社", subcontracts=[subcontract], contract_number="見本契約第1号")
+    fault = {"item": "保管庫の施錠", "result": "unmet", "note": "施錠されていなかった。（見本）"}
+    pledge = {"kind": "pledge", "on": ago(120), "count": 3, "text": "従事者から受領した。（見本）"}
+    inspection = {"kind": "inspection", "on": ago(90), "by_whom": "収納課", "text": "作業場（見本）", "checks": [fault]}
+    for values in (pledge, inspection):
+        add_supervision(record, values=values, token=uuid.uuid4(), actor=user("shuno-tanto"))
+    company = partner("見本メーリング株式会社")
+    return changed_contract(record, ago(30), partner=company, partner_name=company.name)
+
+
+def merged_contract():
+    """Returns the later version, which its merged copy has superseded."""
+    record = contract_with("見本データ入力株式会社")
+    later = changed_contract(record, LATER, responsible="収納管理課長（見本）")
+    changed_contract(record, TODAY + timedelta(days=30), purpose="先に変わる目的（見本）")
+    return later
+
+
+def merged_activity():
+    """Returns the later version, which its merged copy has superseded."""
+    version = activity_in_force("納付の証明に関する業務（見本）")
+    later = changed_activity(version, LATER, responsible="収納管理課長（見本）")
+    changed_activity(version, TODAY + timedelta(days=30), purpose="先に変わる目的（見本）")
+    return later
+
+
+def notified_before_execution():
+    case, _, dispatch = awaiting_approval("見本第106号")
+    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    letter = case.letters.get()
+    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    issue_letter(letter, lock=letter.lock, on=TODAY, particulars=posted, actor=user("kokai-tanto"))
+    return case
+
+
+def distributed_packet():
+    """資料1 has a name under a black box, and 資料2 conceals nothing."""
+    officer = user("kokai-tanto")
+    meeting = meeting_of(Term.objects.latest("pk"), TODAY + timedelta(days=45), place="見本会議室")
+    block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
+    item = add_item(block, title="収納課からの報告（見本）", presenter="収納課", actor=officer)
+    uploads = [
+        ("事故の報告（見本）", "black-box-annotation.pdf", (OUTSIDE / "black-box-annotation.pdf").read_bytes()),
+        ("研修の報告（見本）", "clean.pdf", HTML(string="<p lang=ja>研修を2回実施しました。（見本）").write_pdf()),
+    ]
+    for title, name, content in uploads:
+        add_paper(item, title=title, content=content, file_name=name, is_ready=True, actor=officer)
+    return distribute(meeting, print_packet(meeting, TODAY, allow_missing=False), actor=officer)
+
+
+def published_assessment():
+    """Its 評価書 has a hidden sheet, and is on the public pages."""
+    officer = user("kokai-tanto")
+    work = assessments.work(department(), name="還付金の支払に関する事務（見本）")
+    work = assessments.counted(work, 5_000, 10, on=ago(45))
+    assessment = assessments.started(work, judged_on=ago(40), on=TODAY)
+    path = OUTSIDE / "assessment-hidden-sheet.xlsx"
+    upload = Upload(path.name, path.read_bytes())
+    attach_assessment_sheet(
+        assessment, level=assessment.level, dated_on=ago(30), note="", file=upload, on=TODAY, actor=officer
+    )
+    assessment = assessments.published(assessments.submitted(assessment, ago(20)), TODAY)
+    return show_assessment(assessment, is_shown=True, actor=officer)
+
+
+def import_with_passwords():
+    call_command("import_register", "users", OUTSIDE / "users-with-passwords.csv", stdout=StringIO())
+    return ImportRun.objects.latest("pk")
+
+
 CASES = {
     "awaiting_approval": lambda: awaiting_approval()[0],
     "returned": lambda: returned()[0],
@@ -282,6 +435,16 @@ CASES = {
     "published_incident": published_incident,
     "closed_without_publication": closed_without_publication,
     "full_assessment": full_assessment,
+    "move_awaiting_office": move_awaiting_office,
+    "call_off_awaiting_head": call_off_awaiting_head,
+    "scheduled_entry_update": scheduled_entry_update,
+    "company_changed_after_inspection": company_changed_after_inspection,
+    "merged_contract": merged_contract,
+    "merged_activity": merged_activity,
+    "notified_before_execution": notified_before_execution,
+    "distributed_packet": distributed_packet,
+    "published_assessment": published_assessment,
+    "import_with_passwords": import_with_passwords,
 }
 
 
@@ -291,4 +454,5 @@ def add_cases():
     for name, make in CASES.items():
         with transaction.atomic():
             keys[name] = make().pk
+    reminders.send_all(TODAY)  # as in a ward in use, so that a later notice of a new task is due to the upgrade
     print(json.dumps({"moment": timezone.now().isoformat(), "keys": keys}, indent=1))

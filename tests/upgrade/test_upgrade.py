@@ -29,13 +29,15 @@ def recorded(backup):
 
 
 def backups_with_contents():
-    """The latest release's backups are restored by CI, SQLite's in the quick tier; earlier ones are sweeps."""
+    """The latest release's backups are restored by CI; earlier ones are sweeps."""
     backups = [path for path in sorted(HERE.glob("*.tar.gz.age")) if contents_file(path).exists()]
     versions = {path: tuple(map(int, recorded(path)["version"].split("."))) for path in backups}
     for path, version in versions.items():
         engine = path.name.removesuffix(".tar.gz.age").rpartition("-")[2]
-        tier = pytest.mark.quick if version == max(versions.values()) else pytest.mark.sweep
-        yield pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), tier])
+        marks = [pytest.mark.only_on(engine)]
+        if version != max(versions.values()):
+            marks.append(pytest.mark.sweep)
+        yield pytest.param(path, id=path.name, marks=marks)
 
 
 RELEASES = [
@@ -46,6 +48,13 @@ RELEASES = [
     # The ward with papers was restored from this very backup, and is checked for all the same.
     and not path.with_name(path.name.replace(f"-{engine}", f"-papers-{engine}")).exists()
 ]
+
+
+def test_each_release_is_restored_once_on_each_engine():
+    releases = [path.name.removesuffix("-interface.json") for path in HERE.glob("*-interface.json")]
+    expected = [f"{release}-{engine}.tar.gz.age" for release in releases for engine in ("sqlite", "postgresql")]
+    restored = [case.id.replace("-papers", "") for case in (*RELEASES, *backups_with_contents())]
+    assert sorted(restored) == sorted(expected)
 
 
 def tables_of_file(path):

@@ -1,4 +1,4 @@
-"""move_database: the demo ward of release b92490c0 goes from SQLite to PostgreSQL."""
+"""move_database: the demo ward goes from SQLite to PostgreSQL."""
 
 import json
 import os
@@ -66,7 +66,8 @@ def leave_all_tables(url):
 @pytest.mark.sweep
 def test_an_interrupted_move_is_run_again_and_the_ward_goes_on_as_it_was(source, target, tmp_path):
     url, file = target["DATABASE_URL"], tmp_path / "var/test.sqlite3"
-    assert manage(source, "restore", HERE / "b92490c0-sqlite.tar.gz.age", "--identity", HERE / "key.txt")[0] == 0
+    assert manage(source, "migrate")[0] == 0
+    assert manage(source, "load_demo", "--papers-only")[0] == 0
     before = sha256(file.read_bytes()).digest()
     with moving(source, url) as move:
         assert "表を作成しています" in move.stdout.readline()

@@ -1,4 +1,4 @@
-"""`manage upgrade` on the data of each earlier release, as that release left it."""
+"""`manage upgrade` on the data of the latest release, as that release left it."""
 
 import json
 import os
@@ -16,6 +16,7 @@ from django.conf import settings
 
 from tests.elsewhere import another_machine, manage
 from tests.setup.ports import free_port
+from tests.upgrade import sources
 
 pytestmark = pytest.mark.sweep
 HERE = Path(__file__).parent
@@ -24,6 +25,15 @@ KEY = HERE / "key.txt"
 
 def opened(backup, key=KEY):
     return tarfile.open(fileobj=BytesIO(subprocess.check_output(["age", "--decrypt", "--identity", key, backup])))
+
+
+def latest_release():
+    """Passes over a release that has all of today's migrations: its upgrade changes no table and has no way back."""
+    counts = {}
+    for path in HERE.glob("*-migrations.json"):
+        counts[path.name.removesuffix("-migrations.json")] = len(json.loads(path.read_text()))
+    present = len(sources.migrations())
+    return max((release for release, count in counts.items() if count < present), key=counts.get)
 
 
 def lay_out(release, place):
@@ -36,7 +46,7 @@ def lay_out(release, place):
         ("secret", settings.SECRET_KEY),
     ):
         (folder / f"{name}-key").write_text(key)
-    engine = "postgresql" if settings.DATABASE_URL else "papers-sqlite"
+    engine = "postgresql" if settings.DATABASE_URL else "sqlite"
     with opened(HERE / f"{release}-{engine}.tar.gz.age") as archive:
         archive.extractall(folder)
     if settings.DATABASE_URL:
@@ -47,16 +57,10 @@ def lay_out(release, place):
     return json.loads((folder / "manifest.json").read_text())
 
 
-@pytest.mark.parametrize(
-    "release",
-    [
-        pytest.param("b92490c0", marks=pytest.mark.only_on("sqlite")),
-        pytest.param("1f4fe232", marks=pytest.mark.only_on("postgresql")),
-    ],
-)
-def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_verifies(release, tmp_path):
+@pytest.mark.only_on("sqlite", "postgresql")  # it has no database fixture, so `both_engines` would not reach it
+def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_verifies(tmp_path):
     with another_machine(tmp_path / "var") as place:
-        then = lay_out(release, place)
+        then = lay_out(latest_release(), place)
         start = {"cwd": settings.BASE_DIR, "env": os.environ | place | {"PORT": str(free_port())}, "text": True}
         with subprocess.Popen([sys.executable, "manage.py", "upgrade"], stdout=subprocess.PIPE, **start) as first:
             next(line for line in first.stdout if re.match(r" +([2-9]|\d\d+)/\d+ \w+\.\d{4}|［2/", line))
@@ -88,7 +92,7 @@ def test_it_keeps_the_earlier_tables_in_a_backup_and_after_a_kill_goes_on_and_ve
 @pytest.mark.only_on("sqlite")
 def test_it_changes_nothing_while_the_service_runs_or_the_backup_fails(tmp_path):
     with another_machine(tmp_path / "var") as place:
-        then = lay_out("1f4fe232", place)
+        then = lay_out(latest_release(), place)
         hold = "from notices.life import signs\nwith signs().of_worker(): print(flush=True); input()"
         call = [sys.executable, "manage.py", "shell", "-v0", "-c", hold]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}

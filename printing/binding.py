@@ -39,7 +39,7 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
         for section in sections:
             top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
             for part in section.parts:
-                places = gatherer.append(part.pdf, is_foreign=part.is_foreign)
+                places = gatherer.append(part.pages(is_stamped=True), is_foreign=part.is_foreign)
                 boxes += [section.label if part.is_foreign else ""] * len(places)
                 if len(section.parts) > 1:
                     top.children.append(pikepdf.OutlineItem(part.bookmark, places.start, "Fit"))

@@ -11,8 +11,6 @@ import pikepdf
 from printing import claims, imprint
 from printing.claims import Claims
 
-_HARMLESS = ("/URI", "/GoTo")  # a link to a page of the net, and one within the file
-
 
 class Gatherer:
     """Appends PDFs to the empty `pdf`, and writes it."""
@@ -27,13 +25,11 @@ class Gatherer:
         self._owners: list[pikepdf.Object] = []  # of each page and each link, the elements that it belongs to
 
     def append(self, content: bytes, *, is_foreign: bool = False) -> range:
-        """Answers the places of its pages. What a PDF would do by itself stays behind."""
+        """Answers the places of its pages. A PDF from elsewhere must come through `Part.pages`."""
         first = len(self._pdf.pages)
         with pikepdf.open(BytesIO(content)) as source:
             self._pdf.pages.extend(source.pages)
             pages = [page.obj for page in self._pdf.pages[first:]]
-            for page in pages:
-                quieten(page)
             if is_foreign or "/StructTreeRoot" not in source.Root:
                 self._claims = Claims.NONE
                 for page in pages:
@@ -94,19 +90,3 @@ def _untag(page: pikepdf.Object) -> None:
         for key in ("/StructParents", "/StructParent"):
             if isinstance(one, pikepdf.Dictionary | pikepdf.Stream) and key in one:
                 del one[key]
-
-
-def quieten(page: pikepdf.Object) -> None:
-    """Take off what acts by itself: actions of the page, and every annotation but plain links."""
-    if "/AA" in page:
-        del page["/AA"]
-    if "/Annots" in page:
-        kept = [one for one in page["/Annots"] if _is_plain_link(one)]
-        page["/Annots"] = pikepdf.Array(kept)
-
-
-def _is_plain_link(annotation: pikepdf.Object) -> bool:
-    if annotation.get("/Subtype") != "/Link" or "/AA" in annotation:
-        return False
-    action = annotation.get("/A")
-    return action is None or (str(action.get("/S", "")) in _HARMLESS and "/Next" not in action)

@@ -26,6 +26,14 @@ class Part:
         """Its content; waits for what a press is still at work on."""
         return self.content if isinstance(self.content, bytes) else self.content.result()
 
+    def pages(self, *, is_stamped: bool = False) -> bytes:
+        """Return what goes into the whole: of a PDF from elsewhere, its pages as a reader shows them."""
+        from printing.uploads.pages import for_packet
+
+        if self.is_foreign:
+            return for_packet(self.bookmark, self.pdf, is_stamped=is_stamped)
+        return self.pdf
+
 
 def join(parts: Sequence[Part], *, title: str) -> bytes:
     """`parts` in their order as one PDF; each keeps its pages, counted from 1, and has a bookmark.
@@ -40,7 +48,7 @@ def join(parts: Sequence[Part], *, title: str) -> bytes:
         raise ValueError("nothing to join")
     with pikepdf.new() as joined:
         gatherer = Gatherer(joined)
-        starts = [gatherer.append(part.pdf, is_foreign=part.is_foreign).start for part in parts]
+        starts = [gatherer.append(part.pages(), is_foreign=part.is_foreign).start for part in parts]
         with joined.open_outline() as outline:
             outline.root.extend(
                 pikepdf.OutlineItem(part.bookmark, start, "Fit") for part, start in zip(parts, starts, strict=True)

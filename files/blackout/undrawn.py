@@ -17,6 +17,8 @@ from files.redaction.examination import UNREADABLE
 from files.redaction.glyphs import UNKNOWN, Font
 from files.redaction.interpreter import Painting
 from files.redaction.marks import Kind, Mark, Piece, transformed
+from printing.uploads.annotations import with_inherited
+from printing.uploads.layers import Layers
 
 Found = tuple[str, Box, str]  # the kind, the place, and the text where it can be had
 _WITH_SUBSTITUTE = re.compile(rb"(?i)mincho|gothic|meiryo|#|arial|helvetica|times|century|courier|symbol|zapf")
@@ -35,6 +37,7 @@ class _Painting(Painting):
         self.unembedded: list[tuple[pikepdf.Object, Mark]] = []
         self.annotations: list[tuple[pikepdf.Object, list[Mark]]] = []
         self._layers: list[bool] = []
+        self._is_off = Layers(pdf).hides
 
     def is_read(self, annotation: pikepdf.Object) -> bool:
         """A pop-up repeats its note, and a link's text is its tooltip."""
@@ -64,16 +67,6 @@ class _Painting(Painting):
             self.hidden.append(mark)
         elif mark.kind is Kind.TEXT and self._state.font and _is_unembedded(self._state.font._spec):
             self.unembedded.append((self._state.font._spec, mark))
-
-    def _is_off(self, layer: pikepdf.Object | None) -> bool:
-        if layer is None:
-            return False
-        if (members := layer.get("/OCGs")) is not None:
-            groups = objects.children(members) if isinstance(members, pikepdf.Array) else [members]
-            return bool(groups) and (any if layer.get("/P") == "/AllOn" else all)(map(self._is_off, groups))
-        states = self.pdf.Root.get("/OCProperties", pikepdf.Dictionary()).get("/D", pikepdf.Dictionary())
-        on, off = ({one.objgen for one in objects.children(states.get(key))} for key in ("/ON", "/OFF"))
-        return layer.objgen in off or (states.get("/BaseState") == "/OFF" and layer.objgen not in on)
 
 
 class Undrawn:
@@ -120,7 +113,7 @@ class Undrawn:
             rectangle = transformed(painting.matrix, annotation.get("/Rect", (0, 0, 0, 0)))
             letters = (one for mark in marks for one in mark.pieces if one.text and rectangle.shared(one.box) > 0.5)
             drawn = iter(folded("".join(one.text for one in letters if has_ink(one.box))))
-            kind, text = _content(annotation)
+            kind, text = annotation_content(annotation)
             if text == _TICKED and has_ink(rectangle, margin=0.25):  # any sign will do, but not the frame
                 continue
             # In this order, with anything between: a field may format its value.
@@ -142,16 +135,13 @@ class Undrawn:
         yield from runs
 
 
-def _content(annotation: pikepdf.Object) -> tuple[str, str]:
+def annotation_content(annotation: pikepdf.Object) -> tuple[str, str]:
     """Its kind, and the text that it holds."""
     if (file := annotation.get("/FS")) is not None:
         return "attachment", str(file.get("/UF", file.get("/F", "")) if objects.is_dictionary(file) else file)
     if annotation.get("/Subtype") != "/Widget":
         return "note", _text(annotation.get("/Contents")) or unescape(re.sub("<.*?>", "", _text(annotation.get("/RC"))))
-    field = pikepdf.Dictionary()
-    for _ in range(10):  # a widget inherits from its fields, which a broken file may join in a circle
-        field = pikepdf.Dictionary({**dict(annotation.items()), **dict(field.items())})
-        annotation = annotation.get("/Parent", pikepdf.Dictionary())
+    field = with_inherited(annotation)
     labels = {str(one[0]): str(one[1]) for one in objects.children(field.get("/Opt")) if isinstance(one, pikepdf.Array)}
     value = field.get("/V")
     if isinstance(value, pikepdf.Name):  # of a group's buttons, each has its own state

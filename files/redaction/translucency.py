@@ -11,6 +11,7 @@ from PIL import Image, ImageChops, ImageFilter
 
 from files.redaction import objects
 from files.redaction.rasters import at_least, edges
+from printing.uploads.margins import grey_pictures
 
 _DOTS = 50  # an inch
 _CELL = 4  # dots, 2 mm: what is smaller is no box
@@ -144,8 +145,4 @@ def _make_opaque(pdf: pikepdf.Pdf) -> bool:
 def _draw(path: Path, first: int, last: int) -> Iterator[Image.Image]:
     command = ["pdftoppm", "-gray", "-cropbox", "-r", str(_DOTS), "-aa", "no", "-aaVector", "no"]
     done = subprocess.run([*command, "-f", str(first), "-l", str(last), path], capture_output=True, check=True)  # noqa: S603
-    stream = BytesIO(done.stdout)
-    while stream.readline():  # P5, then the size, the depth and the dots
-        width, height = map(int, stream.readline().split())
-        stream.readline()
-        yield Image.frombytes("L", (width, height), stream.read(width * height))
+    yield from grey_pictures(done.stdout)

@@ -1,0 +1,172 @@
+"""Removes what lies on a PDF's switched-off layers, because a page that is copied loses its layers' settings."""
+
+from collections.abc import Iterable, Iterator
+
+import pikepdf
+from pikepdf import Array, ContentStreamInlineImage, ContentStreamInstruction, Dictionary, Name, Object, Operator
+
+Instruction = ContentStreamInstruction | ContentStreamInlineImage
+
+_PATH = frozenset({"m", "l", "c", "v", "y", "h", "re", "W", "W*"})
+_PATH_ENDS = frozenset({"f", "F", "f*", "B", "B*", "b", "b*", "S", "s", "n"})
+_PAINTS = (_PATH_ENDS - {"n"}) | {"Tj", "TJ", "'", '"', "Do", "sh", "INLINE IMAGE"}
+_MARKERS = frozenset({"BMC", "BDC", "EMC", "MP", "DP"})
+# Pages often share one list of resources, so a page would carry the content of other pages and of hidden layers.
+_CONTENT_RESOURCES = ("/XObject", "/Pattern", "/Properties")
+
+
+def members(value: Object | None) -> list[Object]:
+    """Return the objects of an entry that may be missing, a single object or an array."""
+    values = list(value) if isinstance(value, Array) else [value]
+    return [item for item in values if isinstance(item, Object)]
+
+
+class Layers:
+    """Knows which layers a reader shows when it opens the file."""
+
+    def __init__(self, pdf: pikepdf.Pdf) -> None:
+        properties = pdf.Root.get("/OCProperties", Dictionary())
+        defaults = properties.get("/D", Dictionary())
+        self._off: set[tuple[int, int]] = set()
+        if defaults.get("/BaseState") == "/OFF":
+            self._off = {layer.objgen for layer in members(properties.get("/OCGs"))}
+        self._off -= {layer.objgen for layer in members(defaults.get("/ON"))}
+        self._off |= {layer.objgen for layer in members(defaults.get("/OFF"))}
+        for usage in members(defaults.get("/AS")):
+            if usage.get("/Event") == "/View":
+                self._off |= {layer.objgen for layer in members(usage.get("/OCGs")) if _is_off_on_screen(layer)}
+
+    def hides(self, condition: Object | None) -> bool:
+        """Say whether content is hidden whose /OC is `condition`: a layer, or a rule over several."""
+        if isinstance(condition, Array):
+            return self._is_false(condition)
+        if not isinstance(condition, Dictionary):
+            return False
+        if "/VE" in condition:
+            return self.hides(condition.VE)
+        hidden = [self.hides(layer) for layer in members(condition.get("/OCGs"))]
+        if not hidden:
+            return condition.objgen in self._off
+        by_policy = {"/AllOn": any(hidden), "/AnyOff": not any(hidden), "/AllOff": not all(hidden)}
+        return by_policy.get(str(condition.get("/P")), all(hidden))
+
+    def _is_false(self, expression: Object) -> bool:
+        operator, *operands = members(expression)
+        hidden = [self.hides(operand) for operand in operands]
+        if operator == "/Not":
+            return not any(hidden)
+        if operator == "/And":
+            return any(hidden)
+        return all(hidden)
+
+
+def _is_off_on_screen(layer: Object) -> bool:
+    return layer.get("/Usage", Dictionary()).get("/View", Dictionary()).get("/ViewState") == "/OFF"
+
+
+class LayerFilter:
+    """Rewrites the pages of one PDF in place, so that each holds only the content that it draws."""
+
+    def __init__(self, pdf: pikepdf.Pdf) -> None:
+        self._pdf = pdf
+        self._layers = Layers(pdf)
+        self._had_hidden: dict[tuple[int, int], bool] = {}
+
+    def apply(self, page: pikepdf.Page) -> bool:
+        """Filter the page, and say whether it had anything on a hidden layer."""
+        content, resources, had_hidden = self._filter(page, page.obj.get("/Resources", Dictionary()))
+        page.obj.Contents = self._pdf.make_stream(content)
+        page.obj.Resources = resources
+        return had_hidden
+
+    def _filter(self, owner: pikepdf.Page | Object, resources: Object) -> tuple[bytes, Dictionary, bool]:
+        kept: list[Instruction] = []
+        hidden: list[Instruction] = []
+        had_hidden = False
+        for instruction, is_hidden in self._classify(owner, resources):
+            if is_hidden:
+                hidden.append(instruction)
+                had_hidden |= str(instruction.operator) in _PAINTS
+                continue
+            if hidden:
+                kept.extend(_state_changes(hidden))
+                hidden = []
+            kept.append(instruction)
+        kept.extend(_state_changes(hidden))
+        used = _used_resources(kept, resources)
+        for kind in ("/XObject", "/Pattern"):
+            for _, resource in used[kind].items():
+                had_hidden |= self._filter_resource(resource, resources)
+        return pikepdf.unparse_content_stream(kept), used, had_hidden
+
+    def _classify(self, owner: pikepdf.Page | Object, resources: Object) -> Iterator[tuple[Instruction, bool]]:
+        sections: list[bool] = []
+        for instruction in pikepdf.parse_content_stream(owner):
+            operator = str(instruction.operator)
+            if operator == "BDC" and instruction.operands[0] == "/OC":
+                sections.append(self._layers.hides(_resource(resources, "/Properties", instruction.operands[1])))
+                yield ContentStreamInstruction([Name.Span], Operator("BMC")), any(sections)
+            elif operator == "Do":
+                drawn = _resource(resources, "/XObject", instruction.operands[0])
+                yield instruction, any(sections) or self._layers.hides(drawn.get("/OC"))
+            else:
+                yield instruction, any(sections)
+                if operator in ("BMC", "BDC"):
+                    sections.append(False)
+                elif operator == "EMC" and sections:
+                    sections.pop()
+
+    def _filter_resource(self, resource: Object, inherited: Object) -> bool:
+        if not isinstance(resource, pikepdf.Stream):
+            return False
+        if resource.objgen not in self._had_hidden:
+            self._had_hidden[resource.objgen] = False  # a broken file may draw a form inside itself
+            for key in {"/OC", "/Metadata", "/PieceInfo", "/Alternates", "/AF"} & set(resource.keys()):
+                del resource[key]
+            if resource.get("/Subtype") != "/Image":
+                content, resources, had_hidden = self._filter(resource, resource.get("/Resources", inherited))
+                resource.write(content)
+                resource.Resources = resources
+                self._had_hidden[resource.objgen] = had_hidden
+        return self._had_hidden[resource.objgen]
+
+
+def _resource(resources: Object, kind: str, operand: object) -> Object:
+    if isinstance(operand, Dictionary):
+        return operand
+    if isinstance(operand, Name):
+        return resources.get(kind, Dictionary()).get(operand, Dictionary())
+    return Dictionary()
+
+
+def _used_resources(instructions: Iterable[Instruction], resources: Object) -> Dictionary:
+    used = Dictionary(dict(resources.items()))
+    for kind in _CONTENT_RESOURCES:
+        used[kind] = Dictionary()
+    kinds = {"Do": "/XObject", "scn": "/Pattern", "SCN": "/Pattern", "BDC": "/Properties", "DP": "/Properties"}
+    for instruction in instructions:
+        kind = kinds.get(str(instruction.operator), "")
+        if not kind:
+            continue
+        for operand in instruction.operands:
+            if isinstance(operand, Name) and operand in resources.get(kind, Dictionary()):
+                used[kind][operand] = resources[kind][operand]
+    return used
+
+
+def _state_changes(hidden: Iterable[Instruction]) -> Iterator[Instruction]:
+    """Hidden content paints nothing, but its colours, clips and line feeds still hold for what follows."""
+    path: list[Instruction] = []
+    for instruction in hidden:
+        operator = str(instruction.operator)
+        if operator in _PATH:
+            path.append(instruction)
+        elif operator in _PATH_ENDS:
+            if any(str(step.operator) in ("W", "W*") for step in path):
+                yield from path
+                yield ContentStreamInstruction([], Operator("n"))
+            path = []
+        elif operator in ("'", '"'):
+            yield ContentStreamInstruction([], Operator("T*"))
+        elif operator not in _PAINTS | _MARKERS:
+            yield instruction

@@ -4,8 +4,10 @@ from datetime import date
 
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
+from django.utils.text import Truncator
 
 from administration.layouts.versions import listed
+from files.models import ExposureReview
 from organization.models import AccessChange, Role
 from printing.models import SheetLayout
 from web.tasks import Task, TaskSource, register
@@ -48,3 +50,24 @@ class LayoutsToAdopt(TaskSource):
     def task(self, row: int) -> Task:
         url, detail = reverse("layout_list", query={"state": "default"}), "採用するまでは、初期値の文言で印刷します。"
         return Task(f"{self.title}（{row:,}件）", url, detail, ("waiting", "未採用"))
+
+
+@register
+class ExposuresToReview(TaskSource):
+    code = "exposures"
+    title = "非表示の内容を含む配布・公表済みのファイル"
+    order = 9
+    verb = "漏えいに当たるか確認する"
+    button = "確認"
+    assumed_days = 0
+    is_urgent = True
+    actions = ("review_exposures",)
+    counted_in = "incident_list"
+    queryset = ExposureReview.objects.filter(is_open=True)
+
+    def task(self, row: ExposureReview) -> Task:
+        titles = dict.fromkeys(exposure["title"] for exposure in row.exposures)
+        detail = Truncator("、".join(titles)).chars(120)
+        return Task(
+            f"{self.title}（{len(row.exposures):,}件）", reverse("review_exposures"), detail, ("waiting", "未確認")
+        )

@@ -14,6 +14,7 @@ from administration.views import (
     moves,
     notices,
     organization,
+    outgoing_files,
     saved_lists,
 )
 from organization.models import ChangeKind
@@ -42,6 +43,9 @@ urlpatterns = [
         path("masters/<slug:code>/<int:pk>/edit/", masters.EditMasterView.as_view(), name="edit_master"),
         path("masters/<slug:code>/<int:pk>/end/", masters.EndMasterView.as_view(), name="end_master"),
     ),
+    path("files/<int:pk>/findings/", outgoing_files.file_findings, name="file_findings"),
+    path("files/<int:pk>/clear/", outgoing_files.ClearFileView.as_view(), name="clear_file"),
+    path("files/exposures/", outgoing_files.ReviewExposuresView.as_view(), name="review_exposures"),
     path("saved-lists/save/", saved_lists.save_list, name="save_list"),
     path("saved-lists/<int:pk>/remove/", saved_lists.remove_saved_list, name="remove_saved_list"),
     path("notices/", notices.NoticeListView.as_view(), name="notice_list"),

@@ -14,6 +14,8 @@ class AssessmentsConfig(AppConfig):
         from assessments.search import register_documents
         from assessments.services.activities import works_in_the_way
         from assessments.shares import register_shares
+        from assessments.uploads import published_uploads
+        from files.gate import exposures
         from records.demo.demo import register_part
         from registry.count_columns import register_count
         from registry.procedure import effects
@@ -21,6 +23,7 @@ class AssessmentsConfig(AppConfig):
         register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
         register_part(load_assessments)
         register_purposes()
+        exposures.register(published_uploads)
         register_documents()
         register_shares()
         effects.register("undo_activity_registration", works_in_the_way)

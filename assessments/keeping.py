@@ -3,6 +3,7 @@
 from assessments.models import AssessedWork
 from files import purposes
 from files.kinds import MEGABYTE, FileType
+from files.purposes import Reach
 
 SHEET = "assessment-sheet"
 LIMIT = 20 * MEGABYTE
@@ -12,4 +13,4 @@ def register_purposes() -> None:
     """Called once, while the application starts."""
     types = frozenset({FileType.PDF, FileType.XLSX})  # the Commission's forms are Excel sheets
     may_read = purposes.readers_of(AssessedWork, "assessments__sheets__file")  # also of a version taken back
-    purposes.register(purposes.Purpose(SHEET, "特定個人情報保護評価書", types, LIMIT, may_read))
+    purposes.register(purposes.Purpose(SHEET, "特定個人情報保護評価書", types, LIMIT, may_read, reach=Reach.OUTGOING))

@@ -1,18 +1,21 @@
 """What waits of 特定個人情報保護評価."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Prefetch, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from assessments.listing import by_urgency
-from assessments.models import AssessedWork, Assessment, Occasion, WorkDepartment
+from assessments.models import AssessedWork, Assessment, AssessmentSheet, Occasion, WorkDepartment
 from assessments.points import PointKind
 from assessments.standing import Standing, standings
 from assessments.steps import NOT_POSTED, Progress
 from common.wareki import format_date
+from files.gate.queries import HELD, clearance_of
+from files.models import ExposureReview
 from organization import modules
 from organization.charge_holders import staffed
 from organization.models import Role
@@ -97,7 +100,12 @@ class PublicRoundsToCorrect(TaskSource):
         return Assessment.objects.on_site(self.day)
 
     def read(self, rows: QuerySet) -> list[Assessment]:
-        return [row for row in rows.select_related("work").prefetch_related("sheets") if _outdated(row)]
+        # While the review of what has gone out is open, that task names the held files.
+        in_review = Exists(ExposureReview.objects.filter(is_open=True))
+        sheets = Prefetch(
+            "sheets", AssessmentSheet.objects.annotate(is_in_review=in_review, clearance=clearance_of("file__"))
+        )
+        return [row for row in rows.select_related("work").prefetch_related(sheets) if _outdated(row)]
 
     def task(self, row: Assessment) -> Task:
         return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), _outdated(row))
@@ -108,6 +116,9 @@ def _outdated(row: Assessment) -> str:
     shown = row.shown or {}
     if any(sheet.is_removed and sheet.pk in shown["sheets"] for sheet in row.sheets.all()):
         return "掲載した評価書の添付が取り消されたため、公表ページに表示されていません。"
+    sheets: Iterable[Any] = row.sheets.all()
+    if any(sheet.clearance == HELD and not sheet.is_in_review and sheet.pk in shown["sheets"] for sheet in sheets):
+        return "掲載した評価書に非表示の内容の指摘があるため、公表ページでの掲載を保留しています。"
     days = {"hearing": row.hearing_words, "published_on": format_date(row.published_on) if row.published_on else ""}
     is_changed = any(shown.get(key, words) != words for key, words in days.items())
     return "掲載した後に、意見聴取の期間または公表日が変わりました。" if is_changed else ""

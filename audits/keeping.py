@@ -3,6 +3,7 @@
 from audits.models import Audit, AuditFinding, AuditPaper, Training
 from files import purposes
 from files.kinds import MEGABYTE, SCANS, TABLES, FileType
+from files.purposes import Reach
 
 EVIDENCE, PROOF, PAPER, MATERIAL = "audit-evidence", "audit-proof", "audit-paper", "training-material"
 LIMIT = 20 * MEGABYTE
@@ -16,4 +17,5 @@ def register_purposes() -> None:
         (PAPER, "監査の資料", frozenset({FileType.PDF}), purposes.readers_of(AuditPaper, "file")),
         (MATERIAL, "研修の資料", SCANS, purposes.readers_of(Training, "material")),
     ):
-        purposes.register(purposes.Purpose(code, label, types, LIMIT, may_read))
+        reach = Reach.GENERATED if code == PAPER else Reach.INTERNAL
+        purposes.register(purposes.Purpose(code, label, types, LIMIT, may_read, reach=reach))

@@ -31,9 +31,11 @@ class CouncilsConfig(AppConfig):
         from councils.papers.distributing import register_work
         from councils.papers.packet import register_packet
         from councils.papers.sheets import register_meeting_paper
+        from councils.papers.uploads import distributed_uploads
         from councils.shares import register_shares
         from councils.upgrading import after_migrate
         from dispatches import kinds
+        from files.gate import exposures
         from organization.renaming import ward_renamed
         from records.demo.demo import register_part
         from records.planning.deadlines import register_schedule
@@ -47,6 +49,7 @@ class CouncilsConfig(AppConfig):
         register_minutes()
         register_packet()
         register_purposes()
+        exposures.register(distributed_uploads)
         search.register_documents()
         search_meetings.register_documents()
         search_minutes.register_documents()

@@ -3,6 +3,7 @@
 from files import purposes
 from files.kinds import MEGABYTE, TEXTS, FileType
 from files.models import StoredFile
+from files.purposes import Reach
 from organization import rules
 from organization.models import User
 
@@ -15,10 +16,14 @@ MOST = 200 * MEGABYTE
 
 def register_purposes() -> None:
     """Called once, while the application starts."""
-    purposes.register(purposes.Purpose(MINUTES, "会議要録", TEXTS | {FileType.DOCX}, LIMIT, _may_import, shown=False))
+    purposes.register(
+        purposes.Purpose(
+            MINUTES, "会議要録", TEXTS | {FileType.DOCX}, LIMIT, _may_import, shown=False, reach=Reach.INTERNAL
+        )
+    )
     pdfs = frozenset({FileType.PDF})
-    purposes.register(purposes.Purpose(CONVOCATION, "開催通知", pdfs, LIMIT, _may_read_meetings))
-    purposes.register(purposes.Purpose(PAPERS, "会議資料", pdfs, MOST, _may_read_meetings))
+    purposes.register(purposes.Purpose(CONVOCATION, "開催通知", pdfs, LIMIT, _may_read_meetings, reach=Reach.GENERATED))
+    purposes.register(purposes.Purpose(PAPERS, "会議資料", pdfs, MOST, _may_read_meetings, reach=Reach.OUTGOING))
 
 
 def _may_read_meetings(user: User, stored: StoredFile) -> bool:

@@ -25,4 +25,8 @@ class ExchangeConfig(AppConfig):
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
         slow_requests.register_job()
         # Kept for good: the history of every row that came in names the file.
-        purposes.register(purposes.Purpose(services.PURPOSE, "台帳の取込み", IMPORTS, MAX_BYTES, services.may_read))
+        purposes.register(
+            purposes.Purpose(
+                services.PURPOSE, "台帳の取込み", IMPORTS, MAX_BYTES, services.may_read, reach=purposes.Reach.INTERNAL
+            )
+        )

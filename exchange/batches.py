@@ -18,7 +18,7 @@ from files import purposes
 from files import services as files
 from files.kinds import MEGABYTE, FileType
 from files.models import StoredFile
-from files.purposes import Purpose
+from files.purposes import Purpose, Reach
 from history.errors import DomainError
 from notices import jobs
 from notices.models import Job
@@ -105,7 +105,16 @@ def register(batch: Batch) -> None:
     _BATCHES[batch.code] = batch
     jobs.register(KIND, work, name="一括印刷", repeatable=True, cancellable=True)
     purposes.register(
-        Purpose(PURPOSE, "一括印刷", frozenset({FileType.PDF}), LIMIT, _is_owner, KEEP_DAYS, is_uploaded=False)
+        Purpose(
+            PURPOSE,
+            "一括印刷",
+            frozenset({FileType.PDF}),
+            LIMIT,
+            _is_owner,
+            KEEP_DAYS,
+            is_uploaded=False,
+            reach=Reach.GENERATED,
+        )
     )
 
 

@@ -9,5 +9,7 @@ class FilesConfig(AppConfig):
 
     def ready(self) -> None:
         from files import checks, issued  # noqa: F401  (checks registers itself)
+        from files.gate.services import register_copies
 
         issued.register_keeping()
+        register_copies()

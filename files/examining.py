@@ -67,6 +67,7 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     try:
         if found is FileType.PDF and purpose.is_uploaded:
             _require_bounded(name, content)
+            return Examined(found, _examine_pdf(name, content, takes_printable=purpose.is_gated))
         return Examined(found, _EXAMINERS[found](name, content))
     except OverBudget:
         raise TooMuchContent(name) from None
@@ -200,13 +201,13 @@ def _spend_values(item: Any, budget: Budget) -> None:
             waiting += [part for part in parts if isinstance(part, pikepdf.Object) and not part.is_indirect]
 
 
-def _examine_pdf(name: str, content: bytes) -> bool:
+def _examine_pdf(name: str, content: bytes, *, takes_printable: bool = False) -> bool:
     import pikepdf
 
     try:
         # No repairs: what has to be guessed today is not what was signed and scanned.
         with pikepdf.open(BytesIO(content), attempt_recovery=False) as pdf:
-            if pdf.is_encrypted:
+            if pdf.is_encrypted and not (takes_printable and pdf.allow.print_lowres):
                 raise LockedFile(name)
             pages = len(pdf.pages)
             if not pages:

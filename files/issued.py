@@ -20,6 +20,7 @@ from files import purposes, sealing, services
 from files.errors import ContentChanged
 from files.kinds import MEGABYTE, FileType
 from files.models import KeptPaper, StoredFile
+from files.purposes import Reach
 from files.storage import digest_of
 from history import actions
 from history.casekeys import CaseKey
@@ -40,7 +41,9 @@ def register_keeping() -> None:
     actions.register(ACTION, "発出した書類の保管")
     for code, label in ((PLAIN, "発出した書類"), (SEALED, "発出した書類（暗号化）")):
         # Nobody gets one by the number of its file: the paper's own page asks the permission and notes the look.
-        purpose = purposes.Purpose(code, label, frozenset({FileType.PDF}), 200 * MEGABYTE, lambda user, stored: False)
+        purpose = purposes.Purpose(
+            code, label, frozenset({FileType.PDF}), 200 * MEGABYTE, lambda user, stored: False, reach=Reach.GENERATED
+        )
         purposes.register(purpose)
 
 

@@ -2,8 +2,11 @@
 
 from django.db import models
 
+from files.gate.models import ExposureReview, FileInspection
 from files.kinds import FileType
 from history.models import CaseKey, TrackedModel
+
+__all__ = ["ExposureReview", "FileInspection", "KeptPaper", "Scan", "StoredFile"]
 
 
 class StoredFile(TrackedModel):

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from enum import Enum, auto
 from typing import TYPE_CHECKING
 
 from django.db.models import Model
@@ -12,6 +13,14 @@ from organization import rules
 if TYPE_CHECKING:
     from files.models import StoredFile
     from organization.models import User
+
+
+class Reach(Enum):
+    """Says whether the files of a purpose leave the office through the application."""
+
+    INTERNAL = auto()  # only staff open them
+    OUTGOING = auto()  # uploads that go into a packet or onto the public pages, through files.gate
+    GENERATED = auto()  # the application has made them, so they conceal nothing
 
 
 @dataclass(frozen=True)
@@ -27,6 +36,7 @@ class Purpose:
     shown     whether the browser may show a harmless one; else it is only handed over to be kept
     is_uploaded  False where only the application makes the files: then their content needs no bounds
     opens     gives the content of one that lies encrypted; None: it is handed out as it lies
+    reach     whether its files leave the office; a test requires it of every purpose
     """
 
     code: str
@@ -38,6 +48,12 @@ class Purpose:
     shown: bool = True
     is_uploaded: bool = True
     opens: Callable[["StoredFile"], bytes] | None = None
+    reach: Reach | None = None
+
+    @property
+    def is_gated(self) -> bool:
+        """Say whether its uploads must pass the gate."""
+        return self.reach is Reach.OUTGOING
 
 
 def readers_of(model: type[Model], path: str) -> Callable[["User", "StoredFile"], bool]:
@@ -71,3 +87,8 @@ def opener(code: str) -> Callable[["StoredFile"], bytes] | None:
 def passing() -> list[Purpose]:
     """The purposes whose files are discarded after some days."""
     return [purpose for purpose in _PURPOSES.values() if purpose.keep_days is not None]
+
+
+def generated() -> list[str]:
+    """Return the codes of the purposes that hold no upload."""
+    return [purpose.code for purpose in _PURPOSES.values() if purpose.reach is Reach.GENERATED]

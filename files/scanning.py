@@ -10,7 +10,7 @@ from django.urls import reverse
 from files import purposes, services
 from files.kinds import MEGABYTE, SCANS
 from files.models import Scan, StoredFile
-from files.purposes import Purpose
+from files.purposes import Purpose, Reach
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -37,7 +37,7 @@ class Scans:
 
     def register(self) -> None:
         """Called once, while the application starts."""
-        purposes.register(Purpose(self.purpose, self.label, SCANS, LIMIT, self.may_read))
+        purposes.register(Purpose(self.purpose, self.label, SCANS, LIMIT, self.may_read, reach=Reach.INTERNAL))
 
     def may_read(self, user: User, stored: StoredFile) -> bool:
         """Who sees a version that the file hangs on."""

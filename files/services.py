@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 
 from common import failures
@@ -14,7 +14,7 @@ from files import purposes
 from files.errors import ContentChanged, Discarded
 from files.examining import examine
 from files.kinds import FileType
-from files.models import StoredFile
+from files.models import FileInspection, StoredFile
 from files.storage import digest_of, place_of
 from files.storage import store as storage
 from history.writing import Actor
@@ -112,7 +112,19 @@ def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datet
     for stored in gone:
         stored.store_as(actor, action=action, discarded_at=at)
     _remove_later(gone)
+    _discard_copies(gone, action=action, actor=actor, at=at)
     return gone
+
+
+def _discard_copies(gone: list[StoredFile], *, action: str, actor: Actor, at: datetime) -> None:
+    """The gate's copy of an upload goes with the last upload that has its content."""
+    digests = [stored.digest for stored in gone if purposes.get(stored.purpose).is_gated]
+    if not digests:
+        return
+    living = StoredFile.objects.filter(discarded_at=None)
+    uploads = living.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"))
+    orphaned = FileInspection.objects.filter(~Exists(uploads), digest__in=digests)
+    discard(living.filter(pk__in=orphaned.values("copy")), action=action, actor=actor, at=at)
 
 
 def plain_name(name: str) -> str:

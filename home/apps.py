@@ -12,6 +12,7 @@ class HomeConfig(AppConfig):
     def ready(self) -> None:
         from dispatches.services.upgrade import register_issued
         from files import private, storage
+        from files.gate import exposures
         from files.services import discard_old_files
         from history.signals import rows_written
         from history.writing import SYSTEM
@@ -31,6 +32,7 @@ class HomeConfig(AppConfig):
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
         housekeeping.register(services.tidy, "古いログイン情報の削除")
         housekeeping.register(caching.tidy, "古い印刷データの削除")
+        housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
         # At night too, for the daily mail; and the legal ones by themselves, which no other source's fault may stop.
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
         hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知")

@@ -2,6 +2,7 @@
 
 from files import purposes
 from files.kinds import MEGABYTE, FileType
+from files.purposes import Reach
 from incidents.models import Incident
 
 LETTER = "incident-letter"
@@ -12,4 +13,4 @@ def register_purposes() -> None:
     """Called once, while the application starts."""
     pdfs = frozenset({FileType.PDF})
     may_read = purposes.readers_of(Incident, "tellings__letter")  # also of a line taken out
-    purposes.register(purposes.Purpose(LETTER, "事故の送付文書", pdfs, LETTER_LIMIT, may_read))
+    purposes.register(purposes.Purpose(LETTER, "事故の送付文書", pdfs, LETTER_LIMIT, may_read, reach=Reach.INTERNAL))

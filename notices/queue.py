@@ -47,6 +47,9 @@ NAMES = {
     "run_nightly": "夜間処理",
     "run_chore": "定期処理の再実行",
     "delete_expired": "一時ファイルの削除",
+    "inspect_later": "配布・公表するファイルの検査",
+    "inspect_sent": "配布・公表済みファイルの検査",
+    "list_exposures": "配布・公表済みファイルの点検",
 }
 
 

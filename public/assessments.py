@@ -8,6 +8,9 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 
 from assessments.models import Assessment, AssessmentSheet
+from files.gate.models import Clearance
+from files.gate.queries import HELD, clearance_of
+from files.gate.services import outgoing_content
 from files.kinds import MEDIA_TYPES, FileType
 from files.services import content_of
 from public.fields import ASSESSMENT_FIELDS
@@ -24,13 +27,21 @@ def entries(known: Setting) -> list[dict[str, Any]]:
     for row in rows:
         its = [one for one in sheets if one.pk in row.shown["sheets"]]
         facts = [(field.label, row.shown[field.key]) for field in ASSESSMENT_FIELDS if row.shown.get(field.key)]
-        files = [(_url(one), f"{one.get_level_display()}評価書（{one.file.get_type_display()}）") for one in its]
-        found += [{"name": row.shown["name"], "facts": facts[1:], "files": files}] if its else []
+        files = [("" if sheet.clearance == HELD else _url(sheet), _label(sheet)) for sheet in its]
+        entry = {"name": row.shown["name"], "facts": facts[1:], "files": files}
+        if copies := [sheet.pk for sheet in its if sheet.clearance == Clearance.COPY]:
+            entry["copies"] = copies  # an exported site that has the originals is then outdated
+        found += [entry] if its else []
     return found
 
 
 def _sheets(rows: QuerySet) -> QuerySet:
-    return AssessmentSheet.objects.standing().filter(assessment__in=rows).select_related("file", "assessment")
+    sheets = AssessmentSheet.objects.standing().filter(assessment__in=rows).select_related("file", "assessment")
+    return sheets.annotate(clearance=clearance_of("file__"))
+
+
+def _label(sheet: AssessmentSheet) -> str:
+    return f"{sheet.get_level_display()}評価書（{sheet.file.get_type_display()}）"
 
 
 def _url(sheet: AssessmentSheet) -> str:
@@ -48,7 +59,9 @@ def page(request: HttpRequest) -> HttpResponse:
 def file(request: HttpRequest, pk: int, suffix: str) -> HttpResponse:
     """A 評価書, under a name of its own: that of the upload is not public."""
     sheet = _sheets(Assessment.objects.on_site(today().today)).filter(pk=pk, file__type=suffix).first()
-    if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"]:
+    if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"] or sheet.clearance == HELD:
         raise Http404
+    # A public request examines nothing. What an earlier release put up is inspected by files.gate.exposures.
+    content = outgoing_content(sheet.file) if sheet.clearance else content_of(sheet.file)
     headers = {"Content-Disposition": f'attachment; filename="assessment-{Path(request.path).name}"'}
-    return HttpResponse(content_of(sheet.file), content_type=MEDIA_TYPES[FileType(suffix)], headers=headers)
+    return HttpResponse(content, content_type=MEDIA_TYPES[FileType(suffix)], headers=headers)

@@ -3,6 +3,7 @@
 from audits.keeping import LIMIT
 from files import purposes
 from files.kinds import SCANS, TABLES
+from files.purposes import Reach
 from safeguards.models import SelfCheckAnswer
 from safeguards.services.self_checks import PROOF
 
@@ -10,4 +11,6 @@ from safeguards.services.self_checks import PROOF
 def register_purpose() -> None:
     """Called when the application starts."""
     may_read = purposes.readers_of(SelfCheckAnswer, "proof")
-    purposes.register(purposes.Purpose(PROOF, "自己点検の改善を示す資料", SCANS | TABLES, LIMIT, may_read))
+    purposes.register(
+        purposes.Purpose(PROOF, "自己点検の改善を示す資料", SCANS | TABLES, LIMIT, may_read, reach=Reach.INTERNAL)
+    )

@@ -32,6 +32,7 @@ from web.forms import StepForm
 from web.new_sections import NewSections
 from web.refusals import refusals_as_message, refusals_in
 from web.side_effects import side_effects_as_message
+from web.uploads import warn_of_concealed_content
 
 
 class ServiceStep(PageMixin):
@@ -237,7 +238,10 @@ class FormStep(ServiceStep, FormMixin):
     def take(self, form: Any) -> Any:
         """`perform`, unless the page was outdated."""
         with side_effects_as_message(self.request), page_versions.guard(self.request, self.get_shown_rows, self.route):
-            return self.perform(form)
+            result = self.perform(form)
+        if isinstance(form, BaseForm) and form.is_multipart():
+            warn_of_concealed_content(self.request)
+        return result
 
     @contextmanager
     def refusals_in(self, form: BaseForm) -> Iterator[None]:

@@ -8,6 +8,7 @@ from assessments.procedure import sheet_levels
 from assessments.services.assessing import printed_names
 from assessments.services.rows import locked_assessment
 from common.wareki import format_date
+from files.gate.services import require_cleared
 from history.errors import DomainError
 from history.writing import Actor
 
@@ -32,6 +33,8 @@ def show_assessment(row: Assessment, *, is_shown: bool, actor: Actor, opinions_t
     last = {one.level: one.pk for one in row.sheets.standing().filter(level__in=levels)}
     if row.level not in last:
         raise DomainError("掲載する評価書がありません。先に評価書を添付してください。")
+    for sheet in row.sheets.filter(pk__in=last.values()).select_related("file"):
+        require_cleared(sheet.file)
     name, departments = printed_names(row.work).values()
     facts |= {"name": name, "kind": row.kind_words, "department": departments}
     return row.store_as(actor, action="show_assessment", shown=facts | {"sheets": list(last.values())})

@@ -1,5 +1,6 @@
 """評価の手順のページ: each step is written on a page of its own."""
 
+from contextlib import suppress
 from typing import Any
 
 from django.db import transaction
@@ -22,9 +23,13 @@ from assessments.services import past
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
 from assessments.standing import Standing, standings
+from assessments.uploads import current_files
 from assessments.views.base import AssessmentFormView, WorkFormView
 from common.municipality import localize
 from common.wareki import format_date
+from files.gate.queries import flagged
+from files.gate.services import inspect_file
+from history.errors import DomainError
 from web.forms import ReasonForm
 
 
@@ -104,7 +109,24 @@ class SubmitAssessmentView(AssessmentFormView):
         return self.call_service(submitted_on=given["submitted_on"], heard_opinions=opinions, lock=given["lock"])
 
 
-class PublishAssessmentView(AssessmentFormView):
+class PublicationView(AssessmentFormView):
+    """A form that can put the 評価書 on the public pages names their findings first."""
+
+    template_name = "assessments/publication.html"
+
+    def prepare(self) -> None:
+        """Inspect before the service's transaction, whose refusal would take the findings with it."""
+        self.files = current_files(self.object, self.object.sheets.standing().select_related("file"))
+        with suppress(DomainError):  # the service says so, if the file is to be published
+            for stored in self.files:
+                inspect_file(stored)
+        super().prepare()
+
+    def page_context(self, form: Any) -> dict[str, Any]:
+        return {"flagged_files": flagged(self.files)}
+
+
+class PublishAssessmentView(PublicationView):
     form_class = PublicationForm
     service = services.publish_assessment
     heading = "評価書の公表"
@@ -124,7 +146,7 @@ class PublishAssessmentView(AssessmentFormView):
         return show_assessment(row, is_shown=True, actor=self.user) if given["is_shown"] else row
 
 
-class ShowAssessmentView(AssessmentFormView):
+class ShowAssessmentView(PublicationView):
     form_class = ShowForm
     service = show_assessment
     heading = "公表ページへの掲載"

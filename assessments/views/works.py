@@ -15,9 +15,11 @@ from assessments.services.keeping import count_assessed_work
 from assessments.standing import Standing, standings
 from assessments.steps import Progress
 from assessments.thresholds import told
+from assessments.uploads import current_files
 from assessments.views.base import WorkFormView
 from common.protection import BANDS, MANY_HANDLERS
 from common.views import as_of
+from files.gate.queries import flagged
 from incidents.models import Incident
 from organization import rules
 from organization.models import Role
@@ -46,6 +48,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     if now.running or now.done:  # it was assessed: it ends, and is not taken back
         may.discard("remove_assessed_work")
     may |= {action for action in ("settle_severity", "bring_matter") if rules.may(request.user, action)}
+    rounds = _rounds(work, now)
     context = {
         "work": standing.work,
         "misfits": marks(request.user, work, today),
@@ -59,7 +62,8 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "many_handlers": MANY_HANDLERS,
         "figures": work.figures.standing(),
         "looks": work.looks.standing(),
-        "rounds": _rounds(work, now),
+        "rounds": rounds,
+        "flagged_files": flagged(file for row, sheets in rounds for file in current_files(row, sheets)),
         **_accidents(request, standing),
     }
     return render(request, "assessments/assessed_work.html", context)

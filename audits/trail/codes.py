@@ -18,6 +18,7 @@ from exchange.importing.operations import Operation
 from exchange.options import LeftOut
 from exchange.rows import correction_words
 from files import purposes
+from files.gate.findings import Concealed
 from history.verifying import Fault
 from organization.models import Role
 from printing import catalog
@@ -156,6 +157,9 @@ NAMERS: dict[str, Namer] = {
     "exchange.importrun.encoding": _by_value(lambda code: ENCODINGS[code]),
     "exchange.importrun.options": _by_value(_options),
     "exchange.importrun.register": _REGISTER,
+    "files.exposurereview.exposures": _by_value(lambda lines: "、".join(line["title"] for line in lines)),
+    "files.fileinspection.findings": _by_value(lambda found: "\n".join(str(Concealed(**line)) for line in found)),
+    "files.fileinspection.purpose": _by_value(lambda code: purposes.get(code).label),
     "files.keptpaper.sheet": _by_value(lambda code: catalog.get(code).title),
     "files.storedfile.purpose": _by_value(lambda code: purposes.get(code).label),
     "incidents.dutyanswer.head": _by_value(lambda code: _ARTICLES[code]),

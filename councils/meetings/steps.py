@@ -171,7 +171,7 @@ class MeetingSteps:
     def _remedy(self, obstacle: Obstacle) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True, then="meeting")
-        labels = {"add_meeting_paper": "資料を追加", "refresh_agenda": "次第を確認"}
+        labels = {"add_meeting_paper": "資料を追加", "refresh_agenda": "次第を確認", "clear_file": "検査の結果を確認"}
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
     def _opening(self) -> Step:

@@ -9,6 +9,8 @@ from councils.models import Meeting, MeetingPaper
 from councils.papers.packet import papers_of, print_packet, print_paper
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import distribute, require_distributable
+from councils.papers.uploads import present_uploads
+from files.gate.services import WORKER_SECONDS, inspect_file
 from history.errors import DomainError
 from notices import jobs
 from notices.models import Job
@@ -66,6 +68,10 @@ def work(
         progress.step(done, total)
         jobs.go_on(job)
 
+    papers = [candidate for candidate in row.papers.filter(is_removed=False) if paper in (None, candidate.pk)]
+    for stored in present_uploads(papers):
+        inspect_file(stored, seconds=WORKER_SECONDS)
+        jobs.go_on(job)
     if paper is None:
         source = contents_digest(row)  # first, so that an edit during the printing makes the packet out of date
         with Press() as press:

@@ -15,7 +15,9 @@ from councils.members.naming import names_of
 from councils.models import Attendance, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers import sheets as meeting_paper
 from councils.papers.packet_records import remaining_records
-from files.services import content_of
+from councils.papers.uploads import present_uploads, with_uploads
+from files.gate.queries import clean_keys
+from files.gate.services import outgoing_content
 from history.errors import DomainError
 from printing import output, sheets
 from printing.binding import Section, bind
@@ -43,6 +45,7 @@ class _Run:
         default_factory=dict
     )  # digest of an attachment → how the paper that has it is called
     layouts: dict[str, SheetLayout] = field(default_factory=dict)  # of the free papers: all of the meeting's day
+    clean_files: set[int] = field(default_factory=set)
 
 
 class UnprintablePaper(DomainError):
@@ -76,6 +79,7 @@ def print_packet(
     run = _Run(today, allow_missing, press.render if press else render)
     sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
     papers = papers_of(meeting)
+    run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
     remaining = remaining_records(meeting, papers, today)
     sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
     for name, line, records in remaining.alone:
@@ -166,7 +170,7 @@ def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
         paper.item.amendment.printed_number = label_of(paper)
         yield _sheet_part(amendment.CODE, paper.item.amendment, paper.title, run)
     elif paper.file is not None:
-        yield Part(paper.title, content_of(paper.file), is_foreign=True)
+        yield Part(paper.title, outgoing_content(paper.file, run.clean_files), is_foreign=True)
     else:
         yield _sheet_part(meeting_paper.CODE, paper, paper.title, run)
 
@@ -184,7 +188,7 @@ def _attached(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
             omitted.setdefault(run.printed[row.stored.digest], []).append(row)
         else:
             run.printed.setdefault(row.stored.digest, words_of(paper))
-            yield Part(row.name, content_of(row.stored), is_foreign=True)
+            yield Part(row.name, outgoing_content(row.stored, run.clean_files), is_foreign=True)
     if omitted:
         fragment = render_to_string("records/_sheet_omitted.html", {"groups": list(omitted.items())})
         (checked,) = output.checked([fragment], allow_missing=run.allow_missing)

@@ -10,6 +10,8 @@ from councils.models import Distribution, Meeting, MeetingPaper, MeetingStatus
 from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of
 from councils.papers.readiness import UNDER_WAY
+from councils.papers.uploads import present_uploads, with_uploads
+from files.gate.queries import flagged
 from printing import sheets
 from records.models import PaperAttachment
 from records.sheets.kinds import KINDS
@@ -45,7 +47,10 @@ def _digest(*contents: object) -> str:
 
 def _behind_agenda(meeting: Meeting) -> list[object]:
     papers = papers_of(meeting)
-    return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting)]
+    uploads = present_uploads(with_uploads(papers))
+    # Only files with findings add to the digest, so the packets of clean files stay up to date.
+    clearances = sorted((file.stored.digest, file.inspection.clearance) for file in flagged(uploads))
+    return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting), *clearances]
 
 
 def _paper(row: MeetingPaper) -> list[object]:

@@ -12,6 +12,9 @@ from councils.agenda.lawful import CITATION, looks_like_a_case
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.quorum import NO_RULE, quorum_shown
 from councils.models import Answer, BlockKind, Consultation, Meeting, MeetingPaper, MeetingStatus
+from councils.papers.uploads import present_uploads, with_uploads
+from files.gate.queries import held
+from files.gate.services import FileHeld
 from history.facts import REFRESH, summary
 from records.register import facts
 from records.sheets.kinds import KINDS, sheet_name
@@ -41,6 +44,7 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
         *without_presenter(parts),
         *without_paper(parts),
         *unfinished_papers(papers),
+        *held_files(meeting, papers),
     ]
 
 
@@ -50,7 +54,17 @@ def distribution_obstacles(
     """What is missing or a draft: of the one `paper`, else of the whole packet; `papers`: all, if read already."""
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
-    return [*missing, *unfinished_papers(rows.filter(pk=paper.pk) if paper else papers or rows)]
+    if papers and not paper:
+        return [*missing, *unfinished_papers(papers), *held_files(meeting, with_uploads(papers))]
+    papers = list(rows.filter(pk=paper.pk) if paper else rows)
+    return [*missing, *unfinished_papers(papers), *held_files(meeting, papers)]
+
+
+def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
+    """Yield an obstacle for each upload of `papers` whose concealed content waits for a decision."""
+    back = reverse("meeting_papers", args=[meeting.pk])
+    for flagged in held(present_uploads(papers)):
+        yield Obstacle(str(FileHeld(flagged)), f"{flagged.url}?next={back}", action="clear_file")
 
 
 def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Obstacle]:

@@ -27,7 +27,10 @@ from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from councils.papers.readiness import distribution_obstacles, outdated_contents, unfinished_papers
+from councils.papers.uploads import present_uploads, with_uploads
 from councils.papers.visibility import require_visible
+from files.gate.queries import flagged
+from files.services import may_read
 from history.errors import DomainError
 from organization import rules
 from printing.answering import answer_pdf
@@ -191,6 +194,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
     distributions = list(meeting.distributions.select_related("file", "paper"))
     packet = next((one for one in distributions if one.paper is None), None)
     outdated = outdated_contents(meeting, parts := read(meeting))
+    uploads = present_uploads(with_uploads(papers))
     return {
         **meeting_frame(meeting, request.user, SECTION),
         "rows": [
@@ -200,6 +204,7 @@ def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict
         "may": rules.allowed(request.user, _ACTIONS, meeting),
         "form": form,
         "obstacles": [*outdated, *distribution_obstacles(meeting, parts, papers=papers)],
+        "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],
         "distributions": distributions,
         "outdated": OUTDATED if packet and (outdated or is_outdated(packet)) else "",
         "members": meeting.attendances.seated().select_related("appointment__member"),

@@ -18,6 +18,7 @@ _PURPOSE = purposes.Purpose(
     MAX_REPORT,
     lambda user, stored: False,
     opens=issued.unsealed,
+    reach=purposes.Reach.INTERNAL,
 )
 
 

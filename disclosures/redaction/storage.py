@@ -22,6 +22,7 @@ from files.blackout.characters import PageText
 from files.blackout.layout import EDGE, Layout
 from files.kinds import FileType
 from files.models import StoredFile
+from files.purposes import Reach
 from files.storage import store
 from history.casekeys import CaseKey
 from history.writing import Actor
@@ -36,7 +37,10 @@ def register_purposes() -> None:
     """Nobody gets one by the number of its file: the document's pages ask the permission and note the look."""
     for code, label in _LABELS.items():
         kinds = frozenset({FileType.PDF})
-        purposes.register(purposes.Purpose(code, f"{label}（暗号化）", kinds, MOST_BYTES, lambda user, stored: False))
+        reach = Reach.GENERATED if code == COPY else Reach.INTERNAL
+        purposes.register(
+            purposes.Purpose(code, f"{label}（暗号化）", kinds, MOST_BYTES, lambda user, stored: False, reach=reach)
+        )
 
 
 def keep(purpose: str, document: Document, content: bytes, actor: Actor) -> StoredFile:

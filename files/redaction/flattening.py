@@ -43,14 +43,16 @@ def flatten(
     mono: bool = False,
     most_pages: int = MAX_PAGES,
     progress: Callable[[int, int], None] | None = None,
+    is_limited: bool = False,
 ) -> Copy:
     """Make the copy of `source` in the empty `folder`, and check it. Raises UnsafeRedaction, and as `examine`.
 
     Its pages are JPEG in grey or in `colour`, or with `mono` black and white in CCITT G4.
+    `is_limited` says that the caller is a limited process already, which cannot start another.
     """
     with opened(name, source, most_pages) as pdf:
         count = len(pdf.pages)
-        _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
+        refuse_marked(name, pdf)
         if any(abs(float(side)) > _LONGEST for page in pdf.pages for side in page.mediabox):
             raise TooIntricate(name)
         with source.open("rb") as file:
@@ -58,7 +60,10 @@ def flatten(
             sizes = [sheets.size(number) if mono else None for number in range(1, count + 1)]
     work = partial(_make_mono, source, folder) if mono else partial(_make, source, folder, colour)
     try:
-        see_through = apart(work, _SECONDS + _SECONDS_A_PAGE * count, progress)
+        if is_limited:
+            see_through = work(lambda done, total: None)
+        else:
+            see_through = apart(work, _SECONDS + _SECONDS_A_PAGE * count, progress)
     except Ended:
         raise TooIntricate(name) from None
     pages = sorted(folder.glob("page-*"))
@@ -71,6 +76,11 @@ def flatten(
         if len(copy.pages) != count or any(accounting.unaccounted(copy, "")):
             raise BrokenFile(name)
     return Copy(folder / "copy.pdf", pages)
+
+
+def refuse_marked(name: str, pdf: pikepdf.Pdf) -> None:
+    """Raise UnsafeRedaction where a redaction was marked and not applied."""
+    _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
 
 
 def _marked(pdf: pikepdf.Pdf) -> list[int]:

@@ -5,6 +5,7 @@ from django.db.models import Q
 from files import issued, purposes
 from files.kinds import MEGABYTE, FileType
 from files.models import StoredFile
+from files.purposes import Reach
 from incidents.models import Incident
 from organization import rules
 from organization.models import User
@@ -16,8 +17,10 @@ LIMIT = 20 * MEGABYTE
 def register_statement_files() -> None:
     """Called once, while the application starts."""
     pdfs = frozenset({FileType.PDF})
-    purposes.register(purposes.Purpose(STATEMENT, "事故の書類", pdfs, LIMIT, _may_read))
-    purposes.register(purposes.Purpose(NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued.unsealed))
+    purposes.register(purposes.Purpose(STATEMENT, "事故の書類", pdfs, LIMIT, _may_read, reach=Reach.GENERATED))
+    purposes.register(
+        purposes.Purpose(NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued.unsealed, reach=Reach.GENERATED)
+    )
 
 
 def _may_read(user: User, stored: StoredFile) -> bool:

@@ -1,6 +1,6 @@
 """Rules for background jobs, notices, saved lists and downloads."""
 
-from organization.permissions.grants import EDITS, STAFF, Grant, Rule, Scope, page, ward
+from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, page, ward
 from organization.roles import Role
 
 # What the application does in the background for a person, and what it tells them.
@@ -21,4 +21,8 @@ NOTICES = {
     "choose_mail": page("お知らせメールの受信設定", only=EDITS),
     # Who may read a file is asked of what it was stored for (files.purposes).
     "download_file": page("ファイルの閲覧"),
+    "file_findings": page("ファイルの検査の結果の閲覧"),
+    "inspect_file": Rule("配布・公表するファイルの検査", {Role.SYSTEM: ward()}, only=READS),
+    "clear_file": page("指摘のあるファイルの取扱いの登録", Role.OFFICE, Role.SECRETARIAT, only=EDITS),
+    "review_exposures": page("配布・公表済みファイルの点検", Role.OFFICE, only=EDITS),
 }

@@ -24,6 +24,7 @@ PUBLISHING = frozenset({
 })  # fmt: skip
 # Steps that may change a public page besides.
 AFFECTING_THE_SITE = PUBLISHING | {
+    "clear_file",
     "register_activity", "undo_activity_registration", "number_activity", "abolish_activity", "transfer_activity",
     "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",

@@ -12,11 +12,14 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
+from assessments.uploads import files_on_site
 from common import municipality
 from files import purposes
 from files import services as files
+from files.gate.services import WORKER_SECONDS, inspect_file
 from files.kinds import FileType
 from files.models import StoredFile
+from files.purposes import Reach
 from history.errors import DomainError
 from history.writing import Actor
 from notices import jobs
@@ -47,7 +50,11 @@ def register_export() -> None:
     """Called while the application starts."""
     jobs.register(KIND, _work, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
     types = frozenset({FileType.ZIP})
-    purposes.register(purposes.Purpose(PURPOSE, "公表サイト", types, 0, _may_read, KEEP_DAYS, is_uploaded=False))
+    purposes.register(
+        purposes.Purpose(
+            PURPOSE, "公表サイト", types, 0, _may_read, KEEP_DAYS, is_uploaded=False, reach=Reach.GENERATED
+        )
+    )
 
 
 def _may_read(user: User, stored: StoredFile) -> bool:
@@ -110,6 +117,8 @@ def _work(job: Job, progress: Progress) -> None:
 
 def build(report: Callable[[int, int], None] = lambda done, total: None) -> Built:
     """The public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
+    for stored in files_on_site(timezone.localdate()):  # an earlier release has put them up unexamined
+        inspect_file(stored, seconds=WORKER_SECONDS)
     # The pages of earlier copies stay, where they say that their entry was removed.
     former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator() for url in pages}
     with caching.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:

@@ -1,8 +1,11 @@
 """添付資料のファイル: for what files are kept, and who may read them."""
 
+from django.db.models import Q
+
 from files import purposes
 from files.kinds import MEGABYTE, SCANS
 from files.models import StoredFile
+from files.purposes import Reach
 from organization import rules
 from organization.models import User
 from records.models import Attachment
@@ -16,9 +19,14 @@ def register_attachments() -> None:
 
     Many come from partners; no browser of the ward opens one by itself.
     """
-    purposes.register(purposes.Purpose(PURPOSE, "資料の添付", SCANS, LIMIT, _may_read, shown=False))
+    purposes.register(
+        purposes.Purpose(PURPOSE, "資料の添付", SCANS, LIMIT, _may_read, shown=False, reach=Reach.OUTGOING)
+    )
 
 
 def _may_read(user: User, stored: StoredFile) -> bool:
     """Who sees an attachment that the file is kept for."""
-    return rules.permitted(Attachment.objects.filter(file=stored), user, "view_attachment").exists()
+    holders = Q(file=stored)
+    if rules.may(user, "review_exposures"):  # a file that went out may have been replaced since
+        holders |= Q(pk__in=Attachment.history.filter(file=stored).values("id"))
+    return rules.permitted(Attachment.objects.filter(holders), user, "view_attachment").exists()

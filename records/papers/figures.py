@@ -44,6 +44,10 @@ def _scaled(digest: str, kind: FileType, content: bytes) -> bytes:
     with Image.open(BytesIO(content), formats=["PNG", "JPEG"]) as opened:
         opened.thumbnail((MOST_POINTS, MOST_POINTS))  # first: turning copies it
         picture = ImageOps.exif_transpose(opened)
+        if picture.has_transparency_data:  # a transparent pixel keeps its colour, which the PDF would hold
+            picture = Image.alpha_composite(Image.new("RGBA", picture.size, "white"), picture.convert("RGBA"))
+            picture = picture.convert("RGB")
+        picture.info.pop("comment", None)
         out = BytesIO()
         if kind is FileType.JPEG:
             picture.convert("RGB").save(out, "JPEG", quality=88)

@@ -7,8 +7,8 @@ from typing import Any
 
 from django.template.loader import render_to_string
 
+from files.gate.services import outgoing_content
 from files.kinds import FileType
-from files.services import content_of
 from printing import joining, output, pdf, sheets
 from printing.joining import Part
 from printing.pdf import PICTURE
@@ -150,7 +150,7 @@ def _attachment(attachment: Attachment, prefix: str) -> Iterator[_Own | Part]:
     if stored is not None and stored.discarded_at is not None:
         yield _own_sheet(attachment.name, prefix, text=DISCARDED)
     elif stored is not None and FileType(stored.type) is FileType.PDF:
-        yield Part(attachment.name, content_of(stored), prefix, is_foreign=True)
+        yield Part(attachment.name, outgoing_content(stored), prefix, is_foreign=True)
     elif stored is not None:
         pictures = {stored.digest: for_print(stored)}
         yield _own_sheet(attachment.name, prefix, src=f"{PICTURE}{stored.digest}", pictures=pictures)

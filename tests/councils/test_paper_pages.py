@@ -20,6 +20,7 @@ from audits.models import AuditPaper
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
 from councils.papers.packet import print_packet
 from councils.papers.services import add_paper, attach
+from files.gate.services import inspect_file
 from files.models import StoredFile
 from files.services import content_of, store
 from history.writing import SYSTEM
@@ -139,7 +140,8 @@ def test_printing_asks_the_same_however_many_papers_there_are(meeting, django_as
     def add(numbers):
         for number in numbers:
             paper = add_paper(told(meeting, f"報告{number}"), title="報告", text="本文", is_ready=True, actor=SYSTEM)
-            attach(paper, name="別紙", content=sheet_of("別紙"), file_name="別紙.pdf", actor=SYSTEM)
+            row = attach(paper, name="別紙", content=sheet_of("別紙"), file_name="別紙.pdf", actor=SYSTEM)
+            inspect_file(row.file)  # as the upload's page does
 
     add(range(2))
     with CaptureQueriesContext(connection) as few:

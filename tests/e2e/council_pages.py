@@ -15,7 +15,8 @@ from councils.minutes.services.minutes import begin_minutes, send_minutes
 from councils.minutes.services.minutes_corrections import republish_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Amendment, Appointment, FollowUp, Minutes
-from councils.papers.services import add_paper
+from councils.papers.services import add_paper, attach
+from files.gate.exposures import list_exposures
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, cancel_incident
@@ -36,6 +37,7 @@ from tests.councils.minutes import corrected, published_minutes
 from tests.councils.sittings import adjourned, sitting, told
 from tests.e2e.councils import a_meeting
 from tests.e2e.page import Page
+from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.incidents.factories import answered, known, reported, spread
 from tests.records.factories import accepted, withdrawn
 
@@ -252,6 +254,11 @@ def minutes():
     term = a_meeting().term
     held = sitting(term=term)
     paper = add_paper(told(held), title="監査について", text="１ 実施概要", actor=SYSTEM)
+    concealing = attach(
+        paper, name="別紙", content=outside("hidden-layer.pdf"), file_name="別紙.pdf", actor=SYSTEM
+    ).file
+    distributed_without_gate(held)
+    list_exposures.call()
     written = begin_minutes(sitting(term=term), actor=SYSTEM)
     said = add_utterance(written, speaker="委員", text="（場所名？）について伺います。", actor=SYSTEM)
     checked = begin_minutes(sitting(term=term), actor=SYSTEM)
@@ -281,6 +288,9 @@ def minutes():
         Page("meeting_attendance", "shingikai", [published.meeting_id]),
         Page("view_minutes", "shuno-tanto", [published.pk]),
         Page("meeting_papers", "shingikai", [published.meeting_id]),
+        Page("meeting_papers", "shingikai", [held.pk]),
+        Page("file_findings", "shingikai", [concealing.pk]),
+        Page("review_exposures", "kokai-tanto"),
         Page("edit_meeting_paper", "shingikai", [paper.pk]),
         Page("attach_to_paper", "shingikai", [paper.pk]),
         Page("view_minutes", "shingikai", [written.pk]),

@@ -157,6 +157,7 @@ EXCUSED = {
     "print_file_entries": "as print_activities",
     "print_records": "as print_activities",
     "download_file": "a file as it was stored",
+    "clear_file": "answers a POST from the file's findings",
     "restart_job": "answers a POST and leads to the job",
     "cancel_job": "answers a POST and leads to the job",
     "operate_on_import": "answers a POST and leads to what the file would do",

@@ -68,6 +68,7 @@ _WATCHED = "the next step is somebody else's, so it has no verb and no button"
 NOT_DRIVEN = {
     "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_promises.py follows it",
     "administration.LayoutsToAdopt": "tests/administration/test_layout_pages.py follows it to the adoption",
+    "administration.ExposuresToReview": "an earlier release leaves it; tests/files/gate/test_exposures.py follows it",
     "audits.TrailFaults": "a forged row is mended by a restore on the server",
     **owed_cases.NOT_DRIVEN,
     "file_register.FileDutiesOfTheOffice": _WATCHED,

@@ -8,6 +8,7 @@ from files import purposes
 from files.forms import Upload
 from files.kinds import MEGABYTE, SCANS, TABLES
 from files.models import StoredFile
+from files.purposes import Reach
 from files.services import store
 from history.errors import DomainError
 from history.writing import Actor
@@ -22,7 +23,9 @@ PURPOSE = "supervision-file"
 def register_purpose() -> None:
     """Called once, while the application starts. Many come from contractors, so no browser opens one by itself."""
     purposes.register(
-        purposes.Purpose(PURPOSE, "監督の記録の添付", SCANS | TABLES, 20 * MEGABYTE, _may_read, shown=False)
+        purposes.Purpose(
+            PURPOSE, "監督の記録の添付", SCANS | TABLES, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
+        )
     )
 
 

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST
 
 from common.views import go_to
 from files.errors import FileRefused
+from files.gate.queries import flagged
 from organization import rules
 from printing import sheets
 from printing.models import SheetLayout
@@ -38,6 +39,7 @@ def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     attachment = rules.find(_ATTACHMENTS, request.user, "view_attachment", pk=pk)
     context = {
         "attachment": attachment,
+        "flagged_files": flagged([attachment.file]),
         "proposal": attachment.proposal,
         "papers": (papers := list(attachment.papers.in_use().select_related("paper__proposal__department"))),
         "may_own": {row.pk for row in papers if services.may_own(request.user, row, papers)},

@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from common.views import answer_form, go_to
+from files.gate.queries import flagged
 from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
@@ -52,12 +53,14 @@ def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料: the paper, its attachments and its checklists."""
     paper = rules.find(_PAPERS, request.user, "view_paper", pk=pk)
     layout = _layout(paper)
+    attachments = paper.attachments.in_use().select_related("attachment__file")
     context = {
         "paper": paper,
         "proposal": paper.proposal,
         "layout": layout,
         "fragment": sheets.render_fragment(sheets.get(PAPER), paper_values(paper), layout),
-        "attachments": paper.attachments.in_use().select_related("attachment__file"),
+        "attachments": attachments,
+        "flagged_files": flagged(line.attachment.file for line in attachments),
         "checklists": with_headings(layout.wording, paper.checklists.all()),
         "errata": _errata(paper, layout) if paper.proposal.status in SETTLED else [],
     }

@@ -1,0 +1,94 @@
+"""The pages of the gate for uploads that leave the office (files.gate)."""
+
+from django.forms import BaseForm
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+from django.utils.http import url_has_allowed_host_and_scheme
+from django.views.decorators.http import require_GET
+
+from files.gate import exposures, services
+from files.gate.forms import ClearanceForm, ConclusionForm
+from files.gate.queries import needs_inspection
+from files.models import ExposureReview, FileInspection, StoredFile
+from files.services import may_read
+from history.errors import DomainError
+from organization import rules
+from organization.http import SignedInRequest
+from organization.models import User
+from web.editing import ServiceFormView
+
+Context = dict[str, object]
+_TEMPLATE = "administration/file_findings.html"
+
+
+@require_GET
+def file_findings(request: SignedInRequest, pk: int) -> HttpResponse:
+    """Show what a file holds and does not show, to whoever may read the file."""
+    stored = _find(request.user, pk)
+    inspection = services.inspect_file(stored) if needs_inspection(stored) else None
+    form = ClearanceForm()
+    if inspection:
+        form.offer(inspection)
+    context = _context(request.user, stored, inspection) | {"form": form, "back": _local(request.GET.get("next", ""))}
+    return render(request, _TEMPLATE, context)
+
+
+class ClearFileView(ServiceFormView):
+    http_method_names = ["post"]
+    template_name = _TEMPLATE
+    form_class = ClearanceForm
+    service = services.clear_file
+    success_message = "ファイルの取扱いを登録しました。"
+    object: FileInspection
+    stored: StoredFile
+
+    def get_object(self) -> FileInspection:
+        self.stored = _find(self.user, self.kwargs["pk"])
+        if not needs_inspection(self.stored):
+            raise DomainError("このファイルは、検査の対象ではありません。")
+        return services.inspect_file(self.stored)
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> ClearanceForm:
+        form: ClearanceForm = super().get_form(form_class)
+        form.offer(self.object)
+        return form
+
+    def get_back_url(self) -> str:
+        return _local(self.request.POST.get("next", "")) or reverse("file_findings", args=[self.stored.pk])
+
+    def page_context(self, form: ClearanceForm) -> Context:
+        return _context(self.user, self.stored, self.object) | {"back": _local(self.request.POST.get("next", ""))}
+
+
+class ReviewExposuresView(ServiceFormView):
+    template_name = "administration/exposures.html"
+    form_class = ConclusionForm
+    service = exposures.conclude_review
+    heading = "配布・公表済みファイルの点検"
+    submit_label = "確認の結果を登録"
+    success_message = "確認の結果を登録しました。"
+    success_url = "home"
+
+    def get_initial(self) -> Context:
+        return dict(ExposureReview.objects.values("conclusion").first() or {})
+
+    def page_context(self, form: ConclusionForm) -> Context:
+        return {"review": ExposureReview.objects.first()}
+
+
+def _find(user: User, pk: int) -> StoredFile:
+    stored = get_object_or_404(StoredFile, pk=pk)
+    if not may_read(user, stored):
+        raise Http404
+    return stored
+
+
+def _context(user: User, stored: StoredFile, inspection: FileInspection | None) -> Context:
+    decided = inspection.history.latest("history_id") if inspection and inspection.clearance else None
+    return {"stored": stored, "inspection": inspection, "decided": decided, "may_clear": rules.may(user, "clear_file")}
+
+
+def _local(url: str) -> str:
+    is_local = url.startswith("/") and url_has_allowed_host_and_scheme(url, allowed_hosts=None)
+    return url if is_local else ""

@@ -1,0 +1,48 @@
+"""What an upload holds and does not show. A finding names the place, never the concealed words."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+WHOLE_FILE = "ファイル全体"
+
+
+class Concealment(StrEnum):
+    """The values are stored."""
+
+    COVERED = "covered"  # somebody meant to black it out, so nobody may let it pass
+    IN_PAGE = "in_page"  # any other unseen part of a page's or a sheet's own content
+    UNDRAWN = "undrawn"  # a hidden layer, or an object that no page draws
+    BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which no packet has ever held
+    UNEXAMINED = "unexamined"  # it may have covered text, so nobody may let it pass either
+
+
+@dataclass(frozen=True)
+class Concealed:
+    """`page` counts from 1, and is None for a workbook or the file as a whole."""
+
+    kind: str
+    what: str
+    place: str = WHOLE_FILE
+    page: int | None = None
+
+    def __str__(self) -> str:
+        return f"{self.place}：{self.what}"
+
+
+@dataclass(frozen=True)
+class Result:
+    """A PDF with findings has a `copy` without them, unless `copy_refusal` says why not."""
+
+    findings: list[Concealed]
+    copy: bytes | None = None
+    copy_refusal: str = ""
+
+
+def on_page(kind: Concealment, what: str, number: int) -> Concealed:
+    """Return a finding about a PDF's page as a whole."""
+    return Concealed(kind, what, f"{number}ページ", number)
+
+
+UNEXAMINED = Concealed(Concealment.UNEXAMINED, "構成が複雑であるか一部を読み取れないため、検査できません")
+# A person can check a workbook in Excel itself, so this one may pass.
+UNREAD_WORKBOOK = Concealed(Concealment.IN_PAGE, UNEXAMINED.what)

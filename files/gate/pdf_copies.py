@@ -1,0 +1,54 @@
+"""The copy of a PDF that holds only what a reader sees: each page that conceals something becomes a picture."""
+
+from collections.abc import Sequence
+from io import BytesIO
+from pathlib import Path
+
+import pikepdf
+
+from files.gate.findings import Concealed, Concealment
+from files.redaction.flattening import flatten, refuse_marked
+from printing.uploads.pages import to_bytes
+
+
+def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
+    """Copy `shown`, the pages of the upload `content`. Raises FileRefused where a picture would leak too."""
+    with pikepdf.open(BytesIO(content)) as original:
+        refuse_marked(name, original)
+    with pikepdf.open(BytesIO(shown)) as copy:
+        numbers = _pages_to_flatten(findings, len(copy.pages))
+        if not numbers:
+            return shown
+        source = folder / "concealing.pdf"
+        _save_only(copy, numbers, source)
+        flattened = flatten(name, source, folder, colour=True, is_limited=True)
+        with pikepdf.open(flattened.pdf) as pictures:
+            for number in numbers:
+                _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
+            return to_bytes(copy)
+
+
+def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
+    if any(finding.kind == Concealment.UNEXAMINED for finding in findings):
+        return list(range(1, count + 1))
+    kinds = (Concealment.COVERED, Concealment.IN_PAGE)
+    return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
+
+
+def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:
+    """Tiny blank pages stand for the others, so that a refusal names the page by its own number."""
+    with pikepdf.new() as chosen:
+        for number in range(1, max(numbers) + 1):
+            if number in numbers:
+                chosen.pages.append(pdf.pages[number - 1])
+            else:
+                chosen.add_blank_page(page_size=(20, 20))
+        chosen.save(path)
+
+
+def _replace(pdf: pikepdf.Pdf, page: pikepdf.Page, pictures: pikepdf.Pdf, picture: pikepdf.Page) -> None:
+    """The page's own object is rewritten: a link from another page would keep a replaced one in the file."""
+    for key in set(page.obj.keys()) - {"/Type", "/Parent", "/UserUnit"}:
+        del page.obj[key]
+    for key in ("/MediaBox", "/Resources", "/Contents"):
+        page.obj[key] = pdf.copy_foreign(pictures.make_indirect(picture.obj[key]))

@@ -17,10 +17,11 @@ from tests.incidents.factories import known, sent
 from tests.organization.factories import person
 from tests.writes import nothing_written
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 DAY = date(2024, 5, 13)
 
 
+@pytest.mark.postgresql_sweep
 def test_older_papers_enter_it_as_sent_on_their_day_and_cost_no_query_each():
     clerk, incident, statements = browser(office().clerk), known(), []
     clerk.get(reverse("dispatch_list"))

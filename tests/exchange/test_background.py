@@ -93,7 +93,6 @@ def test_the_way_to_the_progress_is_shown_to_whom_it_is_open_only(office, sectio
     assert told == {Role.OFFICE: (200, True), Role.ADMIN: (404, False)}
 
 
-@pytest.mark.postgresql_sweep
 @pytest.mark.django_db(transaction=True)
 def test_an_import_called_off_before_the_worker_comes_writes_nothing(office, worker):
     run = services.claim(ready(office, *ROWS[:3]), actor=office, in_background=True)
@@ -259,7 +258,6 @@ def test_only_one_comes_into_a_register_at_a_time_but_into_another_one_may(offic
     assert other.status == RunState.APPLIED
 
 
-@pytest.mark.postgresql_sweep
 def test_the_register_seen_is_the_register_written(office, section):
     run = ready(office, ROWS[0], ROWS[1])
     registered_activity(section, number_as_printed=ROWS[1][0])
@@ -274,7 +272,6 @@ def test_a_file_that_would_change_nothing_is_not_confirmed(office):
         services.confirm_import(ready(office, ROWS[0]), actor=office)
 
 
-@pytest.mark.postgresql_sweep
 def test_nothing_is_written_twice(office):
     run = services.confirm_import(ready(office, ROWS[0]), actor=office)
     with pytest.raises(NotConfirmed):

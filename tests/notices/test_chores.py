@@ -50,7 +50,6 @@ def mailed(role, timing):
 
 
 @commits
-@pytest.mark.postgresql_sweep
 def test_while_the_bucket_answers_503_the_worker_starts_mails_and_verifies(settings, worker, monkeypatch):
     in_bucket = {"BACKEND": "files.bucket.BucketStorage", "OPTIONS": {"bucket_name": "ward"}}
     settings.STORAGES = {**settings.STORAGES, "files": in_bucket}

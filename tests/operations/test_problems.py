@@ -36,7 +36,7 @@ from tests.organization.factories import person
 from tests.setup.test_production import run
 
 __all__ = ["worker"]
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 GIGABYTE = 2**30
 
 
@@ -82,6 +82,7 @@ def test_an_old_backup_or_none_is_a_task_of_administrator_and_office_that_leads_
         assert client.get(reverse("menu_counts")).json() == {"system_state": 1, "home": 1}
 
 
+@pytest.mark.postgresql_sweep
 def test_a_backup_that_failed_is_a_problem_at_once_and_until_one_is_whole(tmp_path):
     with pytest.raises(CommandError):
         call_command("backup", tmp_path / "not-mounted", to=["age1"])
@@ -129,6 +130,7 @@ def test_the_verification_is_overdue_after_a_night_without_it_and_its_findings_a
     assert found() == {"trail": "異常"}
 
 
+@pytest.mark.postgresql_sweep
 def test_a_disk_is_nearly_full_by_its_share_within_bounds(monkeypatch, tmp_path):
     for total, free, is_full in ((100, 11, False), (100, 9, True), (4, 0.45, True), (4000, 60, False)):
         room(monkeypatch, total, free)
@@ -169,6 +171,7 @@ def test_a_problem_is_told_once_again_after_three_days_and_at_once_when_it_retur
 
 
 @pytest.mark.django_db(transaction=True)
+@pytest.mark.postgresql_sweep
 def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still_say_so(worker, settings):
     administrator = mailed(Role.ADMIN, MailTiming.AT_ONCE)
     settings.LAST_BACKUP.unlink()
@@ -194,6 +197,7 @@ def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still
     assert groups(administrator) == []
 
 
+@pytest.mark.postgresql_sweep
 def test_the_demo_is_calm_and_says_why_but_not_as_a_wards_server(client, settings, django_assert_max_num_queries):
     with django_assert_max_num_queries(1 + (connection.vendor == "postgresql")):
         assert found() == {}

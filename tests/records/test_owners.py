@@ -39,7 +39,7 @@ from tests.registry.factories import registered_activity, submitted_activity
 from tests.wards import shared
 from tests.writes import nothing_written, refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 NUMBER, REASON = "9004-06", "見本の理由"
 DAY = timedelta(days=1)
 WHY = {"reason": REASON, "actor": SYSTEM}
@@ -150,6 +150,7 @@ def test_what_was_withdrawn_goes_on_with_the_new_department_and_the_new_provider
     assert who_may(ward, "confirm_provision", the_record(use)) == ["taker"]
 
 
+@pytest.mark.postgresql_sweep
 def test_an_undone_transfer_gives_back_what_was_revived_or_given_up_meanwhile(ward):
     use = made.withdrawn(OUT_OF_PURPOSE, providing_number=NUMBER, providing_department=ward.old)
     lasting = the_record(made.migrated(department=ward.old, business=ward.business, partner_name="別の相手方"))
@@ -192,6 +193,7 @@ def test_what_the_old_department_files_or_is_migrated_under_it_later_is_the_new_
     assert (owner(the_record(migrated)), who_may(ward, "complete_record", migrated)) == (ward.new, ["taker"])
 
 
+@pytest.mark.postgresql_sweep
 def test_an_upgrade_brings_along_what_an_earlier_release_left_behind(ward, monkeypatch):
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(activity_moved, "send", lambda *args, **kwargs: [])

@@ -48,7 +48,7 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import nothing_written
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 WHY = {"reason": "組織規則の改正による", "actor": SYSTEM}
 NUMBER, SIBLING, OTHER, TODAY = "9004-06", "9004-07", "9004-08", timezone.localdate()
 APRIL, AHEAD = fiscal_year.first_day(fiscal_year.of(TODAY)), TODAY + timedelta(days=30)
@@ -123,6 +123,7 @@ def totals():
     return [one.standing for one in holdings(fiscal_year.of(TODAY), TODAY) if one]
 
 
+@pytest.mark.postgresql_sweep
 def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
     before = totals()
     first, _ = split(ward)
@@ -162,6 +163,7 @@ def test_only_files_that_no_half_has_alone_are_asked_about(ward):
     assert not groups(fresh(ward.neighbour), only="files_at_the_office")
 
 
+@pytest.mark.postgresql_sweep
 def test_a_coming_split_moves_nothing_until_the_first_request_of_its_day(ward, monkeypatch):
     split(ward, AHEAD)
     assert powers(ward, ward.neighbour) == {True}
@@ -174,6 +176,7 @@ def test_a_coming_split_moves_nothing_until_the_first_request_of_its_day(ward, m
     assert now(ward.file).valid_from == AHEAD
 
 
+@pytest.mark.postgresql_sweep
 def test_an_upgrade_follows_the_splits_of_an_earlier_release(ward, monkeypatch):
     with monkeypatch.context() as earlier:
         earlier.setattr("organization.reorganizing.work_moved.send", lambda *args, **kwargs: None)

@@ -24,7 +24,7 @@ from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 FIRST, CHANGED, ENDED = date(2023, 4, 1), date(2024, 4, 1), date(2025, 4, 1)
 WHY = {"reason": "入力の誤りのため", "actor": SYSTEM}
 
@@ -89,6 +89,7 @@ def counts():
     return [holdings(year, date(year + 1, 3, 31)) for year in (2023, 2024, 2025)]
 
 
+@pytest.mark.postgresql_sweep
 def test_an_undone_abolition_leaves_periods_and_counts_as_before_and_both_steps_in_the_trail(kind, first, ward):
     before = counts()
     version = kind("undo_abolition", kind.abolished(first))
@@ -111,6 +112,7 @@ def test_the_day_and_the_reason_of_an_abolition_are_corrected(kind, first):
         kind("correct_abolition", first, on=FIRST)
 
 
+@pytest.mark.postgresql_sweep
 def test_an_undone_change_gives_the_version_before_its_days_back_and_can_be_registered_again(kind, first):
     before = counts()
     change = kind("undo_registration", kind.changed(first, name="新しい名称"))
@@ -140,6 +142,7 @@ def test_a_registration_is_not_undone_under_a_later_step(kind, first):
                 kind("undo_registration", first)
 
 
+@pytest.mark.postgresql_sweep
 def test_a_wrong_day_of_effect_moves_the_border_between_two_versions_and_never_past_a_neighbour(kind, first):
     change = kind.changed(first, on=date(2028, 12, 1))
     change = kind("correct_day", change, on=CHANGED)
@@ -152,6 +155,7 @@ def test_a_wrong_day_of_effect_moves_the_border_between_two_versions_and_never_p
         kind("correct_day", change, on=CHANGED)
 
 
+@pytest.mark.postgresql_sweep
 def test_a_typo_is_corrected_as_of_its_day_and_in_the_versions_that_copied_it(kind, first):
     change = kind.changed(first, purpose="別の目的")
     draft = kind.factories.change_of(change)

@@ -34,7 +34,7 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
+pytestmark = pytest.mark.django_db
 WHY = {"reason": "事務の移管のため", "actor": SYSTEM}
 NUMBER, OTHER, PAST, TODAY = "9004-06", "9004-07", date(2024, 4, 1), timezone.localdate()
 SOON, AHEAD, LATER = (TODAY + timedelta(days=days) for days in (10, 30, 60))
@@ -113,6 +113,7 @@ def powers(ward, user):
     return {rules.may_on(user, action, row) for action, row in asked}
 
 
+@pytest.mark.postgresql_sweep
 def test_the_new_department_has_all_that_hangs_on_the_business_and_the_old_one_what_it_shares(ward):
     transfer(ward)
     assert course(ward)[1:] == [("学務課", "学務課長", PAST, None)]
@@ -134,6 +135,7 @@ def test_it_counts_as_no_change_and_as_a_move_between_organs(ward):
     assert [(one.new, one.changed, one.ended) for one in holdings(2024, date(2025, 3, 31))[:2]] == [(0, 0, 0)] * 2
 
 
+@pytest.mark.postgresql_sweep
 def test_an_undo_restores_every_row_whatever_the_day(ward):
     change_of(ward.business)
     file_factories.change_of(ward.file)
@@ -161,6 +163,7 @@ def test_a_transfer_ahead_leaves_all_with_the_old_department_until_the_worker_co
     assert powers(ward, ward.taker) == {True}
 
 
+@pytest.mark.postgresql_sweep
 def test_without_a_worker_the_first_request_that_can_write_completes_it(ward, sign_in, monkeypatch):
     moved = transfer(ward, AHEAD)
     then = timezone.now() + (LATER - TODAY)

@@ -15,8 +15,10 @@ from organization.admin import AssignmentForm, UserForm, WardForm
 from organization.models import Assignment, Department, OrganHead, Succession, User, Ward
 from organization.modules import codes_off
 from printing.models import SheetLayout
+from signin.ldap import comparison
 from signin.models import SecondFactorRule
-from web.columns import Column
+from signin.presenting import directory_note
+from web.columns import Column, Kind
 
 _ADMINISTRATOR = "edit_organization"
 
@@ -33,6 +35,15 @@ def _save_layout(layout: SheetLayout, values: Mapping[str, Any], actor: User, re
 
 def _layouts_in_use(rows: QuerySet) -> QuerySet:
     return rows.filter(code__in=set(filter(is_on, rows.values_list("code", flat=True)))) if codes_off() else rows
+
+
+def _compared_users(users: QuerySet) -> QuerySet:
+    comparison.compare_for_list()
+    return users
+
+
+def _sign_in_method(user: User) -> str:
+    return "：".join(filter(None, [user.get_sign_in_method_display(), directory_note(user)]))
 
 
 def _assignments_of(user: User) -> list[tuple[str, str]]:
@@ -72,7 +83,7 @@ register(
         User,
         Group.ORGANIZATION,
         "ログインする職員です。操作できる範囲は「担当」で決まります。",
-        ["name", "username", "email", "is_active"],
+        ["name", "username", "email", "is_active", Column("ログインの方法", _sign_in_method, kind=Kind.CHOICE)],
         form=UserForm,
         action=_ADMINISTRATOR,
         search=("username", "name"),
@@ -80,6 +91,7 @@ register(
             user, password=values["new_password"], actor=actor, reason=reason
         ),
         after_create=lambda user: f"{reverse('create_master', args=['assignments'])}?user={user.pk}",
+        listed=_compared_users,
         links=_assignments_of,
     ),
     Master(

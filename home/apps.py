@@ -23,6 +23,7 @@ class HomeConfig(AppConfig):
         from printing import caching
         from records.demo.demo import register_part
         from signin import services
+        from signin.ldap import comparison
         from web.tasks import reminders
 
         housekeeping.register(
@@ -37,6 +38,7 @@ class HomeConfig(AppConfig):
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
         hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知")
         hourly.register(hourly.giving_way(reminders.send_legal), "法定の期限の通知")
+        hourly.register(comparison.compare_all, "利用者と認証基盤の照合")
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))

@@ -9,6 +9,7 @@ from typing import Any
 
 from django.contrib.auth.backends import ModelBackend
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
+from django.http import HttpRequest
 
 from common.expressions import CountOf
 from history.links import Link
@@ -20,6 +21,16 @@ ANNOTATIONS: dict[str, Subquery] = {}  # what higher apps read with the user; fi
 
 class NoticeBackend(ModelBackend):
     """Signing in by name and password; the person carries `unread_notices`, `has_saved_lists` and `trail_position`."""
+
+    def authenticate(
+        self, request: HttpRequest | None, username: str | None = None, password: str | None = None, **kwargs: object
+    ) -> User | None:
+        """Refuse a directory's account here, so that it stays out when the directory is taken out of the settings.
+
+        While the LDAP directory answers, its backend lets none of its administrators get this far.
+        """
+        user = super().authenticate(request, username, password, **kwargs)
+        return user if user is not None and user.may_have_local_password else None
 
     def get_user(self, user_id: Any) -> User | None:
         """The active user of a session."""

@@ -3,6 +3,7 @@
 import os
 import shlex
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from functools import partial
 from io import StringIO
 from pathlib import Path
@@ -18,6 +19,7 @@ from history.verifying import verify
 from operations import earlier_scans
 from operations.backups import databases
 from search import writing
+from signin.ldap import comparison, directory
 
 Progress = Callable[[str], None]
 
@@ -46,12 +48,20 @@ def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
     """The name and the work of each; all may be done twice. The trail must still reach `before`."""
     quietly = partial(call_command, stdout=StringIO())
     yield "データベースの表の更新", lambda progress: quietly("migrate", interactive=False, progress=progress)
+    if settings.LDAP_SERVER:
+        yield "利用者と認証基盤の照合", _compare_users
     yield "様式の更新", lambda _: quietly("seed_layouts")
     yield "検索用の索引の再作成", _rebuild_search
     yield "変更履歴の索引の再作成", lambda _: quietly("index_changes", anew=True)
     yield "処理中の請求の原本の確認", lambda _: earlier_scans.mark_unread()
     yield "静的ファイルの配置", lambda _: quietly("collectstatic", interactive=False)
     yield "履歴の検証", partial(_verify, before)
+
+
+def _compare_users(progress: Progress) -> None:
+    # An outage stops no upgrade: the checks at its end report it, and the worker compares later.
+    with suppress(directory.Unavailable):
+        comparison.compare_all()
 
 
 def _rebuild_search(progress: Progress) -> None:

@@ -119,8 +119,15 @@ def request_factor_removal(user: User, *, actor: Actor, reason: str) -> AccessCh
     return _request(_change(kind, user, kind.label, actor, reason), actor)
 
 
+def request_local_account(user: User, *, actor: Actor, reason: str) -> AccessChange:
+    """Ask for the approval of making an account local. A request that waits already is not repeated."""
+    kind = AccessChangeKind.LOCAL
+    waiting = AccessChange.objects.filter(kind=kind, user=user, status=AccessChangeStatus.PENDING).first()
+    return waiting or _request(_change(kind, user, kind.label, actor, reason), actor)
+
+
 def record(kind: AccessChangeKind, user: User, *, actor: Actor, reason: str) -> AccessChange:
-    """Note that a password was set or a second factor removed. Raises NotPermitted, ReasonRequired."""
+    """Note a change of how somebody signs in. Raises NotPermitted, ReasonRequired."""
     rules.require_action(actor, "change_credentials")
     return _change(kind, user, kind.label, actor, reason).save_as(actor, action="change_credentials", reason=reason)
 

@@ -108,6 +108,11 @@ class UserForm(forms.ModelForm):
     def clean_new_password(self) -> str:
         """The ward's password rules; an empty text changes nothing."""
         password = self.cleaned_data["new_password"]
+        if password and not self.instance.may_have_local_password:
+            raise forms.ValidationError(
+                "この利用者は認証基盤でログインするため、パスワードを設定しても使用できません。空欄にするか、"
+                "先に「担当と異動」の「ログイン」で、このシステムのパスワードに切り替えてください。"
+            )
         if password:
             validate_password(password, self.instance)
         return password
@@ -118,7 +123,7 @@ class UserAdmin(OrganizationAdmin):
     """利用者."""
 
     form = UserForm
-    list_display = ["username", "name", "is_active"]
+    list_display = ["username", "name", "is_active", "sign_in_method", "directory_state"]
     search_fields = ["username", "name"]
 
     def save_model(self, request: HttpRequest, obj: User, form: Any, change: bool) -> None:

@@ -13,7 +13,7 @@ from history.bulk import create_all_as, save_all_as
 from history.errors import DomainError
 from history.writing import Actor
 from organization import access_changes, rules
-from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, User
+from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, SignInMethod, User
 
 SUMMARY = "初期パスワードの発行"
 _CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # none that is misread on paper
@@ -33,6 +33,7 @@ def waiting(*, again: bool = False) -> QuerySet[User]:
     lacks = Q(password="") | Q(password__startswith=UNUSABLE_PASSWORD_PREFIX)
     requested = AccessChange.objects.filter(kind=AccessChangeKind.PASSWORD, status=AccessChangeStatus.PENDING)
     rows = User.objects.filter(lacks | Q(has_first_password=True) if again else lacks, is_active=True, last_login=None)
+    rows = rows.exclude(sign_in_method__in=[SignInMethod.LDAP, SignInMethod.OPENID])  # theirs would not count
     return rows.exclude(pk__in=requested.values("user"))
 
 

@@ -23,6 +23,12 @@ class LoginForm(WardFormMixin, auth.AuthenticationForm):
 class PasswordForm(WardFormMixin, auth.PasswordChangeForm):
     """パスワードの変更."""
 
+    def clean_old_password(self) -> str:
+        """A password that no longer counts is not even compared."""
+        if not self.user.may_have_local_password:
+            raise forms.ValidationError("認証基盤でログインする利用者のパスワードは、この画面では変更できません。")
+        return super().clean_old_password()
+
     def clean_new_password1(self) -> str:
         """Another one than before, which somebody else may know."""
         password: str = self.cleaned_data["new_password1"]

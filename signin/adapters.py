@@ -6,6 +6,7 @@ from typing import Any
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.authentication import get_authentication_records
 from allauth.mfa.adapter import DefaultMFAAdapter
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -44,8 +45,8 @@ class AccountAdapter(DefaultAccountAdapter):
         return visits.seconds_since_sign_in(self.request) > FRESH
 
     def get_reauthentication_methods(self, user: Any) -> list[dict[str, Any]]:
-        """Who came from the directory has a password to be asked for, though none is stored here."""
-        if came_from_directory(self.request):
+        """A directory can be asked again, though no password is stored here."""
+        if came_from_directory(self.request) or settings.OIDC_SERVER:
             return [{"id": "reauthenticate", "description": "パスワード", "url": reverse("account_reauthenticate")}]
         return super().get_reauthentication_methods(user)
 

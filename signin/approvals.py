@@ -6,6 +6,7 @@ from history.errors import DomainError
 from organization import access_changes, first_passwords
 from organization.locks import locked
 from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
+from signin.methods import apply_local
 from signin.services import remove_factors
 
 
@@ -28,6 +29,8 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
         _assign(change, actor, reason)
     elif change.kind == AccessChangeKind.PASSWORD:
         access_changes.apply_password(change.user, change.password, actor=actor, reason=reason)
+    elif change.kind == AccessChangeKind.LOCAL:
+        apply_local(change.user, actor=actor, reason=reason)
     else:
         remove_factors(change.user, actor=actor, reason=reason)
     return _close(change, AccessChangeStatus.APPROVED, actor, "approve_access_change")

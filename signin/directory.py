@@ -9,11 +9,12 @@ from allauth.account.utils import perform_login
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from django.conf import settings
+from django.contrib.auth import logout
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from requests import Session
 
-from signin import names
+from signin import keeping, methods, names
 
 logger = logging.getLogger(__name__)
 
@@ -24,7 +25,7 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
     """The directory says who somebody is; whether they may come in, and what they may do, is said here."""
 
     def pre_social_login(self, request: HttpRequest, sociallogin: Any) -> NoReturn:
-        """Sign the user in whose name the directory gives; nothing of the directory is stored."""
+        """Sign the user in whose name the directory gives; none of its claims is stored."""
         name = _username(request, sociallogin.account.extra_data)
         short = names.without_domain(name)
         users = names.users_named(name) or (names.users_named(short) if short else [])
@@ -36,6 +37,9 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
             }
             raise ImmediateHttpResponse(render(request, "signin/unknown.html", context, status=403))
         (user,) = users
+        methods.record_openid_sign_in(user)
+        if request.user.is_authenticated:
+            _end_session(request)
         raise ImmediateHttpResponse(perform_login(request, user, redirect_url=sociallogin.get_redirect_url(request)))
 
     def on_authentication_error(self, request: HttpRequest, provider: Any, **kwargs: Any) -> NoReturn:
@@ -51,6 +55,14 @@ class DirectoryAdapter(DefaultSocialAccountAdapter):
         session = super().get_requests_session()
         session.request = partial(session.request, verify=settings.OIDC_CA_FILE or True)
         return session
+
+
+def _end_session(request: HttpRequest) -> None:
+    """A repeated sign-in starts anew, so that the second factor is asked too: the provider may have asked nothing."""
+    unsent_form = request.session.get(keeping.KEY)
+    logout(request)
+    if unsent_form:
+        request.session[keeping.KEY] = unsent_form
 
 
 def _username(request: HttpRequest, response: dict[str, Any]) -> str:

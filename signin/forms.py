@@ -10,9 +10,11 @@ from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn.forms import AddWebAuthnForm
 from django import forms
 from django.conf import settings
+from django.http import QueryDict
 
 from common.forms import WardForm, WardFormMixin
 from organization.forms import LoginForm
+from organization.models import SignInMethod, User
 from signin.ldap.backend import REFUSED
 
 
@@ -21,9 +23,12 @@ class SignInForm(LoginForm):
 
     def get_invalid_login_error(self) -> forms.ValidationError:
         """A directory has more reasons to refuse than a wrong password."""
-        if settings.LDAP_SERVER:
-            return forms.ValidationError(REFUSED, code="invalid_login")
-        return super().get_invalid_login_error()
+        message = REFUSED if settings.LDAP_SERVER else super().get_invalid_login_error().messages[0]
+        if settings.OIDC_SERVER:
+            message += (
+                f"「{settings.OIDC_NAME}でログイン」を使用したことがある場合は、そのボタンでログインしてください。"
+            )
+        return forms.ValidationError(message, code="invalid_login")
 
 
 class _CodeField(forms.CharField):
@@ -74,13 +79,32 @@ class PasswordAgainForm(WardFormMixin, BaseReauthenticateForm):
 
 
 class RestoreForm(WardForm):
-    """ログインの回復: the reason, and whether the second factor is lost."""
+    """ログインの回復: the reason, whether the second factor is lost, and who checks the password."""
 
     forget_factors = forms.BooleanField(
         label="二段階認証の登録を削除する",
         required=False,
         help_text="認証アプリの端末やパスキーを紛失した場合に選択します。ログイン中の端末も、すべてログアウトします。",
     )
+    make_local = forms.BooleanField(
+        label="このシステムのパスワードに切り替える",
+        required=False,
+        help_text="以前のパスワードが再び有効になり、認証基盤で無効にされてもログインできます。退職者には使用しないでください。",
+    )
+    hand_to_directory = forms.BooleanField(
+        label="認証基盤でのログインに切り替える",
+        required=False,
+        help_text="このシステムのパスワードは、使用できなくなります。認証基盤にアカウントがない利用者は、ログインできなくなります。",
+    )
     reason = forms.CharField(
         label="理由", widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}), help_text="例：本人が窓口で申し出た"
     )
+
+    def __init__(self, data: QueryDict | None, *, user: User) -> None:
+        super().__init__(data)
+        has_directory = settings.LDAP_SERVER or settings.OIDC_SERVER
+        is_local = user.sign_in_method == SignInMethod.LOCAL
+        if is_local or (user.uses_local_password and not has_directory):
+            del self.fields["make_local"]
+        if not (is_local and has_directory):
+            del self.fields["hand_to_directory"]

@@ -1,6 +1,6 @@
 """職員だけの画面: who gets no further.
 
-Who has not signed in, was away too long, or still needs a password of their own or a second factor.
+Who has not signed in, was away too long, has left, or still needs a password of their own or a second factor.
 """
 
 from typing import Any
@@ -12,6 +12,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 
 from signin import buffering, keeping, visits
+from signin.ldap import comparison
 from signin.services import LACKS, lacks_own_password, note_second_factor
 
 # What is open to a person who signed in with a password that the administrator chose; whose second factor is missing.
@@ -26,7 +27,9 @@ class StaffOnlyMiddleware(LoginRequiredMiddleware):
         """The sign-in page for everything that is not marked `login_not_required`."""
         if not getattr(view_func, "login_required", True):
             return None
-        if request.user.is_authenticated and visits.is_over(request):
+        if request.user.is_authenticated and (
+            visits.is_over(request) or comparison.ends_session(request, request.user)
+        ):
             logout(request)
         if not request.user.is_authenticated:
             return self.handle_no_permission(request, view_func)

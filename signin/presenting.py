@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.conf import settings
 from django.http import HttpRequest
 from django.utils import timezone
 
-from organization.models import User
+from organization.models import DirectoryState, SignInMethod, User
 from signin import services, visits
 from signin.models import Session
 from signin.sessions import row_key
@@ -58,3 +59,22 @@ def program_name(agent: str) -> str:
     browser = next((name for sign, name in _BROWSERS.items() if sign in agent), "不明")
     system = next((name for sign, name in _SYSTEMS.items() if sign in agent), "")
     return f"{browser}（{system}）" if system else browser
+
+
+def directory_note(user: User) -> str:
+    """Say that the LDAP directory lacks the account or has disabled it, or else nothing."""
+    if not settings.LDAP_SERVER or user.directory_state == DirectoryState.PRESENT:
+        return ""
+    return user.get_directory_state_display()
+
+
+def way_in(user: User) -> str:
+    """Say how the user signs in, where a directory has a part in it."""
+    if user.sign_in_method == SignInMethod.PASSWORD:
+        return ""
+    method = f"ログインの方法は、「{user.get_sign_in_method_display()}」です。"
+    if user.is_shut_out:
+        return f"{method}前回の照合の結果は「{user.get_directory_state_display()}」で、その間はログインできません。"
+    if user.uses_local_password and not user.has_usable_password():
+        return f"{method}パスワードが未設定のため、設定してください。"
+    return method

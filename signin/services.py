@@ -60,6 +60,7 @@ def restore_sign_in(user: User, *, forget_factors: bool, actor: Actor, reason: s
     Raises NotPermitted.
     """
     rules.require_action(actor, "restore_sign_in")
+    user = User.objects.select_for_update().get(pk=user.pk)  # an older copy would undo what the directory has said
     AxesProxyHandler.reset_attempts(username=user.username)
     user.save_as(actor, action="restore_sign_in", reason=reason)
     if forget_factors and user != actor and access_changes.approvers(actor):

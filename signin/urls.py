@@ -1,6 +1,5 @@
 """ログイン. django-allauth leads to its pages by the names that begin with account_ and mfa_."""
 
-from allauth.account.views import ReauthenticateView
 from allauth.mfa.base import views as mfa
 from allauth.mfa.recovery_codes import views as codes
 from allauth.mfa.totp import views as totp
@@ -11,6 +10,7 @@ from django.urls import path, reverse_lazy
 
 from signin import views
 from signin.directory import with_failure_page
+from signin.reauthentication import ReauthenticateView
 
 REMOVE_PASSKEY = passkeys.RemoveWebAuthnView.as_view(success_url=reverse_lazy("mfa_index"))
 

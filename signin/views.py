@@ -9,7 +9,7 @@ from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import views as auth
 from django.core.exceptions import BadRequest
-from django.db import DatabaseError
+from django.db import DatabaseError, transaction
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
@@ -20,9 +20,9 @@ from common.templatetags.ui import moment_text
 from common.views import answer_form, go_to
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
-from signin import buffering, keeping, presenting, services
+from signin import buffering, keeping, methods, presenting, services
 from signin.forms import RestoreForm, SignInForm
-from signin.ldap.backend import LDAP_BACKEND, came_from_directory
+from signin.ldap.backend import LDAP_BACKEND
 
 
 class LoginView(auth.LoginView):
@@ -55,10 +55,7 @@ class ChangePasswordView(auth.RedirectURLMixin, auth.PasswordChangeView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         """Also whether nothing else is open."""
-        return super().get_context_data(**kwargs) | {
-            "is_first": services.lacks_own_password(self.request),
-            "is_from_directory": came_from_directory(self.request),
-        }
+        return super().get_context_data(**kwargs) | {"is_first": services.lacks_own_password(self.request)}
 
     def form_valid(self, form: PasswordForm) -> HttpResponse:
         """Everything is open now."""
@@ -125,11 +122,21 @@ def end_sessions(request: HttpRequest) -> HttpResponse:
 def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
     """ログインの回復."""
     user = get_object_or_404(User, pk=pk)
-    form = RestoreForm(request.POST if request.method == "POST" else None)
-    if form.is_valid():
-        if requested := services.restore_sign_in(user, actor=request.user, **form.cleaned_data):
-            messages.warning(request, f"停止を解除しました。{requested.summary}は、他の管理者の承認後に行われます。")
-        else:
-            messages.success(request, f"{user.name}さんのログインの停止を解除しました。")
-        return go_to(request, "people_list")
-    return answer_form(request, "signin/restore.html", {"form": form, "person": user}, invalid=form.is_bound)
+    form = RestoreForm(request.POST if request.method == "POST" else None, user=user)
+    if not form.is_valid():
+        context = {"form": form, "person": user, "directory_note": presenting.directory_note(user)}
+        return answer_form(request, "signin/restore.html", context, invalid=form.is_bound)
+    chosen = form.cleaned_data
+    by = {"actor": request.user, "reason": chosen["reason"]}
+    with transaction.atomic():
+        requested = [services.restore_sign_in(user, forget_factors=chosen["forget_factors"], **by)]
+        if chosen.get("make_local"):
+            requested.append(methods.make_local(user, **by))
+        if chosen.get("hand_to_directory"):
+            methods.hand_to_directory(user, **by)
+    if waiting := "と".join(change.summary for change in requested if change):
+        messages.warning(request, f"停止を解除しました。{waiting}は、他の管理者の承認後に行われます。")
+    else:
+        user.refresh_from_db()
+        messages.success(request, f"{user.name}さんのログインの停止を解除しました。{presenting.way_in(user)}")
+    return go_to(request, "people_list")

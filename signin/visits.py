@@ -57,6 +57,11 @@ def seconds_since_sign_in(request: HttpRequest) -> float:
     return time() - request.session.get(BEGUN, [0])[0]
 
 
+def interval_number(seconds: int) -> int:
+    """Give a number that changes every `seconds`, on the clock by which sessions age."""
+    return int(time() // seconds)
+
+
 def is_over(request: HttpRequest) -> bool:
     """Whether the person who is signed in was away too long, or signed in too long ago."""
     since_sign_in = seconds_since_sign_in(request)

@@ -8,8 +8,10 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.html import format_html
 
 from common.paging import ListPage
+from common.templatetags.ui import chip
 from common.text import row_number
 from common.views import answer_form, as_of, go_to
 from common.wareki import format_date
@@ -17,6 +19,8 @@ from organization import effects, presenting, reorganizing, rules, staffing
 from organization.errors import NamedTwice, NameTaken
 from organization.forms import HandOverForm, ReorganizeForm, StandInForm
 from organization.models import Assignment, Department, OrganizationChange
+from signin.ldap import comparison
+from signin.presenting import directory_note
 from web.columns import Column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
@@ -89,6 +93,11 @@ def view_department(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "organization/department.html", context)
 
 
+def _directory_chip(assignment: Assignment) -> str:
+    note = directory_note(assignment.user)
+    return format_html(" {}", chip(note, "warn")) if note else ""
+
+
 class PeopleListView(OnADayListView):
     template_name = "organization/people_list.html"
     title = "担当と異動"
@@ -97,13 +106,17 @@ class PeopleListView(OnADayListView):
     ordering = ["department__parent__name", "department__name", "role", "pk"]
     columns = [
         Column("氏名", "user.name"),
-        Column("利用者名", "user.username", "muted"),
+        Column("利用者名", "user.username", "muted", below=_directory_chip),
         Column("所属", "department.full_name", link=link_to("view_department", "department_id")),
         Column("役割", "title"),
         Column("開始日", "valid_from", "num"),
         Column("終了日", "valid_to", "num"),
     ]
     filters = [SearchFilter(label="氏名または組織の名称で検索", fields=("user__name", "department__name"))]
+
+    def get_queryset(self) -> Any:
+        comparison.compare_for_list()
+        return super().get_queryset()
 
 
 def reorganize(request: HttpRequest) -> HttpResponse:

@@ -7,7 +7,7 @@ from functools import partial
 from django.conf import settings
 from django.db import Error
 
-from operations.diagnosis import connections, database, machine
+from operations.diagnosis import accounts, connections, database, machine
 from operations.diagnosis.findings import Finding, first_line
 
 _MARKS = {"ok": "正常", "warning": "注意", "error": "異常", "skipped": "未確認"}
@@ -58,10 +58,22 @@ INSTALLATION = [
     Check("directory", "Active Directory（設定時）", connections.check_directory),
     Check("oidc", "OpenID Connect（設定時）", connections.check_openid_connect),
     Check("usernames", "利用者名", connections.check_usernames, "tables"),
+    Check("accounts", "利用者と認証基盤の照合（設定時）", accounts.check_accounts, "tables"),
 ]
 BEFORE_UPGRADE = [*_basics(will_migrate=True), Check("stopped", "サービスの停止", database.check_stopped, "tables")]
 # What a release may ask of the operator: packages, files under /etc, and how the other machines are reached.
-_OUTLASTING = {"packages", "system_files", "database", "clients", "roles", "tables", "directory", "oidc", "usernames"}
+_OUTLASTING = {
+    "packages",
+    "system_files",
+    "database",
+    "clients",
+    "roles",
+    "tables",
+    "directory",
+    "oidc",
+    "usernames",
+    "accounts",
+}
 
 
 def left_after_upgrade() -> list[Result]:

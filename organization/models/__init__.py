@@ -6,7 +6,7 @@ from organization.models.departments import Department, DepartmentKind, Successi
 from organization.models.handovers import HandOver
 from organization.models.municipality import OrganHead, Ward
 from organization.models.saved_lists import SavedList
-from organization.models.users import Assignment, MailTiming, Role, User
+from organization.models.users import Assignment, DirectoryState, MailTiming, Role, SignInMethod, User
 
 __all__ = [
     "AccessChange",
@@ -16,12 +16,14 @@ __all__ = [
     "ChangeKind",
     "Department",
     "DepartmentKind",
+    "DirectoryState",
     "HandOver",
     "MailTiming",
     "OrganHead",
     "OrganizationChange",
     "Role",
     "SavedList",
+    "SignInMethod",
     "Succession",
     "User",
     "Ward",

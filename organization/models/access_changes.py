@@ -13,6 +13,8 @@ class AccessChangeKind(models.TextChoices):
     ROLE = "role", "役割"
     PASSWORD = "password", "パスワードの設定"
     SECOND_FACTOR = "second_factor", "二段階認証の登録の削除"
+    LOCAL = "local", "このシステムのパスワードへの切替え"
+    DIRECTORY = "directory", "認証基盤でのログインへの切替え"
 
 
 class AccessChangeStatus(models.TextChoices):

@@ -33,6 +33,23 @@ class MailTiming(models.TextChoices):
     NEVER = "never", "受信しない"
 
 
+class SignInMethod(models.TextChoices):
+    """An account has PASSWORD until a directory vouches for it. Only an administrator chooses or ends LOCAL."""
+
+    PASSWORD = "password", "このシステムのパスワード"
+    LDAP = "ldap", "Active Directory"
+    OPENID = "openid", "OpenID Connect"
+    LOCAL = "local", "このシステムのパスワード（管理者が指定）"
+
+
+class DirectoryState(models.TextChoices):
+    """This is what the LDAP directory last said of a username."""
+
+    PRESENT = "present", "ディレクトリーにあり"
+    DISABLED = "disabled", "ディレクトリーで無効"
+    MISSING = "missing", "ディレクトリーになし"
+
+
 class UserManager(BaseUserManager.from_queryset(TrackedQuerySet)):
     """Finds users by name; users are created with `save_as` like every tracked row."""
 
@@ -65,6 +82,12 @@ class User(AbstractBaseUser, TrackedWrites):
     is_active = models.BooleanField("有効", default=True)
     # Somebody else knows it: whoever signs in with it chooses another one first.
     has_first_password = models.BooleanField("管理者が設定したパスワード", default=False, editable=False)
+    sign_in_method = models.CharField(
+        "ログインの方法", max_length=10, choices=SignInMethod, default=SignInMethod.PASSWORD, editable=False
+    )
+    directory_state = models.CharField(
+        "認証基盤との照合", max_length=10, choices=DirectoryState, blank=True, editable=False
+    )
 
     objects = UserManager()
     history = trail(excluded_fields=sorted(UNTRACKED_FIELDS))
@@ -102,6 +125,24 @@ class User(AbstractBaseUser, TrackedWrites):
                 del self.skip_history_when_saving
             return
         super().save(*args, **kwargs)
+
+    @property
+    def uses_local_password(self) -> bool:
+        """No directory has vouched for the account, or an administrator has made it local."""
+        return self.sign_in_method in (SignInMethod.PASSWORD, SignInMethod.LOCAL)
+
+    @property
+    def is_shut_out(self) -> bool:
+        """The account belongs to the LDAP directory, which has disabled it or no longer has it."""
+        is_gone = self.directory_state in (DirectoryState.DISABLED, DirectoryState.MISSING)
+        return self.sign_in_method == SignInMethod.LDAP and is_gone
+
+    @property
+    def may_have_local_password(self) -> bool:
+        """Besides local accounts, an administrator who has not left has one for an outage of the LDAP directory."""
+        if self.sign_in_method == SignInMethod.LDAP:
+            return not self.is_shut_out and Role.ADMIN in self.roles_today
+        return self.uses_local_password
 
     @cached_property
     def assignments_today(self) -> list["Assignment"]:

@@ -32,6 +32,7 @@ ACCESS_CHANGES = {
         needs_reason=True,
         final=finals.REPLACED,
     ),
+    "compare_directory": Rule("認証基盤との照合", {Role.SYSTEM: ward()}, only=EDITS),
     "issue_first_passwords": page("初期パスワードの一括発行", Role.ADMIN, final=finals.REPLACED),
     "request_access_change": Rule(
         "権限の変更の申請", {Role.ADMIN: ward()}, needs_reason=True, reverse="reject_access_change"

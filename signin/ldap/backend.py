@@ -7,9 +7,9 @@ from django.contrib.auth import BACKEND_SESSION_KEY, get_backends, user_login_fa
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest
 
-from organization.models import Role, User
-from signin import names
-from signin.ldap import directory
+from organization.models import Role, SignInMethod, User
+from signin import methods, names
+from signin.ldap import comparison, directory
 
 logger = logging.getLogger(__name__)
 
@@ -43,8 +43,8 @@ def came_from_directory(request: HttpRequest) -> bool:
 class LdapBackend:
     """Stands before the backend of local passwords.
 
-    For an account that the directory has, its word is final: a local password from earlier days must not let in
-    somebody whom it has disabled. Only while it is down does an administrator's count, so that somebody can act.
+    For an account that the directory has or once had, its word is final: a local password from earlier days must
+    not let in somebody who has left. Only while it is down does an administrator's count, so that somebody can act.
     """
 
     def authenticate(
@@ -54,15 +54,18 @@ class LdapBackend:
         if not (username and password):
             raise PermissionDenied
         users = names.users_named(username)
+        user = next((candidate for candidate in users if candidate.username == username), None)
+        if users and (user or users[0]).sign_in_method == SignInMethod.LOCAL:
+            return None
         try:
             entries = directory.find(username)  # for unknown names too: the page must not tell who has an account
+            methods.record_directory_states(dict.fromkeys(users, comparison.state_of(entries)))
             if not entries:
-                return None
+                return None  # the next backend refuses an account that the directory once had
             code = directory.refusal(entries[0], password) if users and len(entries) == 1 else ""
         except directory.Unavailable as error:
             logger.error("the LDAP directory is unavailable (%s)", error)
-            user = next((one for one in users if one.username == username), None)
-            if user and user.has_usable_password() and Role.ADMIN in user.roles_today:
+            if user and user.may_have_local_password and user.has_usable_password() and Role.ADMIN in user.roles_today:
                 if user.check_password(password):
                     return None
                 # A password was tried, and must count towards the lockout; nobody else's was.

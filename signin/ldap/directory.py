@@ -6,10 +6,11 @@ import signal
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from importlib.util import find_spec
 from multiprocessing.connection import Connection
 from pathlib import Path
-from time import monotonic
+from time import monotonic, time
 from typing import Any, TypeVar
 
 from django.conf import settings
@@ -19,6 +20,9 @@ TIMEOUT = 10  # seconds for one server, from the lookup of its name to its answe
 TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in asks twice, and gunicorn ends a request after 60
 CONNECT_TIMEOUT = 3  # seconds for each address of a server's name
 _FLAGS, _DISABLED = "userAccountControl", 0x2  # Active Directory's
+_EXPIRES = "accountExpires"  # Active Directory's, in units of 100 ns since 1601; 0 means never
+_SECONDS_FROM_1601_TO_1970 = 11_644_473_600
+_NAMES_A_CONNECTION = 100  # their searches share one TIMEOUT
 _SYSTEM_CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"
 _failed_at: dict[str, float] = {}  # by URL: a server that has failed this process is asked last
 
@@ -33,6 +37,7 @@ class Entry:
 
     dn: str
     is_disabled: bool
+    is_expired: bool = False
 
 
 def setting_faults() -> list[str]:
@@ -55,12 +60,20 @@ def setting_faults() -> list[str]:
 
 def find(username: str) -> list[Entry]:
     """The accounts of this name. Raises Unavailable."""
-    return _ask(lambda server: _search(server, [username]))
+    return find_each([username])[username]
+
+
+def find_each(usernames: Sequence[str]) -> dict[str, list[Entry]]:
+    """Search for each name as a sign-in does, since only the server knows which spellings match. Raises Unavailable."""
+    found: dict[str, list[Entry]] = {}
+    for start in range(0, len(usernames), _NAMES_A_CONNECTION):
+        found |= _ask(partial(_search_each, usernames=usernames[start : start + _NAMES_A_CONNECTION]))
+    return found
 
 
 def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
     """Whether the base DN holds one of `usernames`, or without them any account. Raises Unavailable."""
-    return _ask(lambda server: bool(_search(server, usernames, limit=1)), url)
+    return _ask(lambda server: bool(_search(_as_reader(server), usernames, limit=1)), url)
 
 
 def refusal(entry: Entry, password: str) -> str | None:
@@ -70,18 +83,35 @@ def refusal(entry: Entry, password: str) -> str | None:
     return _ask(lambda server: _bind(server, entry.dn, password))
 
 
+def _as_reader(server: Any) -> Any:
+    server.simple_bind_s(settings.LDAP_BIND_DN, settings.LDAP_BIND_PASSWORD)
+    return server
+
+
+def _search_each(server: Any, usernames: Sequence[str]) -> dict[str, list[Entry]]:
+    reader = _as_reader(server)
+    return {name: _search(reader, [name]) for name in usernames}
+
+
 def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[Entry]:
     import ldap  # an optional extra
     from ldap.filter import escape_filter_chars
 
     values = [escape_filter_chars(name) for name in usernames] or ["*"]
     query = "".join(f"({settings.LDAP_USERNAME_ATTRIBUTE}={value})" for value in values)
-    server.simple_bind_s(settings.LDAP_BIND_DN, settings.LDAP_BIND_PASSWORD)
-    search, entries = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS]), list[Entry]()
+    search = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS, _EXPIRES])
+    entries: list[Entry] = []
     while not 0 < limit <= len(entries) and (found := server.result(search, all=0)[1]):
         # A result without a name is a referral to another server, which is not followed.
-        entries += [Entry(dn, bool(int(row.get(_FLAGS, [b"0"])[0]) & _DISABLED)) for dn, row in found if dn]
+        entries += [_entry(dn, row) for dn, row in found if dn]
     return entries
+
+
+def _entry(dn: str, attributes: dict[str, list[bytes]]) -> Entry:
+    flags = int(attributes.get(_FLAGS, [b"0"])[0])
+    expires = int(attributes.get(_EXPIRES, [b"0"])[0])
+    is_expired = expires > 0 and expires / 10**7 - _SECONDS_FROM_1601_TO_1970 < time()
+    return Entry(dn, is_disabled=bool(flags & _DISABLED), is_expired=is_expired)
 
 
 def _bind(server: Any, dn: str, password: str) -> str | None:

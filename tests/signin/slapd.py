@@ -1,5 +1,6 @@
 """Debian's slapd on loopback, with the attributes of Active Directory that the application reads."""
 
+import os
 import socket
 import subprocess
 from contextlib import contextmanager
@@ -17,7 +18,9 @@ include /etc/ldap/schema/core.schema
 attributetype (1.2.840.113556.1.4.221 NAME 'sAMAccountName' EQUALITY caseIgnoreMatch
   SUBSTR caseIgnoreSubstringsMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15)
 attributetype (1.2.840.113556.1.4.8 NAME 'userAccountControl' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27)
-objectclass (1.2.840.113556.1.5.9 NAME 'user' MUST cn MAY (sAMAccountName $ userAccountControl $ userPassword))
+attributetype (1.2.840.113556.1.4.159 NAME 'accountExpires' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27)
+objectclass (1.2.840.113556.1.5.9 NAME 'user' MUST cn
+  MAY (sAMAccountName $ accountExpires $ userAccountControl $ userPassword))
 modulepath /usr/lib/ldap
 moduleload back_mdb
 moduleload retcode
@@ -26,6 +29,8 @@ TLSCertificateFile {folder}/server.pem
 TLSCertificateKeyFile {folder}/server.key
 database mdb
 suffix "{base}"
+rootdn "cn=manager,{base}"
+rootpw kanri-you
 directory {folder}
 security tls=1
 overlay retcode
@@ -72,3 +77,10 @@ def served(folder, accounts):
             yield *urls, trusted
         finally:
             slapd.terminate()
+
+
+def change(server, ldif):
+    """Change the entries of what `served` gave, as the directory's manager."""
+    url, _, trusted = server
+    command = ["ldapmodify", "-a", "-x", "-H", url, "-D", f"cn=manager,{BASE}", "-w", "kanri-you"]
+    subprocess.run(command, input=ldif.encode(), env=os.environ | {"LDAPTLS_CACERT": trusted}, check=True)

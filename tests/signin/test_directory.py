@@ -1,16 +1,22 @@
 """庁内の認証基盤: signing in from a ward's directory (OpenID Connect), a real one that the test serves."""
 
+import re
+from html import unescape
 from urllib.parse import urlsplit
 
 import oidc_provider_mock
 import pytest
 import requests
+from allauth.mfa.models import Authenticator
+from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
+from django.core.management import call_command
 from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role, User
 from signin.services import LACKS
 from tests.setup.ports import free_port
+from tests.signin.conftest import PASSWORD, code_of
 
 pytestmark = pytest.mark.django_db
 
@@ -29,8 +35,8 @@ def come(client, directory, settings):
     settings.SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"OAUTH_PKCE_ENABLED": True, "APPS": [app]}}
     settings.OIDC_SERVER, settings.OIDC_NAME, settings.OIDC_USERNAME_CLAIM = directory, "庁内のアカウント", "email"
 
-    def sign_in(name, **more):
-        there = client.get(reverse("openid_connect_login", args=["directory"]), {"next": "/search/"})
+    def sign_in(name, link="/login/from/directory/?next=/search/", **more):
+        there = client.get(link)
         back = requests.post(there.headers["Location"], {"sub": name} | more, allow_redirects=False, timeout=10)
         address = urlsplit(back.headers["Location"])
         return client.get(f"{address.path}?{address.query}")
@@ -96,3 +102,53 @@ def test_a_directory_that_is_down_gives_the_failure_page(come, client, settings,
     app["settings"]["server_url"] = f"http://127.0.0.1:{free_port()}"
     answer = client.get(f"{reverse(page, args=['directory'])}?code=1&{urlsplit(there).query}")
     assert (answer.status_code, "認証基盤が応答しませんでした" in answer.text) == (403, True)
+
+
+def test_the_local_password_ends_with_the_first_sign_in_unless_the_account_is_made_local(come, clerk, client, sign_in):
+    def password_counts():
+        client.logout()
+        return sign_in(clerk).status_code == 302
+
+    assert password_counts()
+    come(clerk.username)
+    assert client.post(reverse("account_reauthenticate"), {"password": PASSWORD}).context["form"].errors
+    assert not password_counts()
+    assert "そのボタンでログイン" in sign_in(clerk).text
+    call_command("restore_sign_in", clerk.username, "--local", reason="認証基盤の障害")
+    come(clerk.username)
+    assert password_counts()
+    call_command("restore_sign_in", clerk.username, "--directory", reason="復旧")
+    assert not password_counts()
+
+
+def link_to_sign_in_again(client, route):
+    page = client.get(reverse(route), follow=True)
+    assert page.status_code == 200
+    assert 'type="password"' not in page.text
+    return unescape(re.search(r'href="(/login/from/[^"]+)"', page.text)[1])
+
+
+@pytest.mark.parametrize("is_required", [False, True])
+def test_a_second_factor_is_added_later_by_signing_in_again(is_required, come, clerk, client, later, rule):
+    if is_required:
+        rule(Role.CLERK)
+    clerk.set_unusable_password()
+    clerk.save(update_fields=["password"])
+    come(clerk.username)
+    later(11)
+    link = link_to_sign_in_again(client, "mfa_activate_totp")
+    assert "prompt=login" in client.get(link).url
+    assert come(clerk.username, link).url == reverse("mfa_activate_totp")
+    secret = client.get(reverse("mfa_activate_totp")).context["form"].secret
+    client.post(reverse("mfa_activate_totp"), {"code": code_of(secret)})
+    assert Authenticator.objects.filter(user=clerk, type=Authenticator.Type.TOTP).exists()
+
+
+def test_signing_in_again_asks_for_the_second_factor_that_is_there(come, clerk, client, later):
+    secret = generate_totp_secret()
+    TOTP.activate(clerk, secret)
+    client.post(come(clerk.username).url, {"code": code_of(secret)})
+    later(11)
+    assert come(clerk.username, link_to_sign_in_again(client, "mfa_add_webauthn")).url == reverse("mfa_authenticate")
+    page = client.post(reverse("mfa_authenticate"), {"code": code_of(secret, steps=1)}, follow=True)
+    assert (page.status_code, page.request["PATH_INFO"]) == (200, reverse("mfa_add_webauthn"))

@@ -19,7 +19,6 @@ COMMAND_PREFIX = paths.COMMAND_PREFIX
 RELEASE = paths.version()
 
 INSTALLED_APPS = [
-    "django.contrib.auth",
     "django.contrib.contenttypes",
     "django.contrib.sessions",
     "django.contrib.messages",
@@ -32,7 +31,8 @@ INSTALLED_APPS = [
     "django_tasks_db",
     "common",
     "history",
-    "organization",
+    "organization",  # before django.contrib.auth, whose changepassword it replaces
+    "django.contrib.auth",
     "allauth.account",
     "allauth.mfa",
     "allauth.socialaccount",

@@ -235,7 +235,8 @@ def test_the_page_makes_an_account_local_with_a_second_administrator(employee, c
     page = reverse("restore_sign_in", args=[user.pk])
     browser.post(page, {"reason": "停止の解除のみ"})
     for _ in range(2):
-        assert "承認後" in browser.post(page, {"make_local": "on", "reason": "派遣"}, follow=True).text
+        browser.post(page, {"make_local": "on", "reason": "派遣"})
+    assert "承認後" in browser.get(reverse("people_list")).text
     assert not gets_in(user, LOCAL)
     approve_access_change(AccessChange.objects.get(), actor=approver)
     assert gets_in(user, LOCAL)

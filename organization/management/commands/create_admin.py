@@ -1,11 +1,8 @@
 """管理者の作成: the first account of a new database (createsuperuser knows neither charges nor the trail)."""
 
-import getpass
-import warnings
 from argparse import ArgumentParser
 from typing import Any
 
-from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 from django.db import transaction
@@ -14,6 +11,7 @@ from common import municipality, publication
 from common.commands import ProjectCommand
 from history.writing import SYSTEM
 from organization import services
+from organization.management.password_prompt import ask_password
 from organization.models import Department, DepartmentKind, Role, User
 
 
@@ -34,7 +32,7 @@ class Command(ProjectCommand):
         user = User(username=options["username"], name=options["name"])
         try:
             user.full_clean(exclude=["password"])
-            password = self._ask_password(user)
+            password = ask_password(user, left_undone="管理者は作成していません")
             with transaction.atomic():
                 if name := options["municipality"]:
                     words = {} if name == municipality.MODEL_WARD else municipality.NEUTRAL
@@ -46,20 +44,6 @@ class Command(ProjectCommand):
         except ValidationError as error:
             raise CommandError("\n".join(error.messages)) from error
         self.stdout.write(f"管理者「{user.name}」を作成しました。利用者名は {user.username} です。")
-
-    def _ask_password(self, user: User) -> str:
-        try:
-            with warnings.catch_warnings(action="ignore", category=getpass.GetPassWarning):
-                password, again = getpass.getpass("パスワード: "), getpass.getpass("パスワード（もう一度）: ")
-        except (EOFError, KeyboardInterrupt) as error:
-            raise CommandError(
-                "\nパスワードが入力されなかったため、管理者は作成していません。端末から実行してください。"
-                "端末がない場合は、標準入力にパスワードを2行渡します。"
-            ) from error
-        if password != again:
-            raise CommandError("パスワードが一致しません。")
-        validate_password(password, user)
-        return password
 
 
 def _department(name: str) -> Department:

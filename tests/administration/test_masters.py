@@ -19,7 +19,7 @@ from records.models import ReminderDay
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.wards import standing_ward
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 PASSWORD = "nagai-kotoba-2022"
 
 

@@ -34,7 +34,7 @@ from tests.assessments.factories import (
     work,
 )
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 LATER = TODAY + timedelta(days=60)
 
 

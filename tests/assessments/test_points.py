@@ -14,7 +14,7 @@ from organization.models import Role
 from tests.assessments.factories import TODAY, assessed, counted, heard, published, started, submitted, with_sheet, work
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def points(day=TODAY):

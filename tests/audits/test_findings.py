@@ -28,7 +28,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 _item, item = shared(AuditItemFactory)

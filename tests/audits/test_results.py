@@ -23,7 +23,7 @@ from tests.audits.factories import HELD_ON, TODAY, AuditItemFactory, answered, e
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from common.fields import PartialDateField, PartialDateFormField
 from common.wareki import BLANK, PartialDate, Precision, parse
 from history.writing import SYSTEM, Write, writing
 
-pytestmark = pytest.mark.both_engines
+pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
 
 BLANK_TEMPLATE = "令和　　年　　月　　日"

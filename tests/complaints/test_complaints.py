@@ -31,7 +31,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
 from tests.writes import refused
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def post(client, route, *args, **data):

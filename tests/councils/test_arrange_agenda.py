@@ -24,7 +24,7 @@ from tests.organization.factories import person
 from tests.records.factories import FOR_COUNCIL, accepted, add_sheet, carry_on, draft, withdrawn
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def three_blocks():

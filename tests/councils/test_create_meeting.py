@@ -12,7 +12,7 @@ from councils.models import Restart
 from history.writing import SYSTEM
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def test_a_meeting_counts_within_its_term():

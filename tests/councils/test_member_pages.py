@@ -16,7 +16,7 @@ from tests.councils.sittings import sitting
 from tests.organization.factories import person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 _people, staff = shared(lambda: person(Role.SECRETARIAT))

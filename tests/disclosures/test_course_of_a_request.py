@@ -288,7 +288,6 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
                     executed(outcome, on=self.memory.today + timedelta(days=60))
 
 
-@pytest.mark.quick
 def test_no_order_of_steps_tears_a_request_apart(ward):
     RequestCourse(ward).run(1, walks=6, length=15).require_ends(RequestCourse.ENDS)
 

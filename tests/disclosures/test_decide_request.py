@@ -34,7 +34,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 REASON = "対象となる文書を作成していないため。"
 BEFORE_THE_ACT = date(2022, 6, 1)

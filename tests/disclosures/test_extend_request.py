@@ -20,7 +20,7 @@ from tests.disclosures.steps import decided
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 LAST, TODAY = date(2024, 7, 3), date(2024, 8, 1)
 

@@ -25,7 +25,7 @@ from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 TAKAHASHI = {
     "name": "髙橋 龍之介", "kana": "タカハシ リュウノスケ", "address": "東京都練馬区豊玉北六丁目12番1号",
     "phone": "03-3993-1234",

@@ -33,7 +33,7 @@ from tests.disclosures.factories import (
 from tests.organization.factories import DepartmentFactory, person
 from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def test_each_year_counts_its_requests_from_one():

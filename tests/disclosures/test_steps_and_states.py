@@ -22,7 +22,7 @@ from tests.organization.factories import DepartmentFactory
 from tests.wards import shared
 from tests.writes import rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 BY = {"on": ON, "actor": SYSTEM}
 REMOVED = {"reason": "誤り", "actor": SYSTEM}

@@ -25,7 +25,7 @@ from tests.incidents import test_statements as statements
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 _rows, _ = shared(audit_papers.layouts_and_an_item)
 EARLIER, LONG_AGO = TODAY - timedelta(3), date(1990, 4, 1)
 BOX = '<input type="checkbox" name="is_day_confirmed"'

@@ -17,7 +17,7 @@ from tests.incidents.factories import known, sent
 from tests.organization.factories import person
 from tests.writes import nothing_written
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 DAY = date(2024, 5, 13)
 
 

@@ -105,6 +105,7 @@ def one_ran_out():
 class TestWithAFileThatRanOut:
     _rows, ward = shared(one_ran_out, scope="class")
 
+    @pytest.mark.quick
     def test_the_list_names_what_ran_out_and_what_nobody_filled_in(self, ward):
         clerk, _, five, due = ward
         unfilled = filed(None)
@@ -207,6 +208,7 @@ class TestWithAFileThatRanOut:
         officer.paper_approval = PaperApproval(ON, "総務課長")
         assert sheet_values(decide(disposal, officer))["by"].startswith("令和13年5月1日 総務課長決裁")
 
+    @pytest.mark.quick
     def test_nothing_is_destroyed_while_one_document_is_in_use_again(self, ward):
         clerk, head, _, _ = ward
         case = closed(years=5)
@@ -384,6 +386,7 @@ def test_an_extension_outlasts_a_complaint_and_binds_the_page_of_the_request(cle
     assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == {case.pk: ItemStatus.EXTENDED}
 
 
+@pytest.mark.quick
 def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(client, clerk, head):
     one, over = add_retention(name="1年", years=1, actor=SYSTEM), "令和6年3月31日"
     mine, other = filed(one, until=over), filed(one, until=over, name="収納課")

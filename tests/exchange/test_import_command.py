@@ -16,7 +16,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 RIGHT = ("1309-14", "児童生徒指導に関する業務", "収納課", "平成12年4月1日")
 WRONG = ("1309-15", "指導に関する業務", "収能課", "令和3年2月30日")
 _rows, section = shared(lambda: DepartmentFactory(name="収納課"))

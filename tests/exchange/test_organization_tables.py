@@ -19,7 +19,7 @@ from tests.exchange.test_reading import book
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.writes import rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 TODAY = date(2024, 4, 1)
 
 

@@ -12,7 +12,7 @@ from tests.exchange.test_reading import CLEAN, HEAD, ROWS, cells, text
 from tests.incidents.factories import IncidentKindFactory
 from tests.organization.factories import DepartmentFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def checked(code, *rows, **options):

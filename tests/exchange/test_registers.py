@@ -22,7 +22,7 @@ from tests.registry.factories import (
 from tests.reports.factories import carried
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 TODAY = date(2024, 4, 1)
 CODES = ["departments", "files", "incidents", "members", "registry", "users", "yearly_figures"]
 # Their round trip is in tests/records/test_import_records.py.

@@ -43,7 +43,7 @@ from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 LATER = date(2026, 4, 1)
 STEPS = {
     "publish_file_entry": (publish_file_entry, {"register": "act", "on": LATER}),

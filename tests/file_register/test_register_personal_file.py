@@ -14,7 +14,7 @@ from tests.file_register.factories import STARTS, change_of, registered_file, su
 from tests.organization.factories import person
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 ON = date(2026, 4, 1)
 
 

@@ -13,7 +13,7 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 ACT, ORDINANCE = date(2023, 4, 1), date(2023, 3, 31)
 _rows, department = shared(DepartmentFactory)
 

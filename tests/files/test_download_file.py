@@ -13,7 +13,7 @@ from organization.models import Role
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 @pytest.fixture

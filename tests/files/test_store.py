@@ -20,7 +20,7 @@ from organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import UserFactory, person
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.quick]
 
 
 def lies_at(stored):

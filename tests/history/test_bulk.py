@@ -10,7 +10,7 @@ from history.writing import SYSTEM, request_id
 from organization.models import Department, DepartmentKind
 from tests.organization.factories import OrganFactory, UserFactory
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 ACTION = "edit_organization"
 
 

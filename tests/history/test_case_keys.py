@@ -15,7 +15,7 @@ from history.casekeys import CaseKey, CaseKeyErased, WardKeyMissing
 from history.models import TrackedModel
 from history.writing import SYSTEM
 
-pytestmark = pytest.mark.both_engines
+pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
 
 ERASED_AT = datetime(2032, 4, 1, tzinfo=UTC)

@@ -23,7 +23,7 @@ from organization.models import Department
 from tests.ending import end_transaction
 from tests.organization.factories import DivisionFactory, OrganFactory
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 commits = pytest.mark.django_db(transaction=True)
 LIVE, TRAIL, CHAIN = "organization_department", "organization_historicaldepartment", "history_link"
 

@@ -12,7 +12,7 @@ from tests.organization.factories import DepartmentFactory, DivisionFactory, per
 from tests.records.cast import REASON
 from tests.records.factories import draft, section, submitted, the_record
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 
 
 def last_changes(row):

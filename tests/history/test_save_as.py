@@ -13,7 +13,7 @@ from tests.organization.factories import DepartmentFactory, OrganFactory, UserFa
 from tests.records.cast import REASON
 from tests.records.factories import submitted
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 
 
 def an_organ(name="議会"):

@@ -13,7 +13,7 @@ from history.models import TrackedWrites, Trail
 from organization.models import Department
 from tests.organization.factories import OrganFactory
 
-pytestmark = pytest.mark.both_engines
+pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
 
 # The applications of the project: those that stand in its own folder.

@@ -11,7 +11,7 @@ from organization.permissions import RULES, saves
 from records.models import Partner
 from tests.writes import nothing_written
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 
 
 def new(name):

@@ -19,7 +19,7 @@ from organization.models import Role
 from tests.organization.factories import person
 from web.forms import ECHO
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def echo(text=None):

@@ -5,7 +5,7 @@ import pytest
 from organization.models import Role
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ from tests.incidents.factories import IncidentKindFactory, known, spread
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 TODAY = date(2024, 6, 3)
 LATER = TODAY + timedelta(days=2)

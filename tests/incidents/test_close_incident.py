@@ -17,7 +17,7 @@ from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 DAY = date(2024, 5, 10)
 LATER = date(2024, 6, 7)

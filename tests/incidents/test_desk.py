@@ -32,7 +32,7 @@ from tests.upgrade.finishing import values_of, words
 from tests.wards import shared
 from tests.writes import nothing_written
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 TODAY = timezone.localdate()
 MARK = "滞納者"

@@ -10,7 +10,7 @@ from organization.models import Role
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def _people():

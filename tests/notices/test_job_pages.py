@@ -14,7 +14,7 @@ from notices.services import tell
 from organization.models import Role
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 HTMX = {"HTTP_HX_REQUEST": "true"}
 
 

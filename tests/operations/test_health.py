@@ -10,7 +10,7 @@ from notices.life import signs
 from organization.models import Role
 from tests.organization.factories import person
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 READY = "/health/ready"
 
 

@@ -209,7 +209,6 @@ class Walk:
             self.wrong.append(f"{user} {address}: {got}, not {expected}")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("part", pages.PARTS, ids=lambda part: part.__name__)
 def test_everybody_gets_what_the_table_says(part, people):
     of_the_ward = sent_to_own_rows()
@@ -221,7 +220,6 @@ def test_everybody_gets_what_the_table_says(part, people):
     assert walk.count >= len(ROLES) * len(opened)
 
 
-@pytest.mark.sweep
 def test_what_has_no_page_in_the_ward_as_it_stands_is_refused_as_the_table_says(people):
     walk, sent = Walk(people), sent_without_a_row() | first_of_each(sent_to_own_rows())
     walk.ask(sent)

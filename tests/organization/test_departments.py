@@ -15,7 +15,7 @@ from organization.rules import NotPermitted
 from organization.services import add_department, name_ward, succeed
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, UserFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 MERGED_ON = date(2022, 4, 1)
 
 

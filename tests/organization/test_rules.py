@@ -23,7 +23,7 @@ from records.states import Status
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 from tests.records.factories import awaiting_head, draft, submitted
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def today(days=0):

@@ -8,7 +8,7 @@ from history.writing import SYSTEM
 from nerima_privacy.settings import base
 from tests.organization.factories import UserFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 PASSWORD = "kagi-wa-hitotsu"
 
 

@@ -16,7 +16,7 @@ from tests.organization.factories import AssignmentFactory, DepartmentFactory, U
 from tests.records.cast import all_but, somebody
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 FIRST, LAST = date(2022, 8, 1), date(2022, 8, 12)
 
 

@@ -11,7 +11,7 @@ from organization.rules import NotPermitted
 from organization.services import add_user, assign
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def test_the_trail_names_person_department_and_role_as_they_read_now():

@@ -14,7 +14,7 @@ from printing.errors import NoLayout, UnknownSheet
 from printing.models import SheetLayout
 from tests.printing.forms import COLLECTION, LAYOUTS, fragment, sheet_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 CODE = "linkage-record"
 WORDING = LAYOUTS[CODE]["wording"]
 

@@ -343,7 +343,6 @@ def test_the_same_holds_for_every_file_of_the_export(scene, settings, tmp_path):
     assert {resolve(address.replace("-as-issued", "")).url_name for address in addresses} == PUBLISHED
 
 
-@pytest.mark.quick
 def test_the_walk_sees_what_a_policy_opens(scene):
     scene.policy.activity_fields = [field.key for field in ACTIVITY_FIELDS]
     scene.policy.save_as(SYSTEM, action="edit_reference")
@@ -355,7 +354,6 @@ def test_the_walk_sees_what_a_policy_opens(scene):
     assert opened == expected
 
 
-@pytest.mark.sweep
 def test_no_secret_is_found_by_the_search(scene, client):
     known = setting.read(scene.today)
     assert [mark for mark in scene.marks.secret if searching.find(mark, known).hits] == []
@@ -364,7 +362,6 @@ def test_no_secret_is_found_by_the_search(scene, client):
             assert client.get(reverse("public_search"), {"q": entry.scope}).context["page"].total == 1
 
 
-@pytest.mark.quick
 def test_without_a_policy_nothing_of_the_businesses_is_read(scene, settings, tmp_path):
     settings.VAR_DIR = tmp_path
     site.record_site_upload(listed_export(), actor=SYSTEM)

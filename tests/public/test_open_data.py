@@ -15,7 +15,7 @@ from tests.public.factories import public_policy, ward
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 CLEVER = {"name": "=cmd|'/c calc'!A1", "purpose": '改行\nと「引用符"」、カンマ,', "remarks": "𠮷田㈱"}
 LEFT_OUT = {
     "withheld_parts": ["recipients", "items"],

@@ -19,7 +19,7 @@ from tests.records.factories import FOR_COUNCIL, awaiting_head, provider_of, sub
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def call(proposal, actor, routes=None):

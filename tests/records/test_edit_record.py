@@ -15,7 +15,7 @@ from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import nothing_written, refused, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def call(proposal, actor, record=None, **values):

@@ -12,7 +12,7 @@ from tests.records.factories import draft, edited, the_record
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def call(proposal, actor):

@@ -32,7 +32,7 @@ from tests.records.factories import (
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def call(proposal, actor, reason=REASON):

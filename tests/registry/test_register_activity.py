@@ -22,7 +22,7 @@ from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 ON = date(2022, 4, 1)
 _rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered"))
 

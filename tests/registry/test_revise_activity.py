@@ -16,7 +16,7 @@ from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 _rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered"))
 
 

@@ -26,6 +26,8 @@ from tests.writes import refused, rolled_back
 
 LATER = TODAY + timedelta(days=20)
 
+pytestmark = pytest.mark.quick
+
 
 def lines(text, headings=imports.ROSTER):
     return imports.read_lines("a.csv", text.encode("cp932"), headings).rows

@@ -72,7 +72,6 @@ def in_sight(user, owner):
     return set(rows.values_list("pk", flat=True))
 
 
-@pytest.mark.sweep
 def test_whatever_is_found_stands_on_a_page_that_the_person_may_open():
     tables, today = list(owners()), timezone.localdate()
     mark_every_text(tables)

@@ -20,7 +20,7 @@ from tests.file_register.factories import changed_file, file_draft, registered_f
 from tests.organization.factories import DepartmentFactory, DivisionFactory
 from tests.registry.factories import registered_activity, submitted_change_of, token, written_activity, written_version
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 
 
 def found(text, **wanted):

@@ -6,7 +6,7 @@ from django.urls import reverse
 from organization.models import Role
 from tests.organization.factories import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 STRICT = {
     "default-src": "'none'",

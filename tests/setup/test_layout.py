@@ -59,6 +59,7 @@ def test_no_modules_form_a_cycle_at_import_time():
     assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(APPS)}) == []
 
 
+@pytest.mark.slow  # walks the syntax tree of every module
 def test_the_project_uses_no_old_path():
     """The warning shows only the imports that a test runs, and only the first of each path."""
     old, known = set(table()), {*table(), *modules()}

@@ -1,30 +1,65 @@
-"""The tiers: no test is lost between them, bin/test calls each, and a test in the wrong one is named."""
+"""The tiers: no test is lost between them, each follows from what a test needs, and bin/test calls each."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
+from textwrap import dedent
 
 import pytest
 from django.conf import settings
 
-from tests import costs, tiers
-from tests.costs import LIMIT, MARGIN, Case
+from tests import tiers
 from tests.setup.test_ci import script
 from tests.tiers import ENGINES, POSTGRESQL, QUICK, SLOW, SQLITE, SWEEP, marks_of, tier_of
+
+GUARDS = (
+    "organization/test_access_matrix.py",
+    "organization/test_permission_walk.py",
+    "public/test_nothing_secret.py",
+    "search/test_every_text.py",
+)
 
 
 @pytest.mark.quick
 def test_the_two_tiers_and_the_sweeps_are_the_whole_collection(request):
     """Of what this run has collected, which under `bin/test` is everything."""
-    slow, lost = tiers.listed(), []
+    lost = []
     for item in request.config.stash[tiers.COLLECTED]:
-        marks, runs = marks_of(item), {engine: tier_of(item, engine, slow) for engine in ENGINES}
+        marks, runs = marks_of(item), {engine: tier_of(item, engine) for engine in ENGINES}
         needed = {QUICK, SLOW, SWEEP} if "sweep" in marks and "main_flow" not in marks else {QUICK, SLOW}
         engines = tiers.engines_of(item) if marks & {"both_engines", "only_on"} and "e2e" not in marks else ()
         if not needed & {*runs.values()} or any(runs[engine] not in needed for engine in engines):
             lost.append(item.nodeid)
     assert lost == []
+
+
+@pytest.mark.quick
+def test_ci_runs_every_test_that_guards_access_and_secrets(request):
+    guards = {settings.BASE_DIR / "tests" / name for name in GUARDS}
+    assert [path for path in guards if not path.exists()] == []
+    items = [item for item in request.config.stash[tiers.COLLECTED] if item.path in guards]
+    assert [item.nodeid for item in items if tier_of(item, SQLITE) not in {QUICK, SLOW}] == []
+
+
+@pytest.mark.quick
+def test_every_app_has_quick_tests_on_the_database(request):
+    """An app is judged when all its files were collected, as they are under `bin/test`."""
+    files = {item.path for item in request.config.stash[tiers.COLLECTED]}
+    quick_files = {
+        item.path
+        for item in request.config.stash[tiers.COLLECTED]
+        if tiers.asks_the_database(item) and tier_of(item, SQLITE) == QUICK
+    }
+    for app in set(settings.PROJECT_APPS) - {"bench"}:  # the bench has no table, and measures in other processes
+        own_files = set((settings.BASE_DIR / "tests" / app).rglob("test_*.py"))
+        if own_files and own_files <= files:
+            assert own_files & quick_files, app
+
+
+def test_the_longest_tests_exist():
+    assert [prefix for prefix in tiers.LONGEST if not any(settings.BASE_DIR.glob(f"{prefix}*"))] == []
 
 
 @pytest.fixture
@@ -70,33 +105,138 @@ def test_a_path_selects_from_every_tier(calls):
     assert calls("tests/common", "-k", "wareki") == [["python", "-m", "pytest", "tests/common", "-k", "wareki"]]
 
 
-def test_a_shared_fixture_is_paid_by_the_cheap_tests_that_use_it():
-    cases = [Case("a", 0, {"rows": 2}), Case("b", 0, {"rows": 0}), Case("c", 9, {"rows": 0}), Case("d", 0, {})]
-    assert costs.costs_of(cases) == {"a": 1, "b": 1, "c": 10, "d": 0}
+class TestContinuing:
+    STAGES = 9
+
+    @pytest.fixture(autouse=True)
+    def _checkout(self, calls, tmp_path):
+        """In this checkout the type check does what the variable `TYPES` says."""
+        self.folder = tmp_path
+        script(tmp_path / "bin/check-new-code", '[ "$1" != types ] || eval "$TYPES"')
+        (tmp_path / ".gitignore").write_text("/var/\n/calls\n")
+        (tmp_path / "views.py").write_text("first")
+        self.shell("git init --quiet && git add .")
+
+    def shell(self, command):
+        subprocess.run(command, shell=True, cwd=self.folder, check=True)
+
+    def run(self, *arguments, **variables):
+        """Return the exit status and the stages that the last lines name as taken over."""
+        (self.folder / "calls").write_text("")
+        environment = os.environ | {"TYPES": "true"} | variables
+        result = subprocess.run([self.folder / "bin/test", *arguments], env=environment, capture_output=True, text=True)
+        assert result.stderr == ""
+        lines = result.stdout.partition("結果を引き継いだ段階")[2].splitlines()
+        return result.returncode, [line.strip() for line in lines[1:]]
+
+    def test_only_the_stage_that_failed_runs_again(self):
+        assert self.run("--all", TYPES="exit 7") == (7, [])
+        status, taken_over = self.run("--all", TYPES="exit 8")
+        assert (status, len(taken_over)) == (8, self.STAGES - 1)
+        assert (self.folder / "calls").read_text() == ""
+        assert self.run("--all") == (0, taken_over)
+        status, all_stages = self.run("--all", TYPES="exit 9")
+        assert (status, {*all_stages} - {*taken_over}) == (0, {"型（mypy）"})
+
+    @pytest.mark.parametrize(
+        "change",
+        ["echo other >views.py", "touch 見本.py", "rm views.py", "mv views.py w.py", "chmod +x views.py"],
+    )
+    def test_any_change_of_a_file_starts_anew(self, change):
+        self.run("--all")
+        self.shell(change)
+        assert self.run("--all") == (0, [])
+        assert len(self.run("--all")[1]) == self.STAGES
+
+    def test_a_new_time_or_staging_is_no_change(self):
+        self.shell("touch new.py")
+        self.run("--all")
+        self.shell("touch --date=2020-01-01 views.py && git add .")
+        assert len(self.run("--all")[1]) == self.STAGES
+
+    def test_a_stage_during_which_a_file_changed_does_not_count(self):
+        self.run("--all", TYPES="echo other >views.py")
+        (self.folder / "views.py").write_text("first")
+        assert self.run("--all", TYPES="exit 7")[0] == 7
+
+    def test_a_tier_called_alone_always_runs_and_its_last_result_counts(self):
+        self.run("--slow")
+        assert self.run("--slow", TYPES="exit 7") == (7, [])
+        assert self.run("--all") == (0, ["遅いテスト SQLite", "テスト PostgreSQL"])
+
+    def test_a_part_of_a_stage_does_not_count(self):
+        self.run("--all", PYTEST_ADDOPTS="-k wareki")
+        script(self.folder / "var/pytest-cache/sqlite/v/cache/lastfailed", "true")
+        self.run("--lf")
+        assert "--lf" in (self.folder / "calls").read_text()
+        assert self.run("--all") == (0, [])
+
+    def test_without_git_nothing_is_taken_over(self):
+        shutil.rmtree(self.folder / ".git")
+        self.run("--all")
+        assert self.run("--all") == (0, [])
 
 
-def test_a_test_near_the_limit_stays_where_it_is():
-    seconds = {"low": LIMIT / MARGIN / 2, "near": LIMIT, "high": LIMIT * MARGIN * 2}
-    assert costs.moves(seconds, slow=()) == ({"high"}, set())
-    assert costs.moves(seconds, slow=seconds) == (set(), {"low"})
+EXAMPLES = {
+    "test_needs.py": """
+        import hypothesis, pytest
+        @pytest.fixture
+        def playwright(): pass
+        @pytest.fixture
+        def page(playwright): pass
+        def test_function(): pass
+        @pytest.mark.django_db
+        def test_database(): pass
+        def test_browser(page): pass
+        @hypothesis.given(hypothesis.strategies.none())
+        def test_examples(value): pass
+    """,
+    "test_markers.py": """
+        import pytest
+        pytestmark = [pytest.mark.django_db, pytest.mark.quick]
+        def test_core(): pass
+        @pytest.mark.slow
+        def test_exception(): pass
+        @pytest.mark.sweep
+        def test_everything(): pass
+    """,
+    "test_pdf.py": "def test_pdf():\n    from pikepdf import Pdf",
+    "upgrade/test_upgrade.py": "import subprocess\ndef test_restore(): pass",
+}
 
 
-def test_a_new_test_is_quick_until_it_is_measured_and_the_quick_tier_counts_what_it_leaves_out(tmp_path):
-    (tmp_path / "tests").mkdir()
-    for name in ("__init__.py", "tiers.py", "costs.py"):
+@pytest.fixture
+def run_examples(tmp_path):
+    """Give a function that runs pytest with the tiers on `EXAMPLES`, and returns its output."""
+    (tmp_path / "tests/upgrade").mkdir(parents=True)
+    for name in ("__init__.py", "tiers.py"):
         shutil.copy(settings.BASE_DIR / "tests" / name, tmp_path / "tests")
+    for name, source in EXAMPLES.items():
+        (tmp_path / "tests" / name).write_text(dedent(source))
     (tmp_path / "ward.py").write_text("SECRET_KEY = 'none'; DATABASE_URL = ''")
-    (tmp_path / "tests/slow.txt").write_text("tests/test_a.py\n  test_cheap\n  test_renamed\n")
-    long = f"def test_long():\n    import time; time.sleep({LIMIT * MARGIN * 1.5})\n"
-    (tmp_path / "tests/test_a.py").write_text(f"def test_cheap(): pass\n{long}")
 
     def run(*arguments):
-        call = [sys.executable, "-m", "pytest", "-v", "-p", "tests.tiers", "-p", "tests.costs", *arguments]
-        own = {"DJANGO_SETTINGS_MODULE": "ward", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-        return subprocess.run(call, cwd=tmp_path, env=os.environ | own, capture_output=True, text=True).stdout
+        call = [sys.executable, "-m", "pytest", "-v", "-p", "tests.tiers", "-p", "hypothesispytest", *arguments]
+        environment = os.environ | {"DJANGO_SETTINGS_MODULE": "ward", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+        return subprocess.run(call, cwd=tmp_path, env=environment, capture_output=True, text=True, check=True).stdout
 
-    said = run("--tier=quick")
-    assert ("test_long PASSED" in said, "test_cheap" in said, "1 件は bin/test --slow" in said) == (True, False, True)
-    assert "s tests/test_a.py::test_long\n" in run("--tiers", "--write", "-p", "xdist.plugin", "-n", "2")
-    lines = (tmp_path / "tests/slow.txt").read_text().splitlines()
-    assert ("  test_long" in lines, "  test_renamed" in lines) == (True, False)
+    return run
+
+
+def passed(output):
+    return re.findall(r"::test_(\w+) PASSED", output)
+
+
+def test_the_tier_follows_from_needs_and_markers_and_the_longest_test_starts_first(run_examples):
+    output = run_examples("--tier=quick")
+    assert passed(output) == ["core", "function"]
+    assert "6 件は bin/test --slow で、総点検の 1 件" in output
+    assert passed(run_examples("--tier=slow")) == ["restore", "exception", "database", "browser", "examples", "pdf"]
+
+
+def test_the_report_counts_each_tier_and_runs_nothing(run_examples, calls):
+    assert calls("--tiers", "--write") == [["python", "-m", "pytest", "--tiers", "--write"]]
+    output = run_examples("--tiers", "--write", "-rA", "-p", "xdist.plugin", "-n", "2")
+    assert "sqlite: quick 2 件、slow 6 件、sweep 1 件" in output
+    assert "何も書き換えません" in output
+    assert "PASSED" not in output

@@ -7,7 +7,7 @@ from organization.models import Role
 from tests.organization.factories import person
 from tests.signin.conftest import PASSWORD
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 TYPED = {"name": "練馬<株式会社>\n二行目", "kind": ["a", "b"]}
 
 

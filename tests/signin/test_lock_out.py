@@ -12,7 +12,7 @@ from organization.models import Role
 from tests.organization.factories import person
 from tests.signin.conftest import PASSWORD
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 @pytest.fixture(autouse=True)

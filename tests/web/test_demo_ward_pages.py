@@ -41,7 +41,6 @@ def of_class(name):
     return f"//main//*[contains(concat(' ', @class, ' '), ' {name} ')]"
 
 
-@pytest.mark.sweep
 def test_every_page_of_the_resolver_is_opened_in_the_browser_or_excused_with_a_reason():
     opened = {page.name for page in pages.everything()}
     assert opened | pages.EXCUSED.keys() == pages.names_of_the_resolver()

@@ -20,7 +20,7 @@ from tests.wards import shared
 from web.columns import Column
 from web.facets.queries import ListQuery
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
 
 def build():

@@ -14,9 +14,10 @@ from django.utils import timezone
 from common.batches import batched
 from common.tables.sheets import Book
 from exchange import importing, registers
+from exchange.discarding import discard_files
 from exchange.drafts import Draft, Outcome
 from exchange.errors import ColumnsMissing, NotConfirmed, NotImported, RegisterChanged
-from exchange.importing import matchings, open_cells, report
+from exchange.importing import matchings, open_cells, passwords, report
 from exchange.importing.books import Understood
 from exchange.importing.fates import Fates
 from exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
@@ -48,6 +49,9 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     found = None
     try:
         books = _books(run)
+        places = [passwords.place_in_book(register, book) for book in books]
+        if any(places):
+            return discard_files(run, dict(zip(run.files, places, strict=True)))
         reading["signature"], options = matchings.recall(register, books, options)
         reading["offered"] = matchings.last_constants(register.code, reading["signature"])
         found = importing.interpret(register, books, options)

@@ -9,18 +9,19 @@ class ExchangeConfig(AppConfig):
 
     def ready(self) -> None:
         from common.tables.limits import MAX_BYTES
-        from exchange import applying, registers, services, slow_requests
+        from exchange import applying, discarding, registers, services, slow_requests
         from exchange.department_table import DepartmentResource
         from exchange.user_table import UserResource
         from files import purposes
         from files.kinds import IMPORTS
-        from notices import jobs
+        from notices import housekeeping, jobs
 
         # Both are the administrator's own: whoever edits them page by page may bring them in as a table.
         registers.register(
             registers.Register("departments", "組織", DepartmentResource, "department_list", also="edit_organization")
         )
         registers.register(registers.Register("users", "利用者", UserResource, "people_list", also="edit_organization"))
+        housekeeping.register(discarding.examine_unchecked_files, "未確認の取込みファイルの検査")
         jobs.register(services.CHECK, applying.work_check, name="取込みの確認", repeatable=True)
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
         slow_requests.register_job()

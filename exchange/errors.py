@@ -34,6 +34,16 @@ class Unreadable(DomainError):
     """読み取れないファイル: what common.tables says of it."""
 
 
+class HoldsPasswords(DomainError):
+    """An import keeps its files whole, so it takes none that holds a secret."""
+
+    def __init__(self, name: str, place: str) -> None:
+        super().__init__(
+            f"「{name}」は、{place}にパスワードなどの秘密の情報があるため、取込みも保管もできません。"
+            "その部分を削除してから（非表示では残ります）、もう一度取り込んでください。"
+        )
+
+
 class ImportUnderWay(DomainError):
     """同時の取込み: one at a time for each register; `register` names another one."""
 

@@ -8,13 +8,17 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.utils import timezone
 
+from common.tables.budget import Budget
+from common.tables.limits import AT_ONCE
 from common.tables.reading import is_short, read_table
 from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book
 from exchange import importing, registers
 from exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
-from exchange.errors import BeingChecked, NotConfirmed, NothingToUndo, Unreadable
+from exchange.discarding import place_of_passwords
+from exchange.errors import BeingChecked, HoldsPasswords, NotConfirmed, NothingToUndo, Unreadable
 from exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
+from exchange.importing import passwords
 from exchange.importing.matchings import remember
 from exchange.models import ImportFile, ImportReading, ImportRun, RunState
 from exchange.options import Options
@@ -62,6 +66,13 @@ def read_files(files: Sequence[tuple[str, bytes]]) -> list[Book]:
     return books
 
 
+def refuse_passwords(register: Register, books: Sequence[Book]) -> None:
+    """Raise HoldsPasswords if one of the books has any."""
+    for book in books:
+        if place := passwords.place_in_book(register, book):
+            raise HoldsPasswords(book.name, place)
+
+
 def begin_import(
     register: Register,
     *,
@@ -73,10 +84,15 @@ def begin_import(
 ) -> ImportRun:
     """取込みの受付: keep the file, and `more` (name, content) with it; `look` comes next.
 
-    Raises NotPermitted, ImportUnderWay, FileRefused, or Unreadable where common.tables has better words for it.
+    Raises NotPermitted, ImportUnderWay, HoldsPasswords, FileRefused, or Unreadable where common.tables has better
+    words for it.
     """
     require(actor, register)
     refuse_while_written()
+    budget = Budget(**AT_ONCE)  # what is too large for a request is examined by `check_run`
+    for file_name, file_content in ((name, content), *more):
+        if place := passwords.place_in_file(register, file_name, file_content, budget):
+            raise HoldsPasswords(file_name, place)
     with transaction.atomic():
         first, *others = (_keep(*file, actor) for file in ((name, content), *more))
         owner = actor if isinstance(actor, User) else None
@@ -143,9 +159,14 @@ def _change_options(
 
 
 def may_read(user: User, stored: StoredFile) -> bool:
-    """Whether the person may bring files into the register that `stored` was meant for."""
+    """Whether the person may bring files into the register that `stored` was meant for.
+
+    Nobody gets a file with passwords, which may lie in the store until its check or an upgrade discards it.
+    """
+    if stored.discarded_at is not None:
+        return False
     runs = ImportRun.objects.filter(Q(file=stored) | Q(more_files__file=stored)).values_list("register", flat=True)
-    return any(may_import(user, registers.get(code)) for code in runs)
+    return any(may_import(user, registers.get(code)) and not place_of_passwords(code, stored) for code in runs)
 
 
 def may_import(user: Actor, register: Register) -> bool:

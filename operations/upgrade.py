@@ -1,5 +1,6 @@
 """版の更新: the backup before it, its steps, and the way back."""
 
+import logging
 import os
 import shlex
 from collections.abc import Callable, Iterator
@@ -13,6 +14,8 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 
 from common import database_encoding, municipality, upgrade_marker
+from exchange.discarding import examine_stored_files
+from exchange.models import ImportRun
 from history.anchors import Anchor
 from history.links import Link
 from history.verifying import verify
@@ -21,6 +24,7 @@ from operations.backups import databases
 from search import writing
 from signin.ldap import comparison, directory
 
+logger = logging.getLogger(__name__)
 Progress = Callable[[str], None]
 
 
@@ -54,6 +58,7 @@ def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
     yield "検索用の索引の再作成", _rebuild_search
     yield "変更履歴の索引の再作成", lambda _: quietly("index_changes", anew=True)
     yield "処理中の請求の原本の確認", lambda _: earlier_scans.mark_unread()
+    yield "取り込んだファイルのパスワードの検査", _discard_passwords
     yield "静的ファイルの配置", lambda _: quietly("collectstatic", interactive=False)
     yield "履歴の検証", partial(_verify, before)
 
@@ -62,6 +67,11 @@ def _compare_users(progress: Progress) -> None:
     # An outage stops no upgrade: the checks at its end report it, and the worker compares later.
     with suppress(directory.Unavailable):
         comparison.compare_all()
+
+
+def _discard_passwords(progress: Progress) -> None:
+    for run in examine_stored_files(ImportRun.objects.all()):
+        logger.warning("取込み「%s」のファイルは、パスワードなどを含むため廃棄しました。", run.file_name)
 
 
 def _rebuild_search(progress: Progress) -> None:

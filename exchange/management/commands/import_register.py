@@ -80,6 +80,7 @@ class Command(ProjectCommand):
             files = _files([options["file"], *options["more"]])
             services.require(actor, register)
             books = services.read_files(files)
+            services.refuse_passwords(register, books)
             _, said = matchings.recall(register, books, asked)
             found = importing.interpret(register, books, said)
             _require_named(found, options)

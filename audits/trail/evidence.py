@@ -22,6 +22,7 @@ from audits.models import IndexedChange
 from audits.trail import display, indexing
 from audits.trail.searching import COLUMNS
 from common.tables.writing import csv_bytes
+from common.zip_entries import add_file
 from history import keyed_texts, signing
 from history.anchors import Anchor
 from history.chain import tables
@@ -80,7 +81,7 @@ def packed(evidence: Evidence) -> bytes:
     packet = BytesIO()
     with ZipFile(packet, "w", ZIP_DEFLATED) as archive:
         for name, content in files.items():
-            archive.writestr(name, content)
+            add_file(archive, name, content)
     return packet.getvalue()
 
 

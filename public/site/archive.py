@@ -17,6 +17,7 @@ from django.http import Http404, HttpRequest, QueryDict
 from django.urls import resolve
 
 from common.tables.writing import xlsx_bytes
+from common.zip_entries import add_file, add_folders
 from printing.press import Press
 from public import open_data
 from public.framing import EXPORTED
@@ -59,6 +60,7 @@ class Archive:
         self._waiting: deque[str] = deque()
         self._names: set[str] = set()
         self._expected = 0
+        self._written = 0
 
     def write(self, urls: Collection[str]) -> None:
         """The front page, those of `urls` that exist, all that they lead to, and the registers as attachments."""
@@ -70,7 +72,7 @@ class Archive:
                 self._follow(url)
             while self._waiting:
                 self._write_page(self._waiting.popleft())
-            self._report(len(self._target.filelist), len(self._target.filelist))
+            self._report(self._written, self._written)
         finally:
             EXPORTED.reset(token)
 
@@ -118,9 +120,10 @@ class Archive:
         return address + self._follow(url) if address else self._relative(here, url)
 
     def _add(self, name: str, content: bytes) -> None:
-        self._target.writestr(name, content)
-        done = len(self._target.filelist)
-        self._report(done, max(done, self._expected))
+        add_folders(self._target, name)
+        add_file(self._target, name, content)
+        self._written += 1
+        self._report(self._written, max(self._written, self._expected))
 
 
 def _asset(name: str) -> bytes:

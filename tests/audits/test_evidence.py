@@ -3,8 +3,6 @@
 import json
 import subprocess
 import sys
-from io import BytesIO
-from zipfile import ZipFile
 
 import pytest
 from django.urls import reverse
@@ -20,6 +18,7 @@ from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import text_of
+from tests.unzipping import modes_in, unzip
 
 pytestmark = pytest.mark.django_db
 
@@ -40,7 +39,7 @@ def department():
 
 def unpacked(answer, folder):
     assert answer.headers["Content-Type"] == "application/zip"
-    ZipFile(BytesIO(answer.content)).extractall(folder)
+    unzip(answer.content, folder)
     return folder
 
 
@@ -55,6 +54,7 @@ def verified(folder):
 def test_the_evidence_of_a_record_verifies_without_the_application(auditor, department, tmp_path):
     url = reverse("record_evidence", args=["organization.department", department.pk])
     folder = unpacked(auditor.get(url), tmp_path)
+    assert modes_in(folder) == {"-rw-r--r--"}
     assert subprocess.run([sys.executable, "-I", "-c", "import history"], cwd=folder, capture_output=True).returncode
     status, words = verified(folder)
     assert (status, "正しい証拠ファイルです" in words) == (0, True)

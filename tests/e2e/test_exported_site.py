@@ -3,8 +3,6 @@
 import threading
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
-from io import BytesIO
-from zipfile import ZipFile
 
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
@@ -19,6 +17,7 @@ from tests.e2e.access import RULES, axe_findings
 from tests.e2e.leading import Walk
 from tests.public.factories import listed_export, publishing_by
 from tests.public.test_site_export import broken_links, files_of
+from tests.unzipping import unzip
 
 pytestmark = pytest.mark.sweep
 FOLDER = "kusei/privacy"
@@ -36,7 +35,7 @@ def site(ward, settings, tmp_path):
     loading.load_samples("nerima", today := timezone.localdate())
     loading.finish.call("nerima", today.isoformat())
     content = services.build().content
-    ZipFile(BytesIO(content)).extractall(tmp_path / "www" / FOLDER)
+    unzip(content, tmp_path / "www" / FOLDER)
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=tmp_path / "www")) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/{FOLDER}/", files_of(content)

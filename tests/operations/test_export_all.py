@@ -26,6 +26,7 @@ from records.papers import attaching
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory
+from tests.unzipping import modes_in, unzip
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -138,3 +139,9 @@ def test_a_lost_file_is_told_and_the_archive_is_made_but_never_over_another(tmp_
     assert (tmp_path / "ward.zip").exists()
     with pytest.raises(CommandError, match="既にある"):
         call_command("export_all", tmp_path / "ward.zip")
+
+
+def test_the_unzipped_tables_stay_closed_to_other_users(tmp_path):
+    exported(tmp_path)
+    unzip((tmp_path / "ward.zip").read_bytes(), tmp_path / "out")
+    assert modes_in(tmp_path / "out") == {"-rw-------", "drwx------"}

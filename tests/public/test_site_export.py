@@ -1,10 +1,14 @@
 """The public site as a ZIP: whole, closed in itself, and printed only where it has changed."""
 
+import http.client
 import json
+import os
 import posixpath
 import re
 from datetime import date, timedelta
 from io import BytesIO, StringIO
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from zipfile import ZipFile
 
 import pikepdf
@@ -30,6 +34,9 @@ from tests.printing.papers import fold, text_of
 from tests.public.factories import publishing_by
 from tests.public.test_incidents import published as published_incident
 from tests.public.test_incidents import ward_with_criteria
+from tests.setup.ports import free_port
+from tests.setup.test_nginx import nginx
+from tests.unzipping import modes_in, unzip
 from tests.visiting import Visitor
 from tests.wards import shared
 
@@ -60,7 +67,7 @@ def _prints(settings, var_dir):
 def files_of(content):
     with ZipFile(BytesIO(content)) as archive:
         assert len(set(archive.namelist())) == len(archive.namelist())
-        return {name: archive.read(name) for name in archive.namelist()}
+        return {name: archive.read(name) for name in archive.namelist() if not name.endswith("/")}
 
 
 def broken_links(files):
@@ -88,6 +95,26 @@ def test_every_link_stays_inside_and_the_data_names_the_public_address(entries, 
     assert json.loads(files["files.json"])["entries"][0]["url"] == address + page
     assert f'href="{address}{page}"' in files["changes.atom"].decode()
     assert "職員ログイン" not in files["index.html"].decode()
+
+
+def test_nginx_serves_every_unzipped_file_as_another_user(tmp_path):
+    call_command("export_site", tmp_path / "site.zip", stdout=StringIO())
+    content = (tmp_path / "site.zip").read_bytes()
+    port = free_port()
+    # Only root can start a worker as somebody else. For other users the modes below are the proof.
+    process = "user nobody nogroup;" if os.geteuid() == 0 else "master_process off;"
+    with TemporaryDirectory(dir="/tmp") as name:  # pytest's own folders are closed to other users
+        root = Path(name)
+        root.chmod(0o755)
+        unzip(content, root)
+        with nginx(tmp_path, f"server {{ listen 127.0.0.1:{port}; access_log off; root {root}; }}", port, process):
+            browser = http.client.HTTPConnection("127.0.0.1", port, timeout=20)
+            for path, expected in files_of(content).items():
+                browser.request("GET", f"/{path}")
+                response = browser.getresponse()
+                assert (response.status, response.read()) == (200, expected), path
+            browser.close()
+        assert modes_in(root) == {"-rw-r--r--", "drwxr-xr-x"}
 
 
 def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet():

@@ -26,17 +26,17 @@ def listens(port):
 
 
 @contextmanager
-def nginx(folder, site, port):
+def nginx(folder, site, port, process="master_process off;"):
     site = re.sub(r"error_log.*\n", "\n", site.replace("listen 80", f"listen unix:{folder}/80"))
     paths = "".join(f"{name}_temp_path {folder}/{name};" for name in TEMPORARY)
-    main = f"daemon off; master_process off; pid {folder}/pid; events {{}} http {{ {paths} {site} }}"
+    main = f"daemon off; {process} pid {folder}/pid; events {{}} http {{ {paths} {site} }}"
     (folder / "nginx.conf").write_text(main)
-    with subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", folder / "nginx.conf"]) as process:
+    with subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", folder / "nginx.conf"]) as server:
         try:
             eventually(lambda: listens(port))
             yield
         finally:
-            process.terminate()
+            server.terminate()
 
 
 @pytest.fixture

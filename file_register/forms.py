@@ -160,12 +160,12 @@ class EditPersonalFileForm(PersonalFileForm):
 
 
 class CreatePersonalFileForm(PersonalFileForm):
-    """個人情報ファイルの起案: the ordinance's four items; the rest follows on the page of the draft."""
+    """個人情報ファイルの起案: the ordinance's four items and its start; the rest follows on the page of the draft."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
 
-    field_order = ["name", "department", "activities", "purpose", "items", "scope"]
+    field_order = ["name", "department", "activities", "purpose", "items", "scope", "held_from"]
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
+from file_register.interview.steps import QUESTIONS, kind_of
 from file_register.models import PersonalFileVersion
 from file_register.services import count_personal_file
 from history.writing import SYSTEM
@@ -16,7 +17,8 @@ from organization.services import choose_modules, name_ward
 from registry.models import ActivityVersion
 from registry.procedure import filings
 from registry.services import request_activity_abolition
-from tests.file_register.factories import registered_file
+from tests.file_register.factories import file_draft, registered_file
+from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
 from tests.registry.factories import VALUES, activity_draft, registered_activity
@@ -247,3 +249,27 @@ def test_the_home_offers_what_has_no_change_under_way(clerk, registered):
     send(clerk, open_page(clerk, "revise_activity", registered[0]), items="氏名、電話番号", reason="項目の追加")
     offered = dict(clerk.get(reverse("choose_change")).context["form"].fields["subject"].choices)
     assert (offered["業務"], [name for _, name in offered["個人情報ファイル"]]) == ([], ["丙"])
+
+
+def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department, registered):
+    pages = []
+    for draft, standing in zip((activity_draft(department), file_draft(department)), registered[:2], strict=True):
+        kind = kind_of(draft)
+        pages += [clerk.get(reverse(f"create_{kind.code}")), open_page(clerk, f"revise_{kind.code}", standing)]
+        pages += [open_page(clerk, f"answer_{kind.code}", draft, page.slug) for page in kind.pages]
+    asked = set()
+    for page in pages:
+        for question, shown in drawn_questions(page, page.context["view"].blocks):
+            expected = {*question.fields, *question.more}
+            if question.key == "business" and page.context["form"].instance.pk:
+                expected = {"activities"}  # a stored file has its list of 業務 in place of the choice of one
+            assert shown == expected, (page.request["PATH_INFO"], question.key)
+            asked.add(question.key)
+    assert asked == set(QUESTIONS)
+
+
+def test_the_first_page_of_a_file_stores_since_when_it_is_held(clerk):
+    page = send(clerk, clerk.get(reverse("create_personal_file")), name="名簿", held_from="来春", **KEEPING)
+    assert list(page.context["form"].errors) == ["held_from"]
+    send(clerk, page, held_from="R9.4.1")
+    assert PersonalFileVersion.objects.get().held_from.start.isoformat() == "2027-04-01"

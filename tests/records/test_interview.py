@@ -1,5 +1,6 @@
 """Filing by questions: each kind reaches 回答の確認 without a warning, and choices write and settle what they say."""
 
+import re
 import uuid
 
 import pytest
@@ -10,6 +11,7 @@ from lxml import html
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
+from records.interview import steps as interview_steps
 from records.interview.forms import PageForm
 from records.interview.script import pages
 from records.models import Proposal
@@ -23,6 +25,7 @@ from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION, kind
 from registry.corrections import correct_activity
 from registry.models import ActivityVersion
 from registry.transfers.services import transfer_activity
+from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.test_modules import switch_off
 from tests.records.factories import change_of, decided, draft, edited, section, the_record
@@ -311,3 +314,18 @@ def test_the_page_after_an_answer_does_not_count_the_tasks_again(client):
     saved = send(client, record, "items", then="back")
     assert saved.status_code == 303
     assert "data-counts" not in client.get(saved["Location"], follow=True).text
+
+
+@pytest.mark.parametrize("code", list(KINDS))
+def test_every_question_shows_its_fields(client, monkeypatch, code):
+    monkeypatch.setattr(interview_steps, "applies", lambda *arguments: True)  # no one sheet meets all conditions
+    record = the_record(draft(KINDS[code]))
+    clerk_of(client, record.proposal.department)
+    for page in pages()[code]:
+        response = client.get(address(record, page.slug))
+        drawn = dict(drawn_questions(response, response.context["asked"].blocks))
+        for question in page.questions:
+            expected = {question.key} if question.choices else set(question.names(record))
+            assert expected, question.key
+            for name in expected:  # a field of rows numbers its inputs
+                assert any(re.match(rf"{name}($|[-_]\d)", shown) for shown in drawn[question]), drawn[question]

@@ -21,6 +21,8 @@ from history import changes
 from organization import modules, rules
 from organization.module_fields import hide_settings
 
+_MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
+
 
 def text_cell(label: str, text: Callable[[Any], str], ordering: str | None) -> Callable[[Model], str]:
     """For `list_display` and `fields`."""
@@ -74,7 +76,11 @@ class ReadOnlyAdmin(admin.ModelAdmin):
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
         """Each word in narrow or wide letters."""
         found, search = queryset, partial(super().get_search_results, request, queryset)
-        for word in smart_split(search_term):
+        words = list(smart_split(search_term))
+        if len(words) > _MOST_WORDS:
+            self.message_user(request, f"検索できる語句は{_MOST_WORDS}語までです。語句を減らしてください。", "error")
+            return queryset.none(), False
+        for word in words:
             found = found.filter(pk__in=reduce(or_, (search(one)[0] for one in spellings(word))).values("pk"))
         return found, False
 

@@ -44,9 +44,10 @@ def earlier_parts(user: User, records: Iterable[RecordVersion]) -> list[EarlierP
     changes = [record for record in records if record.is_change and is_supervised(record)]
     if not changes or not rules.may(user, "view_supervisionentry"):
         return []
+    identities = [_identity(record) for record in changes]
     about = Q(pk__in=[])
-    for record in changes:
-        about |= Q(**_identity(record))
+    for name in {name for identity in identities for name in identity}:
+        about |= Q((f"{name}__in", [identity[name] for identity in identities if name in identity]))
     found = list(rules.permitted(SupervisionEntry.objects.in_use().filter(about), user, "view_supervisionentry"))
     return [_part(record, found) for record in changes]
 

@@ -4,10 +4,19 @@ from collections.abc import Iterable
 
 from django.db import transaction
 from django.db.backends.sqlite3 import base
+from django.db.backends.sqlite3.features import DatabaseFeatures as SQLiteFeatures
 from django.db.backends.sqlite3.operations import DatabaseOperations as SQLiteOperations
 
 from history import triggers
 from history.databases.linking import LinkingWrapper
+
+
+class DatabaseFeatures(SQLiteFeatures):
+    """A prefetch along a foreign key uses IN, as on PostgreSQL."""
+
+    # Without it Django 5.2 writes one OR for each key, and SQLite refuses an expression that is 1,000 deep.
+    # No model has a composite key, so each tuple has one column.
+    supports_tuple_lookups = True
 
 
 class DatabaseOperations(SQLiteOperations):
@@ -24,4 +33,5 @@ class DatabaseOperations(SQLiteOperations):
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):
     """Django's own, and what LinkingWrapper adds."""
 
+    features_class = DatabaseFeatures
     ops_class = DatabaseOperations

@@ -19,6 +19,7 @@ from files.blackout.geometry import Box, around, turned
 from files.blackout.layout import Layout
 from files.blackout.mentions import Mentions
 from files.blackout.names import is_name_shaped
+from files.blackout.signatures import uncovered_parts
 from files.blackout.suggestions import Kind
 from files.blackout.words import LONGEST_WORD, Hit, near_matches, occurrences, readings, spoken
 
@@ -31,7 +32,9 @@ LEAKS = {
     "mention": "墨塗りした氏名の一部、または墨塗りした語句の別の表記が残っています",
     "near": "墨塗りした語句と1文字だけ異なる箇所があります（読み誤りの可能性）",
     "character": "墨塗りから、文字の一部がはみ出しています",
+    "signature": "署名や氏名の一部だけを墨塗りしている可能性があります",
 }
+_OF_BOXES = ("character", "signature")  # these follow from the copy's own boxes, whatever words are withheld
 INK = "ink"
 _UNREAD = {INK: "墨塗りや墨塗りした語句の近くに、読み取れない記載があります（印影・署名の可能性）"}
 UNDRAWN = {
@@ -71,7 +74,7 @@ class Finding(NamedTuple):
     @property
     def can_be_covered(self) -> bool:
         """Whether it is open, and a box over it settles it."""
-        return self.kind in ("word", "reading", "mention", "near", INK) and not self.reason
+        return self.kind in ("word", "reading", "mention", "near", "signature", INK) and not self.reason
 
     @property
     def fits_added_page(self) -> bool:
@@ -127,7 +130,9 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
     mentions = Mentions(wanted, kana, own_words(copy.case))
     for page, layout in storage.layouts_of(pages[pk] for pk in compared if pk in pages):
         left = left_legible(layout, compared[page.pk].black, wanted, kana, mentions)
-        found += [Finding(page.pk, numbers[page.pk], *one) for one in left if words is None or one[0] != "character"]
+        for kind, content in left:
+            if words is None or kind not in _OF_BOXES:
+                found.append(Finding(page.pk, numbers[page.pk], kind, content))
     originals = {None, *(page.original_id for page in pages.values())}
     confirmed = [one for one in confirmations_of(copy) if one.original in originals]
     # Who approved a copy from before the comparison was shown these words.
@@ -188,6 +193,9 @@ def left_legible(
     under = (at for at in under if any(box.holds(*text.characters[at].box.middle) for box in black))
     if cut := [at for at in under if not covers(black, [text.characters[at].box])]:
         yield "character", Content(text.boxes(cut), "".join(text.characters[at].text for at in cut))
+    for rest in uncovered_parts(layout, black):
+        if not told.issuperset(rest.places):
+            yield "signature", Content(rest.boxes, rest.text, rest.before, rest.after)
     withheld = [*black, *(box for _, hit in hits for box in hit.boxes)]
     for ink in text.unread:
         if any(_is_beside(ink, box) for box in withheld) and not covers(black, [ink]):

@@ -11,16 +11,12 @@ from typing import Any, Literal, NamedTuple
 import jaconv
 
 from common.text import without_radicals
+from files.blackout.alphabet import variants
 from files.blackout.geometry import Box, Rule, around
 
 MOST_RULES = 1500  # more are a drawing
 How = Literal["text", "ocr", "unread"]
-# Old forms of 漢字, and the Chinese ones that the OCR writes.
-_VARIANTS = str.maketrans(
-    "關瀧嶌栁桒條髙﨑嵜邉邊齋齊澤廣濱濵櫻國惠德瀨嶋冨𠮷眞黑步惠榮龍淺晚增泽边滨樱濑岛桥东马长门冈宫县乡丰练户稻绪爱优凉‐‑‒–—―−─○◯·‧戶",
-    "関滝島柳桑条高崎崎辺辺斎斉沢広浜浜桜国恵徳瀬島富吉真黒歩恵栄竜浅晩増沢辺浜桜瀬島橋東馬長門岡宮県郷豊練戸稲緒愛優涼"
-    "--------〇〇・・戸",
-)
+_SIGNS = str.maketrans("‐‑‒–—―−─○◯·‧", "--------〇〇・・")
 _UNSEEN = re.compile("[\\s\u200b-\u200f\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 
 
@@ -70,7 +66,8 @@ class PageText:
 @cache
 def folded_character(character: str) -> str:
     """Without its width and variant; nothing for a space."""
-    return _UNSEEN.sub("", unicodedata.normalize("NFKC", without_radicals(character))).translate(_VARIANTS)
+    plain = _UNSEEN.sub("", unicodedata.normalize("NFKC", without_radicals(character)))
+    return plain.translate(variants()).translate(_SIGNS)
 
 
 def folded(text: str) -> str:

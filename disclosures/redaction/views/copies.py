@@ -18,6 +18,7 @@ from disclosures.redaction.services import copies as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.findings import confirm_findings
 from disclosures.redaction.services.marks import mark_findings
+from disclosures.redaction.unreadable_letters import warning_for_checker
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
 from organization import rules
@@ -48,6 +49,7 @@ def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse
         context |= {
             "copy": copy,
             "proofs": proofs_of(draft),
+            "unreadable": warning_for_checker(draft),
             "dismissed": dismissed_of(draft),
             "covers": "mark_findings" in may and any(one.can_be_covered for one in draft.findings),
             "findings": findings_shown(draft, copy),

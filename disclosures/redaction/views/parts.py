@@ -17,6 +17,7 @@ from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services import marks, parts
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.edits import AlreadyDecided
+from disclosures.redaction.unreadable_letters import warning_about
 from disclosures.redaction.views.base import DocumentFormView
 from disclosures.redaction.views.editor import editor_url
 from organization import rules
@@ -112,6 +113,7 @@ class FindWordsView(BesideEditorView):
             details = details_of(draft, [(one.page, one.content) for one in shown])
             context |= {
                 "near": [(one, draft.included[one.page], detail) for one, detail in zip(shown, details, strict=True)],
+                "unreadable": warning_about(draft, [words]),
                 "near_count": len(near),
                 "words": words,
                 "hits": left[:_MOST_HITS],

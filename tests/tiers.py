@@ -32,7 +32,6 @@ LONGEST = (
     "tests/operations/test_move_database.py",
     "tests/home/test_every_link.py",
     "tests/web/test_demo_ward_pages.py",
-    "tests/e2e/test_lead_",
 )
 COLLECTED = pytest.StashKey[list[pytest.Item]]()  # before anything is left out
 

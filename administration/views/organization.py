@@ -95,7 +95,7 @@ def view_department(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _directory_chip(assignment: Assignment) -> str:
     note = directory_note(assignment.user)
-    return format_html(" {}", chip(note, "warn")) if note else ""
+    return format_html("<br>{}", chip(note, "warn")) if note else ""
 
 
 class PeopleListView(OnADayListView):

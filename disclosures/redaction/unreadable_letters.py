@@ -7,17 +7,19 @@ from disclosures.redaction.drafts import Draft
 from disclosures.redaction.letters import page_list
 from disclosures.redaction.marks import hidden_words
 from files.blackout.alphabet import unreadable_letters
+from organization import rules
+from organization.models import User
 
 _LONGEST_NAME = 20  # characters; a withheld passage is not quoted
 _MOST_NAMES = 10
 
 
-def warning_for_checker(draft: Draft) -> str:
-    """Warn about all that the request withholds."""
-    return warning_about(draft, _withheld_names(draft.case))
+def warning_for_checker(draft: Draft, user: User) -> str:
+    """Warn about all that the request withholds. Who may not read its parties' names is told only the letters."""
+    return warning_about(draft, _withheld_names(draft.case), quotes=rules.may(user, "view_letter"))
 
 
-def warning_about(draft: Draft, words: Iterable[str]) -> str:
+def warning_about(draft: Draft, words: Iterable[str], *, quotes: bool = True) -> str:
     """Return nothing if the document has no scan, or if the OCR knows every letter of the words."""
     scans = [leaf.number or 0 for leaf in draft.included.values() if leaf.reading != Reading.TEXT]
     if not scans:
@@ -27,7 +29,7 @@ def warning_about(draft: Draft, words: Iterable[str]) -> str:
         return ""
     letters = "".join(f"「{letter}」" for letter in unreadable_letters("".join(affected)))
     names = [word for word in affected if len(word) <= _LONGEST_NAME][:_MOST_NAMES]
-    examples = f"（{'、'.join(names)}）" if names else ""
+    examples = f"（{'、'.join(names)}）" if names and quotes else ""
     return (
         f"{letters}は、文字認識で読み取れない文字です。この文字を含む氏名など{examples}は、検索や照合から漏れることがあります。"
         f"スキャンした{page_list(scans)}ページを、目視で確認してください。"

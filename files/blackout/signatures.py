@@ -20,6 +20,8 @@ from files.blackout.words import Hit, hit_at
 _WIDEST_GAP = 4.5  # times a letter's size: the OCR may have skipped one of several spaced letters
 _USUAL_NAME = 4  # letters; the first three of them often make a name too
 _NAME_PART = re.compile(f"[{KANJI}{KATAKANA}{HIRAGANA}A-Za-z]{{1,6}}|[A-Za-z]{{1,20}}")
+_INFLECTED = re.compile(f"[{KANJI}][{HIRAGANA}]")  # as 隣に住む is, and no family name
+_CAPTION_ENDINGS = frozenset("地欄名者等")
 _CLOSING = re.compile("印|様|殿|さん|氏")
 _POST = re.compile(
     "(?:代表|常勤|会計)?(?:監査[役人]?|取締役|[理監幹]事長?)|代表|会計|書記|議長|立会人|(?:議事録)?署名人"
@@ -111,11 +113,13 @@ def _neighbours(run: list[_Letter], before: str, after: str) -> Iterator[tuple[l
         yield run[:end], before + _text(run[:end])
     if after:
         rest = _after_caption(run)
-        yield rest, _text(rest) + after
+        if not _INFLECTED.search(_text(rest)):
+            yield rest, _text(rest) + after
 
 
 def _after_caption(run: list[_Letter]) -> list[_Letter]:
-    return next((run[cut:] for cut in range(len(run), 0, -1) if _is_caption(_text(run[:cut]))), run)
+    cut = next((cut for cut in range(len(run), 0, -1) if _is_caption(_text(run[:cut]))), 0)
+    return [] if cut and _text(run[cut:]) in _CAPTION_ENDINGS else run[cut:]
 
 
 def _is_caption(text: str) -> bool:

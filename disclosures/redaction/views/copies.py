@@ -49,7 +49,7 @@ def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse
         context |= {
             "copy": copy,
             "proofs": proofs_of(draft),
-            "unreadable": warning_for_checker(draft),
+            "unreadable": warning_for_checker(draft, request.user),
             "dismissed": dismissed_of(draft),
             "covers": "mark_findings" in may and any(one.can_be_covered for one in draft.findings),
             "findings": findings_shown(draft, copy),

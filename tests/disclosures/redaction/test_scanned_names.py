@@ -3,12 +3,14 @@
 import pytest
 
 from disclosures.redaction.search import hits_in, near_hits_in
+from disclosures.redaction.unreadable_letters import warning_for_checker
 from files.blackout.geometry import around
 from organization.models import Role
 from tests.disclosures.redaction.records import (
     a_document,
     browser,
     check_pages,
+    draft,
     press,
     submitted,
     url,
@@ -50,11 +52,11 @@ def test_a_box_over_the_post_and_one_letter_is_a_finding_that_one_press_settles(
     document, office = built
     cover(document, around(next(hits_in(document, "監査役柏")).content.boxes))
     page = checkers_page(document, office)
-    assert found(document) == [("signature", "木燎太")]
+    assert found(document) == [("near", "監查役野"), ("signature", "木燎太")]
     assert "読み取れない文字" not in page.text
-    press(browser(office), page, "この箇所を墨塗り")
+    press(browser(office), page, "この箇所を墨塗り", cover=draft(document).findings[1].code)
     work()
-    assert found(document) == []
+    assert found(document) == [("near", "監查役野")]
 
 
 def test_the_search_and_the_checker_are_told_of_a_letter_that_the_ocr_lacks(built):
@@ -73,3 +75,5 @@ def test_a_third_partys_name_counts_although_no_mark_can_spell_it(built):
     heard(document.case, opposes=False, name="濵田　花子")
     hide(document, "柏木燎太")
     assert WARNING in checkers_page(document, office).text
+    assert "濵田花子" in warning_for_checker(draft(document), office)
+    assert "花子" not in warning_for_checker(draft(document), person(Role.CLERK))

@@ -33,7 +33,6 @@ WITHOUT_PAGE = {
     "record_outcome": "the page 進行 (run_meeting) takes it",
     "answer_comments": "ticked in the editor, and saved with the sheet or paper",
     "inspect_file": "only the system does it, when a file is uploaded or is to go out",
-    "compare_directory": "only the system does it, when a directory has answered",
     "keep_templates": "only the system does it, when it takes a sheet over from paper with its blank dates",
 }
 # Pages that open only to who has the thing already, or no longer without the password; tests/signin walks them.

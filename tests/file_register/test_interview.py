@@ -260,8 +260,11 @@ def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, depar
     asked = set()
     for page in pages:
         for question, shown in drawn_questions(page, page.context["view"].blocks):
+            version = page.context["form"].instance
             expected = {*question.fields, *question.more}
-            if question.key == "business" and page.context["form"].instance.pk:
+            if isinstance(version, PersonalFileVersion):
+                expected.discard("media")  # only a 業務 has it
+            if question.key == "business" and version.pk:
                 expected = {"activities"}  # a stored file has its list of 業務 in place of the choice of one
             assert shown == expected, (page.request["PATH_INFO"], question.key)
             asked.add(question.key)

@@ -1,6 +1,5 @@
 """Filing by questions: each kind reaches 回答の確認 without a warning, and choices write and settle what they say."""
 
-import re
 import uuid
 
 import pytest
@@ -327,5 +326,4 @@ def test_every_question_shows_its_fields(client, monkeypatch, code):
         for question in page.questions:
             expected = {question.key} if question.choices else set(question.names(record))
             assert expected, question.key
-            for name in expected:  # a field of rows numbers its inputs
-                assert any(re.match(rf"{name}($|[-_]\d)", shown) for shown in drawn[question]), drawn[question]
+            assert expected <= {name.partition(".")[0] for name in drawn[question]}  # rows have "field.column"

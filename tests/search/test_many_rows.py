@@ -42,7 +42,7 @@ def test_the_search_is_rebuilt_over_a_thousand_proposals():
     proposal = decided()
     record = the_record(proposal)
     proposals = [unsaved(proposal, token=uuid4()) for _ in range(MANY)]
-    identities = [unsaved(record.linkage) for _ in range(MANY // 3)]
+    identities = [unsaved(record.linkage, token=uuid4()) for _ in range(MANY // 3)]
     for rows in (proposals, identities):
         bulk.create_all_as(rows, SYSTEM, action="import_register", reason="見本")
     versions = []

@@ -97,7 +97,7 @@ def _appearance(page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix]
     """Place the stored appearance as ISO 32000 section 12.5.5 says."""
     form = annotation.get("/AP", Dictionary()).get("/N")
     if isinstance(form, Dictionary):
-        form = form.get(annotation.get("/AS", Name.Off))  # type: ignore[arg-type]
+        form = form.get(annotation.get("/AS", Name.Off))  # type: ignore[call-overload]
     if not isinstance(form, pikepdf.Stream) or "/BBox" not in form:
         return None
     form.Subtype = Name.Form

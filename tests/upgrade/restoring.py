@@ -85,6 +85,15 @@ def outdated_copies():
     return {cause.title: sorted({line for one in entries for line in one.lines}) for cause, entries in found.items()}
 
 
+def exposed_uploads():
+    """Return the names of the uploads that went out with concealed content."""
+    from files.gate.exposures import list_exposures
+    from files.models import ExposureReview
+
+    list_exposures.call()
+    return sorted(exposure["name"] for exposure in ExposureReview.objects.get().exposures)
+
+
 def restore(backup):
     before, said = {}, StringIO()
 
@@ -111,7 +120,8 @@ def restore(backup):
         "figures": json.loads(figures.getvalue()),
         "news": news,
         "outdated": outdated,
-        "stranded": finishing.stranded(cases) if cases else {},  # last: it writes
+        "stranded": finishing.stranded(cases) if cases else {},  # from here on it writes
+        "exposed": exposed_uploads(),
     }
 
 

@@ -14,6 +14,9 @@ TASKS = [
     *(f"notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
     *(f"notices.tasks.send_{name}" for name in ("digest", "notice", "text")),
     "files.private.delete_expired",
+    "files.gate.services.inspect_later",
+    "files.gate.exposures.inspect_sent",
+    "files.gate.exposures.list_exposures",
     "home.demo.loading.finish",
 ]
 JOB_KINDS = [

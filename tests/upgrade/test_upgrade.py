@@ -40,6 +40,7 @@ def backups_with_contents():
         yield pytest.param(path, id=path.name, marks=marks)
 
 
+EXPOSED = {"0.6.0": ["assessment-hidden-sheet.xlsx", "black-box-annotation.pdf"]}
 RELEASES = [
     pytest.param(path, id=path.name, marks=[pytest.mark.only_on(engine), pytest.mark.sweep])
     for engine in ("sqlite", "postgresql")
@@ -121,6 +122,7 @@ def test_a_released_backup_opens_whole_after_the_migrations(backup, tmp_path):
         assert now["figures"] == figures_of(backup)
         assert now["news"] == []
         assert now["outdated"] == {}
+        assert now["exposed"] == EXPOSED.get(then["version"], [])
         assert not now["stranded"], "\n".join(f"{name}\n{pages}" for name, pages in now["stranded"].items())
         check_schema(tmp_path / "var" / "test.sqlite3")
 

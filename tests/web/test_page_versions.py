@@ -54,6 +54,7 @@ EXCEPTIONS = {
     "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the digest of the documents that were listed": "confirm_disposal",
     "its form carries the fact that was shown": "dismiss_misfit",
+    "its URL names one stored file, whose content never changes": "clear_file",
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
     "it publishes issued reports, which never change": "publish_reports",
     "it installs the defaults": "starting_choices seed_sheet_layout",

@@ -48,7 +48,7 @@ from tests.visiting import Visitor, words_of
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 BEGAN, DAY = date(2023, 4, 1), timedelta(days=1)
 TODAY = timezone.localdate()
 FEBRUARY, MARCH, APRIL, MAY = (TODAY + days * DAY for days in (30, 60, 90, 120))

@@ -3,6 +3,7 @@
 from django.contrib import messages
 from django.http import HttpRequest
 
+from files.errors import StoreAway
 from files.gate.queries import FlaggedFile, needs_inspection
 from files.gate.services import StillInspecting, inspect_file
 from files.models import StoredFile
@@ -21,6 +22,8 @@ def warn_of_concealed_content(request: HttpRequest) -> None:
             inspection = inspect_file(stored, seconds=_SECONDS)
         except StillInspecting:
             messages.info(request, f"「{stored.name}」は、非表示の内容がないか、引き続き検査しています。")
+            continue
+        except StoreAway:  # the step is saved, and the gate examines the file before it goes out
             continue
         if inspection.is_held:
             summary = FlaggedFile(stored, inspection).summary

@@ -38,7 +38,7 @@ class _Page(Sheet):
         box = finding.box
         if finding.kind in _UNDER_SOMETHING:
             return True
-        if box is None or finding.is_unjudged or not self._seen.holds(box, 0):
+        if box is None or finding.is_unjudged or not self._seen.shared(box):
             return False
         picture = self._visibility.page.crop(self._canvas.place(box))
         shades = ImageStat.Stat(picture)

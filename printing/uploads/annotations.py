@@ -33,7 +33,7 @@ def draw_annotations(pdf: pikepdf.Pdf, page: pikepdf.Page, layers: Layers) -> No
         if is_left_to_reader:
             forms.append(_drawn_by_poppler(pdf, page, list(group)))
         else:
-            forms.extend(filter(None, (_appearance(page, annotation) for annotation in group)))
+            forms.extend(filter(None, (_appearance(pdf, page, annotation) for annotation in group)))
     if forms:
         frames.replace_content(pdf, page, [(frames.content_as_form(pdf, page), Matrix()), *forms])
     if "/Annots" in page.obj:
@@ -93,7 +93,7 @@ def _is_left_to_reader(pdf: pikepdf.Pdf, annotation: Object) -> bool:
     return is_outdated and with_inherited(annotation).get("/FT") in ("/Tx", "/Ch")
 
 
-def _appearance(page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix] | None:
+def _appearance(pdf: pikepdf.Pdf, page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix] | None:
     """Place the stored appearance as ISO 32000 section 12.5.5 says."""
     form = annotation.get("/AP", Dictionary()).get("/N")
     if isinstance(form, Dictionary):
@@ -101,6 +101,8 @@ def _appearance(page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix]
     if not isinstance(form, pikepdf.Stream) or "/BBox" not in form:
         return None
     form.Subtype = Name.Form
+    if "/Resources" not in form:
+        form.Resources = _fallback_resources(pdf, page)
     place = frames.rectangle(annotation.Rect)
     box = frames.rectangle(form.BBox)
     if "/Matrix" in form:
@@ -111,6 +113,16 @@ def _appearance(page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix]
     if int(annotation.get("/F", 0)) & AnnotationFlag.no_rotate:
         matrix = matrix.rotated(page.rotation)
     return form, matrix.scaled(place.width / box.width, place.height / box.height).translated(-box.llx, -box.ury)
+
+
+def _fallback_resources(pdf: pikepdf.Pdf, page: pikepdf.Page) -> Dictionary:
+    """Readers look for an appearance's fonts in the page and among the defaults of the form fields."""
+    resources = Dictionary(dict(page.obj.get("/Resources", Dictionary()).items()))
+    defaults = pdf.Root.get("/AcroForm", Dictionary()).get("/DR", Dictionary())
+    fonts = dict(resources.get("/Font", Dictionary()).items())
+    fonts.update(defaults.get("/Font", Dictionary()).items())
+    resources.Font = Dictionary(fonts)
+    return resources
 
 
 def _drawn_by_poppler(pdf: pikepdf.Pdf, page: pikepdf.Page, annotations: list[Object]) -> tuple[Object, Matrix]:

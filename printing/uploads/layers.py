@@ -1,6 +1,7 @@
 """Removes what lies on a PDF's switched-off layers, because a page that is copied loses its layers' settings."""
 
 from collections.abc import Iterable, Iterator
+from itertools import chain
 
 import pikepdf
 from pikepdf import Array, ContentStreamInlineImage, ContentStreamInstruction, Dictionary, Name, Object, Operator
@@ -71,6 +72,7 @@ class LayerFilter:
         self._pdf = pdf
         self._layers = Layers(pdf)
         self._had_hidden: dict[tuple[int, int], bool] = {}
+        self._fonts: set[tuple[int, int]] = set()
 
     def apply(self, page: pikepdf.Page) -> bool:
         """Filter the page, and say whether it had anything on a hidden layer."""
@@ -97,7 +99,19 @@ class LayerFilter:
         for kind in ("/XObject", "/Pattern"):
             for _, resource in used[kind].items():
                 had_hidden |= self._filter_resource(resource, resources)
+        self._filter_masks_and_fonts(resources)
         return pikepdf.unparse_content_stream(kept), used, had_hidden
+
+    def _filter_masks_and_fonts(self, resources: Object) -> None:
+        """A soft mask or a Type 3 font may point back to the shared list of resources."""
+        for _, state in resources.get("/ExtGState", Dictionary()).items():
+            if isinstance(state, Dictionary) and isinstance(state.get("/SMask"), Dictionary):
+                self._filter_resource(state.SMask.G, resources)
+        for _, font in resources.get("/Font", Dictionary()).items():
+            if isinstance(font, Dictionary) and "/CharProcs" in font and font.objgen not in self._fonts:
+                self._fonts.add(font.objgen)
+                calls = [pikepdf.parse_content_stream(glyph, "Do scn SCN") for _, glyph in font.CharProcs.items()]
+                font.Resources = _used_resources(chain(*calls), font.get("/Resources", resources))
 
     def _classify(self, owner: pikepdf.Page | Object, resources: Object) -> Iterator[tuple[Instruction, bool]]:
         sections: list[bool] = []

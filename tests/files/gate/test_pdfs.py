@@ -63,6 +63,10 @@ def turned_appearance(made, page):
     page.Annots[0].AP.N.Matrix = [0, 1, -1, 0, 0, 0]
 
 
+def without_resources(made, page):
+    del page.Annots[0].AP.N.Resources
+
+
 def described(made, page):
     made.docinfo["/Author"] = "見本 太郎"
     with made.open_outline() as outline:
@@ -83,6 +87,7 @@ def on_hidden_layer(made, page):
 
 CLEAN = {
     "stamp": ("", annotation("Stamp", VALUE)),
+    "stamp in the page's font": ("", annotation("Stamp", VALUE), without_resources),
     "stamp for the screen": ("", annotation("Stamp", VALUE, F=0)),
     "stretched and turned stamp": ("", annotation("Stamp", VALUE, Rect=[240, 780, 200, 640]), turned_appearance),
     "upright stamp on a turned page": (
@@ -181,6 +186,11 @@ def test_japanese_without_a_stored_appearance_is_printed(typed):
     assert examined(source).findings == []
 
 
+@pytest.mark.parametrize("cover", ["black", "white", "overhanging image", "field"])
+def test_a_covered_part_of_a_scan_counts_as_covered_text(cover):
+    assert Concealment.COVERED in kinds(examined(hiding.document([covered(hiding.SCAN, COVERS[cover])])))
+
+
 def test_a_redaction_that_is_only_marked_has_no_copy():
     result = examined(page_with(SECRET, annotation("Redact")))
     assert (kinds(result), result.copy) == ({Concealment.COVERED}, None)
@@ -191,6 +201,11 @@ def test_the_other_pages_of_a_copy_keep_their_text_and_nothing_of_the_covered_pa
     def second_page(made, page):
         other = made.add_blank_page()
         other.Resources = page.Resources = made.make_indirect(page.Resources)
+        mask = form(made, BOX)
+        mask.Resources = page.Resources
+        page.Resources.ExtGState = Dictionary(Mask=Dictionary(SMask=Dictionary(S=Name.Luminosity, G=mask)))
+        glyphs = Dictionary(Subtype=Name.Type3, CharProcs={}, Resources=page.Resources)
+        page.Resources.Font.Drawn = made.make_indirect(glyphs)
         other.Contents = made.make_stream(VALUE.encode())
         other.Annots = [Dictionary(Subtype=Name.Link, Rect=[0, 0, 9, 9], Dest=[page.obj, Name.Fit])]
 

@@ -42,7 +42,7 @@ class _Letter(NamedTuple):
 
 def uncovered_parts(layout: Layout, black: Sequence[Box]) -> list[Hit]:
     """Return the legible parts of signatures on a scan."""
-    if layout.page.how == "text" or not black:
+    if layout.page.how != "ocr" or not black:
         return []
     lexicon = Lexicon()
     found: dict[tuple[int, ...], None] = {}

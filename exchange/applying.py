@@ -14,7 +14,6 @@ from django.utils import timezone
 from common.batches import batched
 from common.tables.sheets import Book
 from exchange import importing, registers
-from exchange.discarding import discard_files
 from exchange.drafts import Draft, Outcome
 from exchange.errors import ColumnsMissing, NotConfirmed, NotImported, RegisterChanged
 from exchange.importing import matchings, open_cells, passwords, report
@@ -22,6 +21,7 @@ from exchange.importing.books import Understood
 from exchange.importing.fates import Fates
 from exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
 from exchange.options import Options
+from exchange.password_files import discard_files
 from exchange.resources import Checked, RegisterResource, Step, no_step
 from exchange.versioned import ID
 from files.services import content_of

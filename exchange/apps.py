@@ -9,7 +9,7 @@ class ExchangeConfig(AppConfig):
 
     def ready(self) -> None:
         from common.tables.limits import MAX_BYTES
-        from exchange import applying, discarding, registers, services, slow_requests
+        from exchange import applying, password_files, registers, services, slow_requests
         from exchange.department_table import DepartmentResource
         from exchange.user_table import UserResource
         from files import purposes
@@ -21,7 +21,7 @@ class ExchangeConfig(AppConfig):
             registers.Register("departments", "組織", DepartmentResource, "department_list", also="edit_organization")
         )
         registers.register(registers.Register("users", "利用者", UserResource, "people_list", also="edit_organization"))
-        housekeeping.register(discarding.examine_unchecked_files, "未確認の取込みファイルの検査")
+        housekeeping.register(password_files.examine_unchecked_files, "未確認の取込みファイルの検査")
         jobs.register(services.CHECK, applying.work_check, name="取込みの確認", repeatable=True)
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
         slow_requests.register_job()

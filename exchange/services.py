@@ -15,13 +15,13 @@ from common.tables.shapes import Table, TableError
 from common.tables.sheets import Book
 from exchange import importing, registers
 from exchange.applying import ACTION, apply_run, check_run, forget_cells, locked
-from exchange.discarding import place_of_passwords
 from exchange.errors import BeingChecked, HoldsPasswords, NotConfirmed, NothingToUndo, Unreadable
 from exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
 from exchange.importing import passwords
 from exchange.importing.matchings import remember
 from exchange.models import ImportFile, ImportReading, ImportRun, RunState
 from exchange.options import Options
+from exchange.password_files import place_of_passwords
 from exchange.registers import Register
 from files.errors import FileRefused
 from files.kinds import FileType

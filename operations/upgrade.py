@@ -14,8 +14,8 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 
 from common import database_encoding, municipality, upgrade_marker
-from exchange.discarding import examine_stored_files
 from exchange.models import ImportRun
+from exchange.password_files import examine_stored_files
 from history.anchors import Anchor
 from history.links import Link
 from history.verifying import verify

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl.comments import Comment
 
-from exchange import discarding, registers, services
+from exchange import password_files, registers, services
 from exchange.applying import check_run
 from exchange.errors import HoldsPasswords
 from exchange.importing import passwords
@@ -140,7 +140,7 @@ def test_a_large_workbook_is_discarded_by_its_check_or_else_at_night(is_checked)
     if is_checked:
         check_run(run, actor=SYSTEM, today=timezone.localdate())
     else:
-        discarding.examine_unchecked_files(timezone.now())
+        password_files.examine_unchecked_files(timezone.now())
     run.refresh_from_db()
     assert (run.status, "C列" in run.message, tables_with_the_secret()) == (RunState.CANCELLED, True, [])
     assert run.file.discarded_at

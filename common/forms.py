@@ -17,7 +17,9 @@ from django.forms.boundfield import BoundField
 from django.forms.renderers import BaseRenderer, EngineMixin
 from django.template.backends.django import DjangoTemplates
 from django.utils.functional import cached_property
+from django.utils.safestring import SafeString
 
+from common import explicit_answers
 from common.fields import PartialDateFormField
 from common.limits import limit_texts
 from common.markup import first_tag
@@ -66,7 +68,7 @@ class WardBoundField(BoundField):
     def need(self) -> str:
         """「必須」 when the field is needed, now or (`needed` of the form) before the paper can be submitted."""
         is_needed = self.is_missing or self.field.required or self.name in getattr(self.form, "needed", ())
-        return "必須" if is_needed else ""
+        return "必須" if is_needed or explicit_answers.requires_answer(self.field) else ""
 
     @property
     def is_missing(self) -> bool:
@@ -77,6 +79,11 @@ class WardBoundField(BoundField):
     def optional_note(self) -> str:
         """What stands behind the label of a field that may stay empty: 「任意」 or the form's own words."""
         return getattr(self.form, "optional_notes", {}).get(self.name, "任意")
+
+    def as_widget(
+        self, widget: forms.Widget | None = None, attrs: dict[str, Any] | None = None, only_initial: bool = False
+    ) -> SafeString:
+        return super().as_widget(widget, attrs, only_initial) + explicit_answers.marker(self)
 
     def build_widget_attrs(self, attrs: dict[str, Any], widget: forms.Widget | None = None) -> dict[str, Any]:
         """Django's attributes, the frame, and a reference to the echo so that it is read out with the field."""
@@ -142,6 +149,7 @@ class WardFormMixin:
             _speak_japanese(field, str(field.label or name))
             _take_texts_only(field, str(field.label or name))
         limit_texts(self)
+        explicit_answers.require_answers(self)  # type: ignore[arg-type]
         take_texts_as_seen(self)  # type: ignore[arg-type]  # the form that this is mixed into
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into
         self._refuse_markup()

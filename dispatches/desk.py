@@ -29,11 +29,12 @@ from organization.http import SignedInRequest
 from web.editing import FormStep
 from web.refusals import refusals_as_message
 from web.routes import Route
-from web.steps import Button, Step, current
+from web.steps import Button, Link, Step, current
 
 Paper = TypeVar("Paper", bound=Any)
 _NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
 CHANGE = "change"  # in the desk's query: a paper's form, also where the paper is ready for its 決裁 or issue
+EVENT = "event"  # in the desk's query: the URL of the form for what has ended a wait
 _MOVED_ON = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
 
 
@@ -141,9 +142,45 @@ class Desk(Generic[Paper]):
 
     def _listed(self, step: Step) -> Step:
         """The button of a later step's draft opens it here."""
+        if step.wait and step.is_open:
+            return self._with_events_in_place(step)
         if step.button and _is_draft(step):
             return replace(step, button=Button(step.button.label, self.paper_url(step.paper)))
         return step
+
+    def _event_url(self, url: str) -> str:
+        if self.is_standby or self.step_at(url) is None:
+            return url
+        return f"{self.case.get_absolute_url()}?{urlencode({EVENT: url}, safe='/')}"
+
+    def _with_events_in_place(self, step: Step) -> Step:
+        if step.wait is None:
+            return step
+        button = step.button
+        if button and not button.post:
+            button = replace(button, url=self._event_url(button.url))
+        events = [Link(event.label, self._event_url(event.url)) for event in step.wait.events]
+        return replace(step, button=button, wait=replace(step.wait, events=events))
+
+    def _with_event(self, steps: list[Step]) -> list[Step]:
+        """Put the event that the user has chosen in the place of its wait, as the next step."""
+        url = self.query.get(EVENT)
+        for step in steps:
+            if step.wait is None or not step.is_open:
+                continue
+            offered = [(event.label, Button(event.label, event.url)) for event in step.wait.events]
+            if step.button:
+                offered.append((step.title, step.button))
+            for title, button in offered:
+                if button.url == url:
+                    opened = replace(step, title=title, wait=None)
+                    return leading([opened if other is step else other for other in steps], opened, button)
+        self.query.pop(EVENT, None)
+        return steps
+
+    def _opens_form(self, step: Step) -> bool:
+        """A wait shows no form, but takes the POST of a program that names its step."""
+        return not self.is_standby and (step.wait is None or self.request.method == "POST")
 
     @property
     def is_standby(self) -> bool:
@@ -161,9 +198,10 @@ class Desk(Generic[Paper]):
 
     def respond(self) -> HttpResponse:
         """303 once the step is taken, which htmx follows in place; 409 where it is no longer the next."""
-        request, steps = self.request, self.get_steps()
+        request = self.request
+        steps = self._with_event(self.get_steps())
         shown: dict[str, Any] | None = {}
-        if (now := current(steps)) and now.button and not self.is_standby:
+        if (now := current(steps)) and now.button and self._opens_form(now):
             key = self.query["step"] = self.key_of(now.button)
             with refusals_as_message(request):  # a form that cannot be made must not hide the case
                 is_same = request.method != "POST" or request.GET.get("step") == key
@@ -180,7 +218,8 @@ class Desk(Generic[Paper]):
             status = 422 if request.headers.get("HX-Request") else 409  # htmx would not show a 409
         elif self._is_final:
             status = 422
-        steps = [replace(one, body=shown.get("body", "")) if one is now else self._listed(one) for one in steps]
+        present = now and self._with_events_in_place(replace(now, body=shown.get("body", "")))
+        steps = [present if present and listed is now else self._listed(listed) for listed in steps]
         context = {"may": self.may, "steps": steps, "typed": typed} | self.page_context(steps, shown)
         return render(request, self.template_name, context, status=status)
 
@@ -203,6 +242,8 @@ class Desk(Generic[Paper]):
         form = step.renewed_form() if step.stale else form
         posts_to = f"{reverse(self.advance_route, args=[self.case.pk])}?{urlencode(self.query, safe='/')}"
         context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
+        if EVENT in self.query:
+            context["wait_url"] = self.case.get_absolute_url()
         if not self._is_final:  # what is not typed yet is no error
             context["form"].errors.clear()
         return context | {"body": render_to_string(step.template_name, context, self.request)}

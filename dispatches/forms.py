@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 
+from common.explicit_answers import question
 from common.validators import reason_text
 from dispatches.models import Dispatch, Way
 from dispatches.services.issues import Particulars
@@ -32,13 +33,13 @@ def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.F
 
 
 def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Field]:
-    """For a page of issue. None is required: a released POST has none of them. Without `day`, the day of issue."""
-    choices = [("now", "送付も登録する"), (LATER, "送付は後で登録する")]
-    later = "送付を登録するまで、通知・報告は済んだものとして扱いません。"
+    """For a page of issue. A released POST has none of them, and counts as sent. Without `day`, the day of issue."""
+    choices = [("now", "送付した"), (LATER, "まだ送付していない")]
+    later = (
+        "発出の後に印刷して送付するときは、後で送付を登録します。それまでは、通知・報告が済んだものとして扱いません。"
+    )
     return {
-        "sending": forms.ChoiceField(
-            label="送付", choices=choices, initial="now", required=False, widget=forms.RadioSelect, help_text=later
-        ),
+        "sending": question("送付", choices, help_text=later),
         "sent_on": day_box(
             "送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"
         ),

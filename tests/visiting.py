@@ -39,10 +39,10 @@ class Page:
         return [one for one in self.root.xpath(_BUTTONS) if not one.xpath(_UNSEEN)]
 
     def primary(self):
-        """Its primary buttons; a form that destroys something has a red one instead."""
+        """Return its primary buttons, the expected event of a wait, or the red button of a form that destroys."""
         buttons = self.buttons()
         red = [one for one in buttons if one.tag == "button" and "btn-d" in one.classes]
-        return [one for one in buttons if "btn-p" in one.classes] or red
+        return [one for one in buttons if {"btn-p", "btn-expected"} & set(one.classes)] or red
 
     def form_of(self, button):
         owners = self.root.xpath("//form[@id=$id]", id=button.get("form", "")) or button.xpath("ancestor::form")

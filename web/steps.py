@@ -31,6 +31,22 @@ class Button:
 
 
 @dataclass(frozen=True)
+class Wait:
+    """A wait for somebody outside. The step's button names the expected event (請求者が来庁した), and opens its form.
+
+    heading  for whom: 請求者の来庁を待っています
+    until    the deadline or the day for review, after which the app's task source makes it a task
+    facts    labels and values that say what was agreed
+    events   what else can happen; a desk opens their forms in place too
+    """
+
+    heading: str
+    until: date | None = None
+    facts: Sequence[tuple[str, str]] = ()
+    events: Sequence[Link] = ()
+
+
+@dataclass(frozen=True)
 class Step:
     """One step. Without a button it waits, and `note` and `links` say for what or for whom.
 
@@ -41,6 +57,7 @@ class Step:
     body      safe HTML under its title, in place of its button
     code      by which code tells it from other steps; the title is for people
     paper     the stored paper that it writes, approves or sends
+    wait      shown in place of its form, until the user says what has happened
     """
 
     title: str
@@ -56,6 +73,7 @@ class Step:
     code: str = ""
     paper: Any = None
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
+    wait: Wait | None = None
 
     @property
     def name(self) -> str:

@@ -46,9 +46,7 @@ from web.routes import Route
 from web.sheets import sheet_html
 from web.steps import Button, Step, awaited, current
 
-_IN_SUMMARY = (StepCode.RECEIPT, StepCode.REFER, StepCode.DOCUMENTS)
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
-_DONE_IN_VIEW = 3
 _OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes
 
 
@@ -139,14 +137,10 @@ class RequestDesk(Desk[Letter]):
         context = panels.read(self.request, case, (*panels.SUMMARY, *panels.COURSE)) | {"case": case, "may": self.may}
         asked = {"subject": context["subject"] and present_subject(case)}
         body = render_to_string("disclosures/desk/_summary.html", context | asked)
-        done = [one for one in steps if one.done and one.code not in _IN_SUMMARY]
-        kept = (StepCode.DECIDED,) if self.progress.is_closed else (StepCode.DECIDED, StepCode.APPEAL)
-        earlier = [one for one in done[:-_DONE_IN_VIEW] if one.code not in kept]
-        listed = [one for one in steps if one.is_open or (one in done and one not in earlier)]
         changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
         return context | self._beside(steps, shown) | {
-            "steps": [Step("請求と所管課の回答", done=True, body=body), *listed],
-            "earlier": earlier,
+            "steps": [step for step in steps if step.is_open or step.done],
+            "summary": body,
             "bends": [(*words, self._opened(url)) for *words, url in self.unusual],
             "tab": self.request.GET.get("tab", ""),
             "sees_course": True,

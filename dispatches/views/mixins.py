@@ -11,6 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
+from common.explicit_answers import ask
 from common.views import go_to
 from dispatches import kinds
 from dispatches.forms import approval_fields, sending_fields, take_particulars
@@ -76,6 +77,7 @@ class IssueMixin(ServiceFormView):
         if (ways := standing.kind.ways_of(self.object)) and (standing.may_issue or "sending" in form.data):
             form.fields |= sending_fields(ways, self.sending_day())
             form.needed = form.needed | {"sending", "means"}
+            ask(form.fields["sending"], required=SUBMIT not in form.data)  # a 決裁依頼 sends nothing
         return form
 
     def _approval_help(self) -> str:

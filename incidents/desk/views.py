@@ -128,7 +128,6 @@ class IncidentDesk(Desk[Statement]):
             row = self.asked or row or next((one for one in self.papers if one.stage == Approval.REQUESTED), None)
         context = self.context | {
             "bends": list(self.bends(BENDS, self.context)),
-            "has_form": bool(shown),
             "is_closing": step and step.url_name == "close_incident",
             "statement": row,
             "paper": row and (shown.get("fragment") or _sheet(row)),

@@ -5,6 +5,7 @@ import "./menu.js";
 import "./counts.js";
 import "./upload.js";
 import "./guard.js";
+import "./double-click.js";
 import "./retry.js";
 import "./dates.js";
 import "./autosave.js";

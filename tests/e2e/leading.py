@@ -1,8 +1,27 @@
-"""A walk from a role's home by primary buttons alone, with its page loads counted."""
+"""A walk from a role's home by primary buttons alone, with its screens counted and each desk's layout checked."""
 
 from playwright.sync_api import Error, expect
 
 from tests.e2e import keyboard
+
+_DESK_FAULTS = """() => {
+  const step = document.querySelector(".beside .steps > [aria-current=step]");
+  if (!step || innerWidth < 1366) return [];
+  const faults = [];
+  const box = (element) => element.getBoundingClientRect();
+  const shown = (selector) => [...step.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  if (box(step.querySelector("h3")).bottom + scrollY > 768) faults.push("the heading is below the first screen");
+  const fields = shown("input, select, textarea, summary").filter((field) => field.closest("form"));
+  for (const button of shown("button.btn-p, button.btn-d, footer button")) {
+    const name = button.textContent.trim();
+    const own = fields.filter((field) => field.closest("form") === button.form);
+    const lowest = Math.max(...own.map((field) => box(field).bottom));
+    if (box(button).top < lowest) faults.push(`${name} stands above a field`);
+    if (own.length && box(button).top > lowest + 240) faults.push(`${name} stands far below its fields`);
+    if (box(button).right > box(step).right) faults.push(`${name} stands outside its step`);
+  }
+  return faults;
+}"""
 
 
 def follow(target):
@@ -26,14 +45,19 @@ def follow(target):
 
 
 class Walk:
-    """Opens `start`, if any, as the first load. A redirect is one load; a download or a fragment is none."""
+    """Opens `start`, if any, as the first screen. A redirect or a desk's swap is one; a download is none."""
 
     def __init__(self, page, start="/"):
         self.page = page
         self.visited = []
         page.on("domcontentloaded", lambda: self.visited.append(page.url))
+        page.on("request", self._count_swap)
         if start:
             page.goto(start)
+
+    def _count_swap(self, request):
+        if request.headers.get("hx-target") == "main" and not request.redirected_from:
+            self.visited.append(request.url)
 
     @property
     def loads(self):
@@ -51,6 +75,7 @@ class Walk:
 
     def primary(self, label):
         """The page's only primary button, which must read `label`."""
-        button = self.page.locator("main .btn-p:visible")
+        button = self.page.locator("main :is(.btn-p, .btn-expected):visible")
         expect(button).to_have_text([label])
+        assert self.page.evaluate(_DESK_FAULTS) == [], (self.page.url, label)
         return button

@@ -20,10 +20,10 @@ from common.templatetags import ui
 from organization import rules
 from organization.models import Role, User
 from organization.permissions.shown import SHOWN
-from web import page_versions
+from web import page_versions, step_rows
 from web.columns import Column
 from web.routes import Route, may_follow
-from web.steps import Button, Step, current
+from web.steps import Button, Step
 
 register = template.Library()
 
@@ -159,7 +159,8 @@ def _why_final(action: str) -> str:
     return localize(rules.RULES[action].final) if action in rules.RULES else ""
 
 
-def _final_words(button: Button | None) -> str:
+@register.filter
+def final_words(button: Button | None) -> str:
     """Of a step's one-click button; a link leaves it to the page that it opens."""
     if button is None or not button.post or button.only_asks:
         return ""
@@ -189,20 +190,18 @@ def related_panels(context: Context, subject: object) -> SafeString:
 @register.inclusion_tag("web/_steps.html", takes_context=True)
 def steps(context: Context, listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
     """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
-    now, today = current(listed), timezone.localdate()
-    rows = [
-        (
-            step,
-            "now" if step is now else "done" if step.done else "open" if step.is_open and step.button else "later",
-            "btn-p" if step is now else "btn-s" if step.is_open else "btn-s btn-n",
-            step.countdown(today),
-            _final_words(step.button),
-            version_field(context, step.button.url) if step.button and step.button.post else "",
-        )
-        for step in listed
-    ]
-    done, unneeded = sum(step.done for step in listed), sum(step.unneeded and not step.done for step in listed)
-    return {"key": key, "heading": heading, "rows": rows, "done": done, "unneeded": unneeded}
+    finished, remaining = step_rows.arrange(listed)
+    done = [row.step for row in finished if row.step.done]
+    return {
+        "request": context.get("request"),
+        "key": key,
+        "heading": heading,
+        "finished": finished,
+        "remaining": remaining,
+        "done": done,
+        "unneeded": len(finished) - len(done),
+        "today": timezone.localdate(),
+    }
 
 
 @register.simple_block_tag

@@ -13,11 +13,14 @@ from dispatches.services.issues import Particulars
 from web.forms import ReasonForm, StepForm, area, day_box
 from web.paper_approvals import confirmation_field
 
+SENT = "now"
 LATER = "later"
 
 
 def _way(ways: Sequence[str], **options: Any) -> forms.ChoiceField:
-    return forms.ChoiceField(label="送付の方法", choices=[(way, Way(way).label) for way in ways], **options)
+    choices = [(way, Way(way).label) for way in ways]
+    unchosen = [("", "選択してください")] if len(ways) > 1 else []
+    return forms.ChoiceField(label="送付の方法", choices=[*unchosen, *choices], **options)
 
 
 def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
@@ -34,7 +37,7 @@ def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.F
 
 def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Field]:
     """For a page of issue. A released POST has none of them, and counts as sent. Without `day`, the day of issue."""
-    choices = [("now", "送付した"), (LATER, "まだ送付していない")]
+    choices = [(SENT, "送付した"), (LATER, "まだ送付していない")]
     later = (
         "発出の後に印刷して送付するときは、後で送付を登録します。それまでは、通知・報告が済んだものとして扱いません。"
     )
@@ -43,7 +46,7 @@ def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Fie
         "sent_on": day_box(
             "送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"
         ),
-        "means": _way(ways, required=False, initial=ways[0]),
+        "means": _way(ways, required=False),
         **_tracking(ways),
     }
 

@@ -118,6 +118,7 @@ class RecordApprovalView(DispatchFormView):
     form_class = RecordApprovalForm
     service = approvals.record_approval
     heading = "決裁の記録"
+    submit_label = "決裁を記録"
 
     def form_invalid(self, form: BaseForm) -> HttpResponse:
         show_confirmation(form, "approved_on")
@@ -128,7 +129,7 @@ class RecordSendingView(DispatchFormView):
     form_class = SendingForm
     service = afterwards.record_sending
     heading = "送付の登録"
-    submit_label = "登録"
+    submit_label = "送付を登録"
     explanation = "{object}　送付日から、通知・報告が済んだものとして扱います。"
     success_message = "送付を登録しました。"
 
@@ -164,7 +165,7 @@ class RecordReturnView(DispatchFormView):
     form_class = ReturnForm
     service = afterwards.record_return
     heading = "返戻の登録"
-    submit_label = "登録"
+    submit_label = "返戻を登録"
     explanation = "{object}　届かずに戻った書類を登録します。送付の記録は残り、改めて送付するまで未了として扱います。"
     success_message = "返戻を登録しました。宛先を確認して、改めて送付してください。"
 

@@ -14,7 +14,7 @@ from django.utils.functional import cached_property
 from common.explicit_answers import ask
 from common.views import go_to
 from dispatches import kinds
-from dispatches.forms import approval_fields, sending_fields, take_particulars
+from dispatches.forms import SENT, approval_fields, sending_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import Approval, Dispatch, Mode, approval_mode
 from dispatches.register import with_same_number
@@ -76,7 +76,9 @@ class IssueMixin(ServiceFormView):
             form.needed = form.needed | {"approved_on", "approver"} if is_needed else form.needed
         if (ways := standing.kind.ways_of(self.object)) and (standing.may_issue or "sending" in form.data):
             form.fields |= sending_fields(ways, self.sending_day())
-            form.needed = form.needed | {"sending", "means"}
+            form.needed = form.needed | {"sending"}
+            form.optional_notes = form.optional_notes | {"means": "送付済みのときは必須"}
+            ask(form.fields["means"], required=form.data.get("sending") == SENT and SUBMIT not in form.data)
             ask(form.fields["sending"], required=SUBMIT not in form.data)  # a 決裁依頼 sends nothing
         return form
 

@@ -260,6 +260,7 @@ def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
         "columns": spec.get("columns", []),
         "is_numbered": spec.get("number", True),
         "is_required": is_required,
+        **({"is_inline": True} if spec.get("inline") else {}),
     }
 
 

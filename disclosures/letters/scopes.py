@@ -28,6 +28,7 @@ _APPEAL_MAYBE = (
     "reported_on ruled_on ruling ruling_reason execute_on report_number report_conclusion departure_reason "
     "data_subject order order_by rebut_by inaction_plan defence appeal_end change"
 )
+_RECITALS = "appeal_course submissions later_decisions consultation_name report_name decided_again upheld_decision"
 _TRANSFER = ("decided_on", "part rest reason transferred_to conferred_on")
 # By layout, what it fills besides those of the request: always, and where the case has it.
 _SCOPES = {
@@ -49,9 +50,9 @@ _SCOPES = {
     "consultation": (_APPEAL, _APPEAL_MAYBE),
     "consultation-dropped": (f"{_APPEAL} consulted_on", _APPEAL_MAYBE),
     "stay": (f"{_APPEAL} stayed_on", f"{_APPEAL_MAYBE} stay_reason"),
-    "stay-ended": (f"{_APPEAL} stayed_on", f"{_APPEAL_MAYBE} stay_end resume_on stay_apply_by"),
+    "stay-ended": (f"{_APPEAL} stayed_on", f"{_APPEAL_MAYBE} stay_end lift_reason resume_on stay_apply_by"),
     "consultation-told": (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}"),
-    "ruling": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
+    "ruling": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING} {_RECITALS}"),
     "ruling-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     **dict.fromkeys(("order", "defence", "conclusion"), (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}")),
     "change-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),

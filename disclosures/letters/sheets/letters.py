@@ -85,6 +85,7 @@ def _sections(given: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
         found.append(
             {
                 "key": one["key"],
+                "is_inline": one.get("is_inline", False),
                 "heading": f"{number}　{one['heading']}" if one["is_numbered"] else one["heading"],
                 "columns": one["columns"] if is_table else (),
                 "rows": [row for block in blocks for row in block.cells] if is_table else [],

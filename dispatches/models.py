@@ -88,6 +88,7 @@ class Way(models.TextChoices):
     WEB = "web", "ホームページ"
     MEETING = "meeting", "会議での配付"
     PHONE = "phone", "電話"
+    PUBLIC = "public", "公示送達"
     OTHER = "other", "その他"
 
 
@@ -142,6 +143,9 @@ class Dispatch(DepartmentScoped, SealableRow):
     )
     requested_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="起案者"
+    )
+    lead = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="併せて決裁する書類"
     )
     digest = models.CharField("決裁の対象のハッシュ値", max_length=128, blank=True)
     approved_on = models.DateField("決裁日", null=True, blank=True)

@@ -8,7 +8,7 @@ from hashlib import sha256
 from typing import Any
 
 from common.wareki import format_date
-from disclosures.appeals import verdicts
+from disclosures.appeals import recitals, verdicts
 from disclosures.appeals.decisions import changes, kind_before, parts_after
 from disclosures.appeals.proceedings import last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
@@ -22,6 +22,7 @@ from printing.prose.filling import TO_FILL, letters
 _MAIN = "ruling"
 # What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
+_RECITALS = ("later", "course", "submissions", "again")
 REBUTTAL = "rebuttal"
 _TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
 _DISMISSALS: dict[str, str] = {
@@ -35,7 +36,10 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
     """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
     events = related_rows.of(appeal, "appeal_events")
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
+    lifting = last_of(events, EventKind.STAY, EventKind.STAY_LIFTED)
     return {
+        **(recitals.facts_of(appeal) if letter.kind == LetterKind.RULING else {}),
+        "lift_reason": lifting.opened("note") if lifting and lifting.kind == EventKind.STAY_LIFTED else "",
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
         "appealed_kind": "決定" if appeal.outcome_id else "不作為",
         "order": order.opened("note") if order else "",
@@ -124,10 +128,13 @@ def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
 
 def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
     """A 裁決書 starts from the 弁明書. A further 謄本 is of the same 裁決, so it starts from the one served."""
-    served = _defence(letter) | _served(letter)
+    original = _served(letter)
+    served = _defence(letter) | original
     for one in sections:
         if one["key"] in _BODY:
             one["text"] = served.get(one["key"], one["text"])
+        elif original and one["key"] in _RECITALS:  # an original of an earlier layout lacks these
+            one["text"] = original.get(one["key"], "")
 
 
 def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:

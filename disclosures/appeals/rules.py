@@ -1,6 +1,7 @@
 """What an appeal requires: when a 諮問 is needed, what may be decided after the ruling, and what is still open."""
 
 from collections.abc import Collection
+from copy import copy
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -72,6 +73,15 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
     if appeal.is_by_third_party or (appeal.outcome_id is None and not grants_all):
         return "諮問を省略できるのは、請求の全部に応じる裁決をするときだけです（法第105条第1項）。"
     return ""
+
+
+def as_ruled(appeal: Appeal) -> Appeal:
+    """Return the appeal, or an unsaved copy in which the draft of its ruling is the ruling."""
+    if not appeal.draft_ruling:
+        return appeal
+    planned = copy(appeal)
+    planned.ruling = appeal.draft_ruling
+    return planned
 
 
 def overturns(appeal: Appeal) -> bool:

@@ -111,6 +111,7 @@ class Appeal(AboutRequest, TrackedModel):
     grounds = SealedField("審査請求の理由", blank=True, longest=MAX_REASON)
     consulted_on = models.DateField("審査会に諮問した日", null=True, blank=True)
     consultation_number = models.CharField("諮問番号", max_length=20, blank=True)
+    review_on = models.DateField("答申の状況を確認する日", null=True, blank=True)
     reported_on = models.DateField("答申のあった日", null=True, blank=True)
     report_number = models.CharField("答申番号", max_length=20, blank=True, default="")
     report_conclusion = models.CharField("答申の結論", max_length=16, choices=Ruling, blank=True, default="")

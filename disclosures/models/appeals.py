@@ -5,7 +5,7 @@ from typing import ClassVar
 from django.db import models
 
 from common.validators import MAX_REASON
-from disclosures.models.afterwards import Appeal
+from disclosures.models.afterwards import Appeal, AppealParty
 from disclosures.models.handling import Document
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
@@ -15,7 +15,7 @@ from history.sealed import SealedField
 
 
 class EventKind(models.TextChoices):
-    """行政不服審査法第23条, 第25条, 第30条, 第31条."""
+    """行政不服審査法第23条, 第25条, 第30条, 第31条, 第51条, 第79条."""
 
     ORDER = "order", "補正命令"
     CORRECTED = "corrected", "補正書の受領"
@@ -28,13 +28,24 @@ class EventKind(models.TextChoices):
     ORAL_DROPPED = "oral_dropped", "口頭意見陳述の取下げまたは不実施"
     STAY = "stay", "執行停止"
     STAY_LIFTED = "stay_lifted", "執行停止の解除"
+    NO_REBUTTAL = "no_rebuttal", "反論書の提出がないことの確認"
+    ORAL_SET = "oral_set", "口頭意見陳述の期日の指定"
+    STAY_ASKED = "stay_asked", "執行停止の申立て"
+    STAY_REFUSED = "stay_refused", "執行停止をしない決定"
+    STAY_ANSWERED = "stay_answer", "執行停止の申立ての結果の通知"
+    REPORT_SENT = "report_sent", "答申書の写しの送付"
+    PUBLISHED = "published", "答申の内容の公表"
+    POSTED = "posted", "裁決書の公示送達の開始"
 
 
 class AppealEvent(AboutRequest, TrackedModel):
-    """審理の経過: something that was ordered, received or held between the filing and the ruling."""
+    """審理の経過: something that was ordered, received, held or published in an appeal."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="appeal_events", verbose_name="開示等請求")
     appeal = models.ForeignKey(Appeal, models.PROTECT, related_name="events", verbose_name="審査請求")
+    party = models.ForeignKey(
+        AppealParty, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="公示送達の相手"
+    )
     kind = models.CharField("手続", max_length=12, choices=EventKind)
     happened_on = models.DateField("手続の日")
     due_on = models.DateField("期限", null=True, blank=True)

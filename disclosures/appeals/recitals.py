@@ -1,0 +1,97 @@
+"""What a 裁決書 recites of the case: its course, what the parties put forward, and what is left to sue over."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from operator import itemgetter
+
+from common.wareki import format_date
+from disclosures.appeals import verdicts
+from disclosures.appeals.rules import as_ruled, overturns, parties_of
+from disclosures.cases import related_rows
+from disclosures.decisions.outcomes import words_of
+from disclosures.kinds import RequestKind
+from disclosures.models import ENDINGS, Appeal, EventKind, Ruling
+
+_SENTENCES: dict[str, str] = {
+    EventKind.ORDER: "審査請求書の補正を命じた。",
+    EventKind.CORRECTED: "審査請求人から補正書の提出があった。",
+    EventKind.REBUTTAL: "審査請求人から反論書の提出があった。",
+    EventKind.NO_REBUTTAL: "反論書の提出がないことを確認した。",
+    EventKind.OPINION: "参加人から意見書の提出があった。",
+    EventKind.ORAL_ASKED: "口頭意見陳述の申立てがあった。",
+    EventKind.ORAL_HELD: "口頭意見陳述を実施した。",
+    EventKind.ORAL_DROPPED: "口頭意見陳述は、実施しないこととなった。",
+    EventKind.STAY_ASKED: "審査請求人から執行停止の申立てがあった。",
+    EventKind.STAY_REFUSED: "執行停止をしないことを決定した。",
+    EventKind.STAY: "執行停止をした。",
+    EventKind.STAY_LIFTED: "執行停止を解除した。",
+}
+_SUBMISSIONS: dict[str, str] = {
+    EventKind.CORRECTED: "補正書",
+    EventKind.REBUTTAL: "反論書",
+    EventKind.OPINION: "参加人の意見書",
+    EventKind.ORAL_HELD: "口頭意見陳述",
+}
+_DECIDED_AGAIN = "取り消した部分については、実施機関がこの裁決の趣旨に従って改めて決定し、請求者に別に通知する。"
+
+
+def facts_of(appeal: Appeal) -> Mapping[str, str]:
+    """Return the texts by their placeholders. They read the same before and after the 決裁 of the ruling."""
+    course = sorted(_course(appeal), key=itemgetter(0))
+    return {
+        "appeal_course": "\n".join(f"・{format_date(day)}　{sentence}" for day, sentence in course),
+        "submissions": "\n".join(_submissions(appeal)),
+        "later_decisions": "\n".join(_later_decisions(appeal)),
+        "consultation_name": _numbered("諮問", appeal.consultation_number),
+        "report_name": _numbered("答申", appeal.report_number),
+        "decided_again": _DECIDED_AGAIN if overturns(as_ruled(appeal)) else "",
+        "upheld_decision": _upheld_decision(as_ruled(appeal)),
+    }
+
+
+def _numbered(noun: str, number: str) -> str:
+    if number.isdecimal():
+        number = f"第{number}号"
+    return f"{noun}（{number}）" if number else noun
+
+
+def _course(appeal: Appeal) -> Iterator[tuple[date, str]]:
+    parties = parties_of(appeal)
+    if defended := [party.defence_told_on for party in parties if party.defence_told_on]:
+        yield min(defended), "弁明書を送付した。"
+    for event in related_rows.of(appeal, "appeal_events"):
+        if event.kind in _SENTENCES:
+            yield event.happened_on, _SENTENCES[event.kind]
+    if concluded := [party.conclusion_told_on for party in parties if party.conclusion_told_on]:
+        yield min(concluded), "審理手続の終結を通知した。"
+
+
+def _submissions(appeal: Appeal) -> Iterator[str]:
+    for event in related_rows.of(appeal, "appeal_events"):
+        if event.kind in _SUBMISSIONS and event.note:
+            yield f"・{_SUBMISSIONS[event.kind]}（{format_date(event.happened_on)}）　{event.opened('note')}"
+
+
+def _later_decisions(appeal: Appeal) -> Iterator[str]:
+    """Name each decision that revised the appealed one during the appeal, or that ended the 不作為."""
+    revised = {appeal.filed_against_id or appeal.outcome_id}
+    for outcome in related_rows.standing(appeal.case, "outcomes"):
+        if outcome.earlier_id not in revised or outcome.kind in ENDINGS:
+            continue
+        revised.add(outcome.pk)
+        if outcome.decided_on <= (appeal.ruled_on or date.max):
+            yield f"実施機関は、{format_date(outcome.decided_on)}付けで「{words_of(outcome)}」の決定をした。"
+
+
+def _upheld_decision(appeal: Appeal) -> str:
+    """Name what the ruling leaves of the decision, for the advice on 行政事件訴訟法第14条第3項."""
+    if appeal.outcome_id is None:
+        return ""
+    if appeal.ruling == Ruling.REJECTED:
+        return "審査請求に係る決定"
+    opened = verdicts.opened_in(appeal, verdicts.RULED)
+    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and verdicts.parts_left(appeal, opened)):
+        return ""
+    if appeal.case.kind == RequestKind.DISCLOSURE and not appeal.is_by_third_party:
+        return "審査請求に係る決定のうち不開示のままとなる部分"
+    return "審査請求に係る決定のうち取り消されなかった部分"

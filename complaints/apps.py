@@ -9,12 +9,15 @@ class ComplaintsConfig(AppConfig):
     verbose_name = "苦情"
 
     def ready(self) -> None:
-        from complaints.models import Complaint, ComplaintReferral
+        from complaints.models import Complaint, ComplaintReferral, ComplaintStatus
         from complaints.retention import register_complaints
         from complaints.upgrading import after_migrate
+        from incidents.cases.origins import ORIGINS, Origin
         from organization import reassignment
 
         register_complaints()
+        received = Complaint.objects.exclude(status=ComplaintStatus.CANCELLED)
+        ORIGINS.append(Origin(received, "incident", "received_on", "苦情の受付日", "office_knew_on"))
         post_migrate.connect(after_migrate, sender=self)
         reassignment.register(
             ComplaintReferral,

@@ -28,6 +28,7 @@ from history.links import Link
 from history.once import once, sent_before
 from history.sealed import STAND_IN
 from history.writing import Actor
+from incidents.cases.services.relations import require_linkable
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident
 from organization import rules
@@ -232,6 +233,17 @@ def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, *
     if there is None:
         row.store_as(actor, action="report_complaint_incident", incident=incident, is_no_leak=False)
     return incident
+
+
+@transaction.atomic
+def link_complaint_incident(
+    complaint: Complaint, *, incident: Incident | None, lock: int, on: date, actor: Actor
+) -> Complaint:
+    """Link an incident that is reported already. None removes the link. Raises StaleEdit, ValidationError."""
+    row = locked(complaint, actor, "link_complaint_incident", ["key"])
+    row.check_lock(lock)
+    require_linkable(incident, actor, on)
+    return row.store_as(actor, action="link_complaint_incident", incident=incident, is_no_leak=False)
 
 
 @transaction.atomic

@@ -19,6 +19,7 @@ urlpatterns = in_menu(
     path("<int:pk>/cancel/", views.CancelComplaintView.as_view(), name="cancel_complaint"),
     path("<int:pk>/reopen/", views.ReopenComplaintView.as_view(), name="reopen_complaint"),
     path("<int:pk>/incident/", views.ReportIncidentView.as_view(), name="report_complaint_incident"),
+    path("<int:pk>/incident/link/", views.LinkComplaintView.as_view(), name="link_complaint_incident"),
     path("<int:pk>/dismiss/", views.DismissLeakView.as_view(), name="dismiss_complaint_leak"),
     path("<int:pk>/dismiss/undo/", views.UndoDismissalView.as_view(), name="undo_leak_dismissal"),
     path("<int:pk>/refer/", views.ReferComplaintView.as_view(), name="refer_complaint"),

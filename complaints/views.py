@@ -15,6 +15,8 @@ from disclosures.requesters.views.reading import opened
 from history.casekeys import WardKeyMissing
 from history.errors import StaleEdit
 from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.views.relations import LinkIncidentView
+from incidents.models import Incident
 from organization import rules
 from organization.charge_holders import SECTION_STAFF, holders
 from organization.http import SignedInRequest
@@ -28,7 +30,7 @@ _COMPLAINTS = Complaint.objects.select_related("key", "department__parent")
 _REFERRALS = ComplaintReferral.objects.select_related("complaint__key", "department__parent")
 _ACTIONS = [
     "read_complaint", "edit_complaint", "look_at_complainant", "add_complaint_note", "remove_complaint_note",
-    "answer_complaint", "cancel_complaint", "reopen_complaint", "refer_complaint",
+    "answer_complaint", "cancel_complaint", "reopen_complaint", "refer_complaint", "link_complaint_incident",
 ]  # fmt: skip
 
 
@@ -72,6 +74,8 @@ def view_complaint(request: HttpRequest, pk: int) -> HttpResponse:
     may = rules.allowed(user, [*_ACTIONS, *(action for action, fits in fitting.items() if fits)], row)
     context = {"complaint": row, "may": may, "is_open_leak": is_open_leak, "incident": incident}
     context["may_see_incident"] = incident and rules.may(user, "view_incident")
+    if is_open_leak and row.department_id and "link_complaint_incident" in may:
+        context["likely_incidents"] = Incident.objects.unfinished().filter(Incident.owned_by([row.department_id]))
     try:
         if "read_complaint" in may:
             notes = [(note, note.opened("text")) for note in row.notes.filter(is_removed=False)]
@@ -169,7 +173,7 @@ class AnswerComplaintView(ComplaintFormView):
         "文書で回答する場合、回答書の作成、決裁および送付は、このシステムの外で行います。"
         "送付した日を「回答した日」に、文書番号と要旨を「回答の内容」に入力してください。"
     )
-    submit_label = "登録"
+    submit_label = "回答を登録"
     shows_texts = True
 
     @property
@@ -223,10 +227,17 @@ class ReportIncidentView(ComplaintFormView):
         return {"department": row.department_id, "noticed_on": format_date(row.received_on), "summary": summary}
 
 
+class LinkComplaintView(ConfidentialMixin, LinkIncidentView):
+    queryset = _COMPLAINTS
+    list_page = ComplaintFormView.list_page
+    service = services.link_complaint_incident
+
+
 class DismissLeakView(ComplaintFormView):
     form_class = ReasonForm
     service = services.dismiss_complaint_leak
-    heading, submit_label = "報告不要の登録", "登録"
+    heading = "報告不要の登録"
+    submit_label = "報告不要とする"
     explanation = "漏えい等またはそのおそれに該当しないと判断した理由を入力します。理由は、経過に残ります。"
 
 

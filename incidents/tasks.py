@@ -14,6 +14,7 @@ from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
 from incidents.cases.steps import tab_url
 from incidents.duties.standing import Duties, duties_of_all, may_owe
+from incidents.duties.steps import judgement_url, wait_for_facts
 from incidents.models import (
     DutyAnswer,
     DutyReply,
@@ -96,8 +97,9 @@ def _step(case: Incident, duties: Duties) -> dict[str, str]:
         return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
     if not duties.is_known or duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する"}
-    if duties.unsettled or duties.strays:
-        form = "" if case.status == IncidentStatus.CLOSED else reverse("answer_duties", args=[case.pk])
+    can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
+    if (duties.unsettled or duties.strays) and not can_go_on:
+        form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
         return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
     is_reported = not (duties.running or duties.follow_ups or duties.lacks_guideline_report)
     return {"verb": "本人に通知する" if is_reported and duties.notice.is_open else "個人情報保護委員会に報告する"}
@@ -237,7 +239,7 @@ class PublicationsToDo(TaskSource):
             url = tab_url(case, "duties") if is_unjudged else reverse("decide_publication", args=[case.pk])
             decide = {"verb": "事故の公表方法を決定する", "button": "決定", "step_url": url}
             if case.publication == Publication.AT_ONCE:
-                task = self.line(case, step_url=reverse("publish_incident", args=[case.pk]))
+                task = self.line(case)
             elif told and told.way != Publication.BATCH:
                 task = self.line(case, detail="基準では「直ちに公表」", since=since, **decide)
             elif case.publication:
@@ -253,6 +255,27 @@ class PublicationsToDo(TaskSource):
 
     def task(self, row: tuple[Incident, Task]) -> Task:
         return row[1]
+
+
+@register
+class HeldPublications(TaskSource):
+    code = "held_publications"
+    title = "公表を保留している事故"
+    order = 14
+    verb = "保留した公表を見直す"
+    button = "見直し"
+    form = "decide_publication"
+    actions = ("decide_publication",)
+    counted_in = "incident_list"
+    detail = "公表を保留中"
+    due = "held_until"
+    calendar = ReportsOwed.calendar
+    calendar_name = "公表の保留の見直し：{name}"
+    related = ["department__parent"]
+    queryset = Incident.objects.standing().filter(held_until__isnull=False)
+
+    def task(self, row: Incident) -> Task:
+        return self.line(row, is_awaited=row.held_until is not None and self.day < row.held_until)
 
 
 @register

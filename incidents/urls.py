@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from incidents.cases.views import case, closing, dates, log, measures, similar
+from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
 from incidents.duties.views import duties, tellings
 from incidents.publication.views import counts, publication, years
@@ -28,6 +28,9 @@ urlpatterns = [
         path("<int:pk>/wording/", publication.WordIncidentView.as_view(), name="word_incident"),
         path("<int:pk>/similar/", similar.SimilarIncidentListView.as_view(), name="similar_incident_list"),
         path("<int:pk>/edit/", case.EditIncidentView.as_view(), name="edit_incident"),
+        path("<int:pk>/related/new/", relations.ReportRelatedIncidentView.as_view(), name="report_related_incident"),
+        path("<int:pk>/related/link/", relations.LinkRelatedIncidentView.as_view(), name="link_related_incident"),
+        path("<int:pk>/knowing-day/", relations.ReviewKnowingDayView.as_view(), name="review_knowing_day"),
         path("<int:pk>/accept/", case.AcceptIncidentView.as_view(), name="accept_incident"),
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),
         path("<int:pk>/exempt-notice/", duties.ExemptNoticeView.as_view(), name="exempt_notice"),
@@ -90,5 +93,6 @@ urlpatterns = [
         path("spread-answers/<int:pk>/", spread_answers.view_spreadanswer, name="view_spreadanswer"),
         path("spread-answers/<int:pk>/answer/", spread_answers.AnswerSpreadView.as_view(), name="answer_spread"),
         path("spread-answers/<int:pk>/report/", spread_answers.ReportFoundView.as_view(), name="report_found"),
+        path("spread-answers/<int:pk>/link/", spread_answers.LinkFoundView.as_view(), name="link_found"),
     ),
 ]

@@ -1,7 +1,7 @@
 """対応の手順 of an incident, from the predicates that its services enforce and from what the user may do."""
 
 import uuid
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -14,12 +14,13 @@ from common.regime import Body
 from common.wareki import format_date, month_day
 from dispatches.steps import UNDER_WAY, paper_step
 from incidents.cases import lacking
+from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
+from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
-    DutyReply,
     Incident,
     IncidentStatus,
     Publication,
@@ -30,6 +31,7 @@ from incidents.models import (
 )
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
+from incidents.publication.steps import batch_wait, hold_step, hold_url
 from incidents.publication.wording import is_bare
 from incidents.statements.outdated_papers import outdated_release, untrue_headings
 from web.steps import Button, Link, Step
@@ -70,7 +72,9 @@ class Progress:
         return [
             self._acceptance(),
             *self._of_the_department(),
+            *earlier_day_steps(self.incident, self.may),
             self._with_own_rules(self._judgement()),
+            *other_organ_steps(self.incident, self.duties, self.may),
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
@@ -79,6 +83,7 @@ class Progress:
             self._publication(),
             *self._reports(StatementKind.FINAL),
             *self._follow_ups(),
+            *spread_steps(self.incident, self.may),
             self._closing(),
         ]
 
@@ -140,53 +145,32 @@ class Progress:
 
     def _judgement(self) -> Step:
         duties, title = self.duties, "報告義務の判定"
-        links = [Link("判定の内容", tab_url(self.incident, "duties"))]
+        details = [Link("判定の内容", tab_url(self.incident, "duties"))]
         if duties.is_before_the_law and not duties.strays:
-            return Step(title, unneeded=True, note="報告義務の施行前の事故です。", links=links)
+            return Step(title, unneeded=True, note="報告義務の施行前の事故です。", links=details)
         if not duties.answerable:
             button = self._button("発覚日を入力", "edit_incident")
             return Step(title, unneeded=self._is_closed, note=duties.knowing.words, button=button)
-        if duties.lacks_the_day:
-            links += self._links("発覚日を入力", "edit_incident")
-        needs_review = bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
-        if not duties.unsettled and not needs_review:
-            return Step(title, done=True, note=_applying(duties.found), links=links)
+        links = self._links("発覚日を入力", "edit_incident") if duties.lacks_the_day else []
+        if not duties.unsettled and not needs_review(duties):
+            return Step(title, done=True, note=_applying(duties.found), links=[*details, *links])
         # A report that is owed already does not wait for the other heads.
         is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
-        step = Step(title, optional=is_urgent or self._is_closed, links=links)
-        suggested = {question.head: question.suggestion.reply for question in duties.unsettled}
-        likely = [*duties.found, *(head for head, reply in suggested.items() if reply == DutyReply.YES)]
-        known = {head: reply for head, reply in suggested.items() if reply != DutyReply.UNKNOWN}
-        note = f"判定（参考）：{_applying(likely)}"
-        if not needs_review and known == suggested:
-            links += self._links("判定を変更", "answer_duties")
-            return replace(step, note=note, links=links, button=self._confirm(known))
-        left = _undecided([head for head in suggested if head not in known])
-        note = (f"{note}。" if likely else "") + ("判定後に事故の内容が変わりました。" if needs_review else left)
-        judge = self._button("報告義務を判定", "answer_duties")
-        if needs_review:
-            return replace(step, note=note, button=judge)
-        lacks_facts = bool(lacking.for_duties(self.incident, duties))
-        ask = self._ask("未確認の項目を入力", lacking.DUTIES) if lacks_facts else judge
-        by_head = self._links("要件ごとに判定", "answer_duties")
-        if DutyReply.YES in known.values() and (confirm := self._confirm(known)):
-            links += [Link(ask.label, ask.url)] if ask and lacks_facts else []
-            return replace(step, note=note, links=[*links, *by_head], button=confirm)
-        links += by_head if lacks_facts else []
-        return replace(step, note=note, links=links, button=ask, optional=step.optional or self._cannot_wait)
+        step = Step(title, optional=is_urgent or self._is_closed, links=links, button=self._judge("報告義務を判定"))
+        if needs_review(duties):
+            return replace(step, note="判定後に事故の内容が変わりました。")
+        if wait := wait_for_facts(duties):
+            optional = step.optional or self._cannot_wait
+            return replace(step, wait=wait, button=self._judge("調査の結果が分かった"), optional=optional)
+        return replace(step, note="報告された内容から判定します。" if step.button else self._waiting)
 
-    def _confirm(self, replies: Mapping[Head, DutyReply]) -> Button | None:
-        """Answers these heads in one click; the others stay open."""
-        fields = {"lock": self.incident.lock, **{f"reply_{head.code}": reply for head, reply in replies.items()}}
-        confirm = Button("この判定で確定", self._url("answer_duties"), post=True, fields=fields)
-        return confirm if "answer_duties" in self.may else None
+    def _judge(self, label: str) -> Button | None:
+        return Button(label, judgement_url(self.incident, self.duties)) if "answer_duties" in self.may else None
 
     @property
     def _cannot_wait(self) -> bool:
         """Whether something is due that must not wait for facts which may stay unknown for weeks."""
-        duties = self.duties
-        is_looked_into = all(question.answer for question in duties.unsettled)
-        return bool(duties.running) or (duties.lacks_guideline_report and is_looked_into) or self._is_due_to_publish
+        return self.duties.lacks_guideline_report or self._is_due_to_publish
 
     @property
     def _is_due_to_publish(self) -> bool:
@@ -203,6 +187,8 @@ class Progress:
     def _severity(self) -> Iterator[Step]:
         if (severity := self.duties.severity) is None:
             return
+        if severity.is_serious is None and any(head.law == Law.MY_NUMBER for head in self.duties.undecided):
+            return  # the questions about the duties usually settle it
         words = {True: "重大事故に該当します。評価書の修正と提出が必要です。", False: "重大事故に該当しません。"}
         is_done = severity.is_serious is not None
         yield Step(
@@ -326,7 +312,7 @@ class Progress:
             return Step(title, note=f"{note}{self._waiting}")
         if kind == StatementKind.FINAL and self.duties.undecided:
             note += "確報は、全ての号を判定した後に発出できます。"
-            return Step(title, note=note, button=self._button("報告義務を判定", "answer_duties"))
+            return Step(title, note=note)
         if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
             button = Button(f"{_PAPERS[kind]}を確認して発出", url)
@@ -337,7 +323,7 @@ class Progress:
         return Step(title, note=note, button=button)
 
     def _release(self) -> Iterator[Step]:
-        """Of an incident that is published at once; one that went out is always shown."""
+        """List a release that has gone out. Until then it is part of the step 公表."""
         incident, kind = self.incident, StatementKind.PRESS_RELEASE
         if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
             yield self._sent(_PAPERS[kind], max(days), [kind])
@@ -346,9 +332,27 @@ class Progress:
                 note = "発表した後に、件数・人数が変わりました。「訂正の書類を作成」で訂正できます。"
                 button = Button("発表した内容を確認", old.get_absolute_url())
                 yield Step("プレスリリースの訂正", optional=True, note=note, button=button)
-        elif incident.publication == Publication.AT_ONCE and not (is_published(incident) or self._is_closed):
-            step = self._to_send(_PAPERS[kind], "", kind)
-            yield replace(step, links=[*step.links, *self._links("発表せずに公表日を登録", "publish_incident")])
+
+    def _announcement(self, step: Step) -> Step:
+        """Return 公表 as its press release, whose sending also records the day of publication."""
+        if any(row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
+            button = self._button("公表日を登録", "publish_incident")
+            if is_bare(publishing.public_words(self.incident)):
+                button = self._button("公表する内容を入力", "decide_publication")
+            return replace(step, note="発表済みですが、公表ページには掲載していません。", button=button)
+        without_release = self._links("発表せずに公表日を登録", "publish_incident")
+        if self._is_closed:
+            fields = {"reason": "プレスリリースの作成のため"}
+            reopen = Button(
+                "対応中に戻してプレスリリースを作成", self._url("reopen_incident"), post=True, fields=fields
+            )
+            note = "直ちに公表することに決定しています。終了した事故の書類は、対応中に戻して作成します。"
+            button = reopen if "reopen_incident" in self.may else None
+            return replace(step, note=note, links=without_release, button=button)
+        release = self._to_send(
+            step.title, "プレスリリースを発表すると、公表ページにも掲載します。", StatementKind.PRESS_RELEASE
+        )
+        return replace(release, due=step.due, links=[*release.links, *without_release])
 
     def _publication(self) -> Step:
         incident, title = self.incident, "公表"
@@ -358,6 +362,8 @@ class Progress:
             return Step("公表内容の訂正", note=note, button=button, due=self.duties.day)
         if is_published(incident):
             return self._published(title)
+        if incident.held_until:
+            return hold_step(incident, incident.held_until, self.duties, may_decide="decide_publication" in self.may)
         if incident.publication == Publication.WITHHELD:
             return Step(title, unneeded=True, note="公表しないことに決定しています。")
         # Closing does not wait for it. Only what is due at once comes before the 確報.
@@ -372,19 +378,18 @@ class Progress:
             return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
         if incident.publication == Publication.BATCH:
             links = [Link("一括公表", reverse("publish_batch"))] if decide else []
-            return replace(step, note="期間の終了後に、一括して公表します。", links=links)
+            wait = batch_wait(incident, self.policy, duties.day)
+            return replace(step, note="期間の終了後に、一括して公表します。", links=links, wait=wait)
         if incident.publication == Publication.AT_ONCE:
-            button = self._button("公表日を登録", "publish_incident")
-            if is_bare(publishing.public_words(incident)):
-                button = self._button("公表する内容を入力", "decide_publication")
-            return replace(step, note="直ちに公表することに決定しています。", button=button)
+            return self._announcement(step)
         told = publishing.suggestion(incident, self.policy, self.duties)
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
         if decide and is_due:
             # The 確報 tells how the case is published, so this one click comes before it.
             fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
             at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
-            return replace(step, note=note, links=[Link(decide.label, decide.url)], button=at_once)
+            links = [Link("公表を保留", hold_url(incident)), Link(decide.label, decide.url)]
+            return replace(step, note=note, links=links, button=at_once)
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
 
     def _published(self, title: str) -> Step:
@@ -420,12 +425,6 @@ class Progress:
             return Step(title, note=note, button=ask)
         button = self._button("対応を終了", "close_incident")
         return Step(title, note="" if button else self._waiting, button=button)
-
-
-def _undecided(heads: Sequence[Head]) -> str:
-    """In the words of the first of `heads`, which a clerk can check without knowing the rule."""
-    words = list(dict.fromkeys(f"「{head.words}」" for head in heads))
-    return f"報告が必要となる要件のうち、{''.join(words[:2])}{'など' * (len(words) > 2)}に該当するかが未確認です。"
 
 
 def _applying(heads: Sequence[Head]) -> str:

@@ -5,6 +5,7 @@ from typing import Any
 
 from dispatches.desk import Bend
 from incidents.models import Audience, IncidentStatus, StatementKind
+from incidents.publication.publishing import HELD
 from organization.modules import is_on
 
 
@@ -15,6 +16,9 @@ def _may_report(page: Mapping[str, Any]) -> bool:
 BENDS = (
     Bend("edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", query="#id_recovery"),
     Bend("edit_incident", "人数、項目または原因が変わった", "事故の編集"),
+    Bend("report_related_incident", "他の実施機関（教育委員会など）の情報も含まれていた", "他の実施機関の事故の登録"),
+    Bend("link_related_incident", "他の実施機関の事故に、誤って関連付けた", "関連付けの変更",
+         lambda page: bool(page["incident"].related_to_id)),
     Bend("edit_timeline", "新しい経過があった", "経緯の編集"),
     Bend("answer_duties", "報告が必要かどうかが変わった", "報告義務の判定",
          lambda page: not page.get("duties") or bool(page["duties"].answerable)),
@@ -24,6 +28,8 @@ BENDS = (
     Bend("edit_measures", "再発防止策を追加する、担当課や期限を改める", "再発防止策"),
     Bend("word_incident", "対外的な件名、概要または問合せ先を改める", "対外的な件名と概要"),
     Bend("decide_publication", "公表の方法や公表した内容を改める", "公表方法の決定"),
+    Bend("decide_publication", "本人の安全や捜査のため、今は公表できない", "公表の保留",
+         lambda page: page["incident"].published_on.is_blank, f"?publication={HELD}"),
     Bend("draft_statement", "審議会に報告する", "審議会への報告", _may_report, f"?kind={StatementKind.COUNCIL_REPORT}"),
     Bend("draft_statement", "続報や追加の通知を出す、他の事故と併せて発表する", "書類を作成"),
     Bend("open_spread", "他の課でも起きていないか確認する", "横展開の照会"),

@@ -16,12 +16,14 @@ from dispatches.desk import CHANGE, Desk
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from dispatches.steps import UNDER_WAY
+from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.steps import Progress
-from incidents.cases.views.answering import find_incident
+from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
+from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Statement, StatementStatus
 from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
@@ -32,14 +34,15 @@ from organization.http import SignedInRequest
 from web.editing import FormStep
 from web.routes import Route
 from web.sheets import sheet_html
-from web.steps import Button, Step, current
+from web.steps import Button, Link, Step, current
 
 _HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
 # The routes whose form stands in place of a link, those of a single click, and those that change a paper's facts.
 _IN_PLACE = (
     "edit_incident", "decide_publication", "publish_incident", "record_sending", "close_incident", "reopen_incident",
+    "answer_duties", "review_knowing_day",
 )  # fmt: skip
-_ONE_CLICK = ("answer_duties", "decide_publication")
+_ONE_CLICK = ("decide_publication", "reopen_incident")
 _CHANGING = ("draft_statement", "complete_statement", "decide_publication", "publish_incident")
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy of a 本人通知 would outlast the 廃棄
 
@@ -64,7 +67,8 @@ class IncidentDesk(Desk[Statement]):
     kind, parameter = STATEMENTS, "paper"
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
-        self.context = case_context(request, find_incident(request, "view_incident", pk))
+        incident = rules.find(with_related(INCIDENTS), request.user, "view_incident", pk=pk)
+        self.context = case_context(request, incident)
         super().__init__(request, self.context["incident"], self.context["may"])
         self.progress: Progress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab
         rows: Sequence[Any] = self.progress.statements if self.progress else []
@@ -87,7 +91,8 @@ class IncidentDesk(Desk[Statement]):
 
     def key_of(self, button: Button) -> str:
         """The fields of a paper's form follow from the facts, so another version of the case is another step."""
-        return f"{super().key_of(button)} {self.case.lock}"
+        key = super().key_of(button).removesuffix(f"?only={OPEN_ONLY}")  # as a released POST names the judgement
+        return f"{key} {self.case.lock}"
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         """None beside another paper that was asked for."""
@@ -133,9 +138,26 @@ class IncidentDesk(Desk[Statement]):
             "paper": row and (shown.get("fragment") or _sheet(row)),
             "offers_change": not isinstance(step, WritePaper) and self.may_issue,
         }
+        if self.progress:
+            context["due_now"] = list(self._due_now(steps))
+            context["related_links"] = list(related_links(self.case, self.request.user))
         if context["tab"] == "steps" and not (row or (shown and self.papers)):
             context |= similar_panel(self.request, self.case)
         return context
+
+    def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, Link]]:
+        """List what is due by today and stands below the present step."""
+        today = self.progress.duties.day
+        dated = []
+        for position, step in enumerate(steps, start=1):
+            if step.is_open and step.due and step is not current(steps):
+                dated.append((step.due, Link(step.name, f"#steps-{position}")))
+        for promise in self.context["promises"]:
+            if promise.url and promise.due_on:
+                dated.append((promise.due_on, Link(promise.words, promise.url)))
+        for day, link in dated:
+            if day <= today:
+                yield "期限超過" if day < today else "本日中", link
 
 
 def _sheet(row: Statement) -> str:

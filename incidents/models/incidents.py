@@ -112,6 +112,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     # Where it proved reportable only later, the deadlines count from this day.
     reportable_on = models.DateField("報告の対象と知った日", null=True, blank=True)
     reportable_reason = models.TextField("後から報告の対象と知った理由", blank=True, validators=[reason_text])
+    # The day of a complaint or another origin that the office has judged not to be day 1 (incidents.cases.origins).
+    dismissed_knowing_on = models.DateField("起算日としないと判断した日付", null=True, blank=True, editable=False)
     # When its department wrote the report: by then it knew. Null: taken over from a table.
     filed_on = models.DateField("所管課が報告した日", null=True, blank=True, editable=False)
     reported_on = PartialDateField(
@@ -174,6 +176,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     provision = models.ForeignKey(
         "records.Provision", models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="外部提供"
     )
+    related_to = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="他の実施機関の事故"
+    )
     notice_exemption = models.CharField("本人に通知しない場合", max_length=16, choices=NoticeExemption, blank=True)
     substitute_measure = models.TextField("本人への通知に代わる措置", blank=True, validators=[reason_text])
     exempt_persons = models.PositiveIntegerField("通知しない本人の数", null=True, blank=True)  # null: all not yet told
@@ -189,6 +194,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     serious_ground = models.CharField("重大事故の判定の対象", max_length=40, blank=True, editable=False)
     publication = models.CharField("公表方法", max_length=8, choices=Publication, blank=True)
     publication_ground = models.TextField("公表方法の理由", blank=True, validators=[reason_text])
+    # A publication that is held back is stored as withheld, so nothing shows it. The reason outlasts the hold.
+    held_until = models.DateField("公表の保留を見直す日", null=True, blank=True)
+    hold_reason = models.TextField("公表を保留した理由", blank=True, validators=[reason_text])
     # What the persons and the public read in place of `title` and `summary` (incidents.publication.wording).
     public_title = models.CharField("対外的な件名", max_length=150, blank=True)
     public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
@@ -276,6 +284,10 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     def is_attack(self) -> bool:
         """By its kind or its channel."""
         return self.channel in _ATTACKS or self.kind.is_attack
+
+    @property
+    def publication_words(self) -> str:
+        return "公表を保留" if self.held_until else self.get_publication_display()
 
     @property
     def harm_words(self) -> str:

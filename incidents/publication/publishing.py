@@ -18,6 +18,7 @@ from incidents.models import Counted, Incident, IncidentStatus, Publication, Pub
 from incidents.publication.wording import public_words
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
+HELD = "held"  # a choice of the form only: it is stored as withheld, with a day
 _HANDLED = (IncidentStatus.OPEN, IncidentStatus.CLOSED)
 _PERIODS_SHOWN = 6
 # A name right before the kind of school: what stands before it in 「区立中学校」 is no name.

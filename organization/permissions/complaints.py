@@ -37,6 +37,7 @@ COMPLAINTS: dict[str, Rule] = {
     ),
     "cancel_complaint_referral": Rule("苦情の照会の取消し", _STANDING, needs_reason=True, reverse="refer_complaint"),
     "report_complaint_incident": Rule("苦情からの事故の報告", _STANDING, reverse="cancel_incident"),
+    "link_complaint_incident": Rule("苦情と事故の関連付け", _STANDING, only=EDITS),
     "dismiss_complaint_leak": Rule("苦情の報告不要", _STANDING, needs_reason=True, reverse="undo_leak_dismissal"),
     "undo_leak_dismissal": Rule(
         "苦情の報告不要の取消し", _STANDING, needs_reason=True, reverse="dismiss_complaint_leak"

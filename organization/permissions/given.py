@@ -28,7 +28,7 @@ GIVEN = {
         *("answer_audit", "attach_audit_evidence", "add_finding", "edit_finding", "print_audit", "print_improvement"),
     ],
     "answer_self_check": [
-        *(action for action in SAFEGUARDS if action != "report_log_incident"),
+        *(action for action in SAFEGUARDS if action not in ("report_log_incident", "link_log_incident")),
         *("rotation_list", "inspection_list"),  # the figures of a 課's board lead there
     ],
     "report_remedy": [],

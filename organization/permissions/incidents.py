@@ -36,6 +36,9 @@ INCIDENTS: dict[str, Rule] = {
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()},
         reverse="cancel_incident",
     ),
+    "report_related_incident": Rule("他の実施機関の事故の登録", _office(*_STANDING), reverse="cancel_incident"),
+    "link_related_incident": Rule("他の実施機関の事故との関連付け", _office(*_STANDING), only=EDITS),
+    "review_knowing_day": Rule("事故の起算日の確認", _office(REPORTED, OPEN), only=EDITS),
     "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
         "事故の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
@@ -115,4 +118,5 @@ INCIDENTS |= {
     "answer_spread": Rule("横展開への回答", {**_ASKED_WHILE_OPEN, Role.SYSTEM: ward(OPEN)}, only=EDITS),
     # Also what was found on the last day, after the closing.
     "report_found": Rule("横展開で判明した事故の報告", {**_ASKED, **_office()}, reverse="cancel_incident"),
+    "link_found": Rule("横展開の回答と事故の関連付け", {**_ASKED, **_office()}, only=EDITS),
 }

@@ -80,5 +80,6 @@ SAFEGUARDS: dict[str, Rule] = {
     "undo_anomaly_dismissal": Rule(
         "ログの異常の報告不要の取消し", _office(), needs_reason=True, reverse="dismiss_log_anomaly"
     ),
+    "link_log_incident": Rule("ログの異常と事故の関連付け", _WRITE, only=EDITS),
     "report_log_incident": Rule("ログの異常からの事故の報告", _WRITE, reverse="cancel_incident"),
 }

@@ -39,6 +39,8 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     expect(form.get_by_role("alert")).to_be_visible()  # the day is missing
     form.context.add_cookies([{"name": "csrftoken", "value": "a" * 32, "url": ward.address}])  # as a new sign-in does
     field(form, "発生日").fill(day(1))
+    field(form, "発覚日").fill(day(1))
+    form.locator("[name=actor]").select_option("ward")
     form.get_by_role("button", name="報告", exact=True).click()
     expect(heading(form)).to_have_text(TITLE)
     ward.settle()

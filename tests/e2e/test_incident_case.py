@@ -14,7 +14,6 @@ from tests.e2e.filing import field, heading
 TITLE = "講座の受講者あての一斉メールの誤送信"
 SUMMARY = "受講者にメールを一斉送信する際、同報者のメールアドレスをBCCに設定すべきところ、TOに設定し、送信"
 CAUSE = "メール送信時の内容確認が不十分であったため"
-NO_SPITE = "操作の誤りで、不正の目的はない。"
 
 
 def day(ago):
@@ -30,6 +29,7 @@ def report(page, figures):
     field(page, "種別").select_option("誤送信")
     field(page, "発生日").fill(day(3))
     field(page, "発覚日").fill(day(2))
+    page.locator("[name=actor]").select_option("ward")
     field(page, "内容").fill(SUMMARY)
     field(page, "件数・人数").fill(figures)
     page.get_by_role("button", name="報告", exact=True).click()
@@ -61,17 +61,12 @@ def take_over(page):
 
 
 def answer(page, persons):
-    """The questions, each as the facts suggest it, and the two that need a judgement."""
-    page.get_by_role("link", name="要件ごとに判定").click()
-    expect(page.get_by_role("button", name="この判定で確定")).to_be_visible()
-    for question in page.get_by_role("group").all():
-        if "判定（参考）：確認中" in question.inner_text():
-            question.get_by_label("非該当", exact=True).check()
-    for head in ("規則第43条第2号", "規則第43条第3号"):
-        field(page, f"{head}の理由").fill(NO_SPITE)
+    """Answer the two questions that the facts leave open."""
+    for name in ("risks_property", "is_wrongful"):
+        page.locator(f"[name={name}][value=no]").check()
     assert f"本人の数は{persons}名分" in page.get_by_role("main").inner_text()
     page.get_by_role("button", name="この判定で確定").click()
-    expect(heading(page)).to_have_text(TITLE)
+    expect(page.get_by_text("報告義務の判定を保存しました。")).to_be_visible()
 
 
 def say_what_happened(page, what, way, whom):
@@ -117,6 +112,7 @@ def issue(page):
     """The sheet goes out, and the way leads back to the case."""
     page.get_by_role("link", name="確認して発出").click()
     page.locator("[name=sending][value=now]").check()
+    page.locator("[name=means]").select_option(index=1)
     page.get_by_role("button", name="発出", exact=True).click()
     expect(page.get_by_text("を発出しました。")).to_be_visible()
 

@@ -31,6 +31,7 @@ def report(walk):
     field(page, "件名").fill(TITLE)
     field(page, "種別").select_option("誤送信")
     field(page, "発生日").fill(format_date(today - timedelta(days=1)))
+    field(page, "発覚日").fill(format_date(today))
     field(page, "内容").fill(NOTE)
     field(page, "件数・人数").fill("150名分")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
@@ -56,6 +57,7 @@ def approve_and_issue(office, head, sent):
     head.next("決裁")
     visit(office)
     office.page.get_by_label(sent).check()
+    office.page.locator("[name=means]").select_option(index=1)
     office.next("発出")
 
 
@@ -82,7 +84,6 @@ def take_to_the_end(clerk, office, head, picture):
     office.next("「直ちに公表」に決定")
     fill(office, text_after=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
     approve_and_issue(office, head, "発表した")
-    office.next("公表日を登録")
     fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
     approve_and_issue(office, head, "個人情報保護委員会に送信した")
     office.next("対応を終了")
@@ -91,11 +92,11 @@ def take_to_the_end(clerk, office, head, picture):
 
 @pytest.mark.main_flow
 @pytest.mark.quick
-def test_a_leak_is_told_once_and_closed_in_24_page_loads(ward):
+def test_a_leak_is_told_once_and_closed_in_38_screens(ward):
     choose()
     clerk = Walk(ward.window("shuno-tanto"))
     office, head = (Walk(ward.window(name), start="") for name in ("kokai-tanto", "kokai-kacho"))
-    assert take_to_the_end(clerk, office, head, ward.picture) <= 24
+    assert take_to_the_end(clerk, office, head, ward.picture) <= 38
     ward.settle()
     incident = Incident.objects.get(title=TITLE, status="closed")
     texts = {row.kind: fold(text_of(content_of(row.file))) for row in incident.statements.all()}

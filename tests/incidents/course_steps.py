@@ -1,6 +1,6 @@
 """The steps of an incident's state machine (tests/courses.py)."""
 
-from datetime import date
+from datetime import date, timedelta
 from urllib.parse import urlsplit
 from uuid import uuid4
 
@@ -103,6 +103,12 @@ class IncidentSteps(Sending, Course):
         }
         duties.answer_duties(case, answers=answers, lock=case.lock, **BY)
 
+    @step(reply=[DutyReply.NO, DutyReply.UNKNOWN])
+    def settle_duties(self, case, reply):
+        facts = {name: False for name in CLEAR if getattr(case, name) is None and reply == DutyReply.NO}
+        replies = {question.head.code: reply for question in duties_of(case, TODAY).unsettled}
+        duties.settle_duties(case, facts=facts, replies=replies, lock=case.lock, **BY)
+
     @step(ground=[*NoticeExemption.values, ""], persons=[None, 20])
     def exempt_notice(self, case, ground, persons):
         duties.exempt_notice(case, exemption=ground, measure="公表", persons=persons, lock=case.lock, **BY)
@@ -169,9 +175,13 @@ class IncidentSteps(Sending, Course):
         return paper
 
     @step(way=[Publication.WITHHELD, *Publication])
-    def decide_publication(self, case, way):
+    def decide_publication(self, case, way, held_until=None):
         given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
-        publishing.decide_publication(case, publication=way, lock=case.lock, **given, **BY)
+        publishing.decide_publication(case, publication=way, held_until=held_until, lock=case.lock, **given, **BY)
+
+    @step(weight=0.5)
+    def hold_publication(self, case):
+        self.decide_publication(case, Publication.WITHHELD, TODAY + timedelta(days=60))
 
     @step(when=waits_for(Publication.AT_ONCE))
     def publish_incident(self, case):

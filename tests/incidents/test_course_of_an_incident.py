@@ -50,6 +50,7 @@ class IncidentCourse(IncidentSteps):
     ROUTES = (
         "reported cancel_incident",
         f"{FEW} decide_publication:way=at_once publish_incident",
+        f"{FEW} edit_incident:count=40 hold_publication close_incident decide_publication:way=at_once",
         f"{FEW} decide_publication:way=batch publish_batch",
         f"{FEW} edit_incident:count=40 decide_publication:way=withheld close_incident",
         f"{REPORTS_SENT} draft_statement:kind=incident-notice issue_statement:later=True record_sending close_incident",
@@ -71,7 +72,7 @@ class IncidentCourse(IncidentSteps):
         *(f"closed with exemption {ground}" for ground in NoticeExemption.values),
         "closed without papers",
         "withdrawn",
-        *(f"closed with open {code}" for code in ("measures", "open_reports", "publications")),
+        *(f"closed with open {code}" for code in ("measures", "open_reports", "publications", "held_publications")),
     )
     MEMORY = {
         "count": 40,
@@ -140,6 +141,7 @@ class IncidentCourse(IncidentSteps):
             "measures": sorted(undone),
             "open_reports": [case.title] * is_incomplete,
             "publications": [case.title] * is_unpublished,
+            "held_publications": [case.title] * bool(case.held_until),
         }
 
     def a_closed_incident_has_a_task_for_each_promise(self):

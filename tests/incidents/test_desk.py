@@ -84,7 +84,7 @@ def send_off(people, incident, **typed):
     press(office, incident, "保存して決裁依頼", number=f"第{Statement.objects.count() + 1}号", **typed)
     assert not opened(office, incident).find_class("btn-p")  # a further paper would void the approval
     press(head, incident, "決裁")
-    press(office, incident, "発出", sending="now")
+    press(office, incident, "発出", sending="now", means="mail")
     return Statement.objects.latest("pk")
 
 
@@ -95,11 +95,10 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     send_off(people, incident, text_events=f"{TODAY} {event}", text_finder="受信者")
     assert MARK not in "".join(one.text_content() for one in opened(office, incident).xpath("//main//form"))
     lines = {f"line_{incident.events.get().pk}": f"{event}がありました。"}
-    press(office, incident, "この文で確定", telephone="03-0000-1234", what="一覧", **lines)
+    press(office, incident, "この文で確定", telephone="03-0000-1234", what="一覧", way="mail", **lines)
     notice = send_off(people, incident, text_other=deleted, **KNOWN)
     press(office, incident, "「直ちに公表」に決定")
     release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
-    press(office, incident, "公表日を登録")
     asked = opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
     assert all(one.value.strip() for one in asked)
     final = texts(send_off(people, incident))
@@ -282,9 +281,9 @@ def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):
 def test_issuing_registers_no_sending_unless_the_user_says_so(people):
     office, incident = people[0], leak()
     press(office, incident, "保存して確認", number="第1号")
-    press(office, incident, "発出")
+    press(office, incident, "発出", sending="later")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (0, 2)
-    press(office, incident, "登録")
+    press(office, incident, "送付を登録")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (1, 1)
 
 

@@ -61,7 +61,7 @@ def test_a_measure_given_to_the_it_section_is_its_task_and_shows_nothing_else(pe
 
 def test_what_is_due_today_is_the_first_thing_at_the_desk(people):
     shown = opened(people[0], leak())
-    first = shown.find_class("beside")[0].xpath("./div/*")[0:2]
+    first = shown.xpath("//*[@data-due-today][following::*[@class='beside']]")
     (link,) = [one for note in first for one in note.xpath(".//a") if words(one) == "公表"]
     assert "本日中" in words(link.getparent())
     assert words(shown.get_element_by_id(link.get("href")[1:]).find(".//strong")) == "公表"

@@ -217,7 +217,7 @@ def test_the_page_says_whom_it_has_not_counted_and_what_it_assumes_after_the_cou
     incident = leak("150名分")
     url = reverse("edit_tellings", args=[incident.pk])
     for persons in ("", "120"):
-        post(office, url, audience="persons", told_on=str(KNOWN), means="phone", persons=persons)
+        post(office, url, audience="persons", told_on=str(KNOWN), means="phone", persons=persons, reach="owed")
         assert ("数えていません" in office.get(url).text) == (not persons)
     assert "減る前" not in duties(incident).notice.remainder
     assert "減る前" in listed(office, changed(incident, "110名分"))["本人への通知"].note

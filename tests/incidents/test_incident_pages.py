@@ -32,10 +32,11 @@ _office, office = shared(partial(signed_in, Role.OFFICE))
 def typed(client, **given):
     kind = IncidentKindFactory(name="誤送付")
     facts = {"title": "通知の誤送付", "kind": kind.pk, "occurred_on": "R6.5.10", "summary": "別人の通知を同封し、送付"}
-    return boxes(client, reverse("report_incident")) | facts | {"quantities": "2名分"} | given
+    facts |= {"quantities": "2名分", "actor": "ward", "noticed_on": str(timezone.localdate())}
+    return boxes(client, reverse("report_incident")) | facts | given
 
 
-def test_a_department_reports_with_six_boxes_and_a_second_click_makes_no_second_case():
+def test_a_department_reports_with_the_required_boxes_and_a_second_click_makes_no_second_case():
     department = DepartmentFactory(name="国保年金課")
     clerk = signed_in(Role.CLERK, department)
     given = typed(clerk, department=department.pk)

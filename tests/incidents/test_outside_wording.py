@@ -60,7 +60,7 @@ def test_a_note_is_put_into_the_polite_style(plain, expected):
 def test_the_summary_is_built_from_what_is_asked_and_the_bare_default_is_not_taken(people):
     office, incident = people[0], leak(recipient="other_person")
     url = reverse("word_incident", args=[incident.pk])
-    typed = boxes(office, url) | {"telephone": "1234"}
+    typed = boxes(office, url) | {"telephone": "1234", "way": "mail"}
     with nothing_written():
         for change, wrong in (
             ({}, {"what"}),

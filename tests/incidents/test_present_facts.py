@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from common.wareki import format_date
 from history.errors import DomainError
@@ -90,7 +89,7 @@ def test_a_notice_covers_those_it_is_sent_to_and_the_next_is_offered_for_the_res
     url = page("issue_statement", complete(drafted(changed(incident, "8,000名分"), NOTICE)))
     given = boxes(office, url)
     assert str(given["persons"]) == "7800"
-    assert office.post(url, given | {"sending": "now"}).status_code == 303
+    assert office.post(url, given | {"sending": "now", "means": "letter"}).status_code == 303
     assert not duties(incident).notice.is_open
 
 
@@ -169,7 +168,8 @@ def test_a_final_report_waits_for_every_head(office):
     with refused(checks.HeadsUndecided, match="規則第43条第3号"):
         issued(final)
     assert "確報は発出できません" in office.get(page("issue_statement", final)).text
-    assert listed(office, incident)["個人情報保護委員会への確報"].button.label == "報告義務を判定"
+    assert listed(office, incident)["個人情報保護委員会への確報"].button is None
+    assert listed(office, incident)["報告義務の判定"].button
 
 
 @pytest.mark.parametrize(
@@ -189,13 +189,12 @@ def test_a_contractors_case_counts_from_the_day_the_municipality_was_told(office
     assert (untold.day.isoformat(), "連絡を受けた日を" in untold.advice) == (noticed, True)
 
 
-def test_the_report_offers_today_as_the_day_of_discovery_and_requires_one():
+def test_the_report_requires_the_day_of_discovery():
     department, url = DepartmentFactory(), reverse("report_incident")
     clerk = signed_in(Role.CLERK, department)
     given = boxes(clerk, url)
-    assert given["noticed_on"] == format_date(timezone.localdate())
     given |= {"title": "紛失", "kind": IncidentKindFactory().pk, "occurred_on": "R6.5.1", "summary": "名簿を紛失"}
-    given |= {"department": department.pk, "noticed_on": ""}
+    given |= {"department": department.pk, "actor": "ward"}
     assert list(clerk.post(url, given).context["form"].errors) == ["noticed_on"]
     del given["asks_noticed_on"]  # as a program of an earlier release sends it
     assert clerk.post(url, given).status_code == 303

@@ -215,7 +215,7 @@ def test_the_office_decides_and_publishes_on_the_pages(office):
     assert "まとめて公表します" in page
     url = reverse("decide_publication", args=[incident.pk])
     given = boxes(office, url)
-    assert given["publication"] == Publication.BATCH
+    assert given["publication"] == ""
     given |= {"names_checked": "", "publication": Publication.AT_ONCE}
     refused = office.post(url, given)
     assert (refused.status_code, "理由を入力してください" in refused.content.decode()) == (422, True)
@@ -320,6 +320,7 @@ def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
     typed = boxes(clerk, url) | {
         "title": "名簿の紛失", "kind": str(IncidentKindFactory(name="紛失").pk), "occurred_on": "R6.5.1",
         "summary": "名簿を紛失", "quantities": "豊玉中学校の山田花子ほか3名分", "department": str(department.pk),
+        "actor": "ward", "noticed_on": "R6.5.1",
     }  # fmt: skip
     assert clerk.post(url, typed).status_code == 303
     incident = accept_incident(Incident.objects.latest("pk"), actor=SYSTEM)

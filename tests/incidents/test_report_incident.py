@@ -30,7 +30,7 @@ pytestmark = pytest.mark.django_db
 def report(client, department, **typed):
     url = reverse("report_incident")
     facts = {"title": "督促状の誤送付", "summary": "別人に送付", "occurred_on": "R6.5.9", "noticed_on": "R6.5.10"}
-    facts |= {"department": department.pk, "kind": typed.get("kind") or IncidentKindFactory().pk}
+    facts |= {"department": department.pk, "actor": "ward", "kind": typed.get("kind") or IncidentKindFactory().pk}
     page = client.get(client.post(url, boxes(client, url) | facts | typed)["Location"])
     return page, Incident.objects.latest("pk")
 
@@ -88,7 +88,10 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     offered = f"封入封かんの委託（{contract.department_name}）［{contract.outsourcing_id}］"
     assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]
     url = reverse("report_incident")
-    assert "発生元を変更してください" in clerk.post(url, boxes(clerk, url) | {"outsourcing": offered}).text
+    assert (
+        "発生元を変更してください"
+        in clerk.post(url, boxes(clerk, url) | {"outsourcing": offered, "actor": "ward"}).text
+    )
     _, incident = report(clerk, contract.owner, outsourcing=offered, actor="contractor")
     assert (incident.partner, incident.activity) == (partner, activity)
     pages = [

@@ -108,6 +108,8 @@ def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(depa
         "title": "同様の誤送付",
         "kind": IncidentKindFactory().pk,
         "occurred_on": "R6.5.10",
+        "noticed_on": "R6.5.10",
+        "actor": "ward",
         "summary": "別人に送付",
     }
     given = boxes(clerk, address) | facts | {"department": department.pk, "quantities": "1名分"}

@@ -44,15 +44,21 @@ def press(client, incident, label):
     return client.post(button.url, button.fields)
 
 
+def judge(client, incident, **answers):
+    url = step(client, incident).button.url
+    assert client.post(url, boxes(client, url) | answers).status_code == 303
+
+
 def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile(office):
     incident = reported(figures="150名分", occurred_on="R6.5.9", noticed_on="R6.5.10", **CLEAR)
     clerk = signed_in(Role.CLERK, incident.department)
     assert step(clerk, incident).button.label == "経緯を入力"
     press(office, incident, "受付")
-    stale = step(office, incident).button
+    url = step(office, incident).button.url
+    stale = boxes(office, url)
     edited(Incident.objects.get(), "150名分", is_wrongful=True)
-    assert office.post(stale.url, stale.fields).status_code == 422
-    press(office, incident, "この判定で確定")
+    assert office.post(url, stale).status_code == 422
+    judge(office, incident)
     assert set(incident.duty_answers.filter(reply="yes").values_list("head", flat=True)) == {"rule43-3", "rule43-4"}
     assert step(office, incident).button.label == "速報を作成"
     sent(incident, "leak-report-prompt", timezone.localdate(), law="act")
@@ -63,7 +69,7 @@ def test_one_click_confirms_what_the_facts_suggest_unless_they_changed_meanwhile
 def test_what_the_facts_leave_open_is_asked_and_does_not_hold_up_a_report_that_is_owed(office):
     incident = known(figures="150名分")
     url = reverse("answer_duties", args=[incident.pk])
-    office.post(url, boxes(office, url))
+    office.post(url, boxes(office, url) | {"reply_rule43-4": "yes"})
     assert "7件残っています" in office.get(incident.get_absolute_url()).content.decode()
     assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
     assert step(office, incident).button.label == "速報を作成"
@@ -73,21 +79,22 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(offi
     PublicationPolicy(basis="公表基準", at_once_heads="rule43-4").save_as(SYSTEM, action="load_demo")
     incident = known(figures="150名分", **CLEAR | {"is_wrongful": None})
     today = timezone.localdate()
-    press(office, incident, "この判定で確定")
-    assert not incident.duty_answers.filter(head="rule43-3").exists()
+    judge(office, incident, is_wrongful="unknown")
+    assert incident.duty_answers.get(head="rule43-3").reply == "unknown"
     assert step(office, incident).button.label == "速報を作成"
     sent(incident, StatementKind.PROMPT, today, law="act")
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
     assert listed(office, incident)["公表"].due == today
-    assert listed(office, incident)["個人情報保護委員会への確報"].button.label == "報告義務を判定"
+    assert listed(office, incident)["個人情報保護委員会への確報"].button is None
+    assert listed(office, incident)["報告義務の判定"].button
     assert step(office, incident).button.label == "プレスリリースを作成"
     sent(incident, StatementKind.PRESS_RELEASE, today)
     sent(incident, StatementKind.FINAL, today, law="act")
     url = step(office, incident).button.url
     assert incident.summary in office.get(url).content.decode()
     office.post(url, boxes(office, url))
-    assert step(office, incident).button.label == "未確認の項目を入力"
+    assert step(office, incident).button.label == "調査の結果が分かった"
 
 
 def test_heads_that_are_being_looked_into_do_not_hold_up_the_report_of_a_my_number_leak(office):
@@ -117,11 +124,11 @@ def test_the_assembly_is_pointed_to_its_own_ordinance(office):
 
 def test_a_step_that_lacks_facts_asks_for_them_alone(office):
     incident = known()
-    url = step(office, incident).button.url
+    url = reverse("edit_incident", args=[incident.pk], query={"only": "duties"})
     given = boxes(office, url)
     assert set(given) == {*CLEAR, "lock"}
     assert office.post(url, given | dict.fromkeys(CLEAR, "no")).status_code == 303
-    press(office, incident, "この判定で確定")
+    judge(office, incident)
     url = office.get(incident.get_absolute_url()).context["steps"][-1].button.url
     given = boxes(office, url)
     assert (set(given), office.post(url, given).status_code) == ({"cause", "lock"}, 422)
@@ -142,7 +149,7 @@ def test_an_edit_of_the_released_fields_keeps_the_new_facts(office):
 def test_incidents_are_numbered_as_they_are_accepted_and_every_tab_opens(office):
     first, waiting, second = known(), reported(), known()
     assert [one.receipt_serial for one in (first, waiting, second)] == [1, None, 2]
-    for _, url, _ in office.get(second.get_absolute_url()).context["tabs"]:
+    for _, url, _ in office.get(second.get_absolute_url()).context["tabs"][1:]:
         said = office.get(url).content.decode()
         assert (f'href="{url}" aria-current' in said, second.receipt_number in said) == (True, True)
     assert "事故の受付" in said

@@ -6,11 +6,13 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from common.explicit_answers import ask, was_asked
 from common.municipality import localize_lazy
 from common.validators import long_text
-from common.wareki import PartialDate, Precision, format_date
+from common.wareki import PartialDate, Precision
 from incidents.cases import figures, sharing
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
+from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Counted, Incident
 from incidents.models.incidents import HARMS
@@ -22,11 +24,11 @@ from records.models import OutsourcingVersion
 from web.forms import text_box, token_field
 
 _WHOSE = "発生元が「{}」です。委託先の事故は、発生元を変更してください。それ以外は、外部委託を空欄にしてください。"
-_FOR_OFFICE = ("office_knew_on", "reported_on", "departments")
+_FOR_OFFICE = ("office_knew_on", "reported_on", "departments", "is_one_holder")
 
 
 def _check_contract(contract: object, actor: str | None) -> None:
-    """発生元 begins as 区直営. Left so beside a contract, the 速報 would say that there is no contractor."""
+    """With 区直営 beside a contract, the 速報 would say that there is no contractor."""
     if contract and actor in (ActorKind.WARD, ActorKind.RECIPIENT):
         raise forms.ValidationError(_WHOSE.format(ActorKind(actor).label))
 
@@ -66,7 +68,6 @@ class ReportIncidentForm(IncidentForm):
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
         self.order_fields(self.field_order)  # the contract is added after the declared fields
-        self.fields["noticed_on"].initial = format_date(timezone.localdate())
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
     def clean_outsourcing(self) -> Any:
@@ -102,6 +103,9 @@ class EditIncidentForm(IncidentForm):
         help_text="連名の順に、改行か「、」で区切ります。役割は課名の後に入力します。"
         "例：福祉部高齢社会対策課（指導監督）、健康推進課（委託元）。省略時は「発生」です。",
     )
+    is_one_holder = forms.BooleanField(
+        label="追加する課の実施機関の保有個人情報は、対象に含まれない", required=False, widget=forms.HiddenInput
+    )
     recovery_note = text_box(
         "回収・削除の経過", 2, required=False, help_text="本人への通知とプレスリリースにも記載します。"
     )
@@ -118,13 +122,15 @@ class EditIncidentForm(IncidentForm):
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (
-        "title", "kind", "actor", "departments", "occurred_on", "noticed_on", "department_knew_on", "office_knew_on",
-        "reported_on",
+        "title", "kind", "actor", "departments", "is_one_holder", "occurred_on", "noticed_on", "department_knew_on",
+        "office_knew_on", "reported_on",
     )  # fmt: skip
 
     def __init__(self, *args: Any, for_office: bool, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.incident = incident
+        self.other_department: Department | None = None
+        ask(self.fields["departments"], required=False)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         if incident.publication not in PUBLISHING:
             del self.fields["names_checked"]
@@ -161,6 +167,20 @@ class EditIncidentForm(IncidentForm):
             return sharing.parse(self.cleaned_data["departments"])
         except ValueError as refusal:
             raise forms.ValidationError(str(refusal)) from None
+
+    def clean_is_one_holder(self) -> bool:
+        """Another 実施機関 owes its own reports, so its persons must not be added to these."""
+        is_confirmed: bool = self.cleaned_data["is_one_holder"]
+        if was_asked(self, "departments") and not is_confirmed:
+            self.other_department = added_from_other_organ(self.incident, self.cleaned_data.get("departments", []))
+        if self.other_department:
+            self.fields["is_one_holder"].widget = forms.CheckboxInput()
+            self.add_error(
+                "departments",
+                f"{self.other_department.name}は、別の実施機関（{organ_of(self.other_department)}）の課です。"
+                "報告と本人への通知は実施機関ごとに行うため、この事故には加えず、「別の事故として登録」を押してください。",
+            )
+        return is_confirmed
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -149,7 +149,7 @@ class IncidentForm(CaseForm):
     )
     cause = text_box("原因", 3, required=False, help_text="通知と公表にも使います。氏名は入力しないでください。")
     cause_certainty = choice("原因の確度", CauseCertainty)
-    actor = forms.ChoiceField(label="発生元", choices=ActorKind, initial=ActorKind.WARD)
+    actor = forms.ChoiceField(label="発生元", choices=[("", "選択してください"), *ActorKind.choices])
     actor_note = forms.CharField(
         label="発生元の補足", required=False, max_length=80, help_text=localize_lazy("例：区内病院")
     )

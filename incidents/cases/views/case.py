@@ -41,6 +41,7 @@ _ACTIONS = [
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
     "undo_incident_cancellation", "word_incident",
+    "report_related_incident", "link_related_incident", "review_knowing_day",
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
@@ -132,6 +133,7 @@ class EditIncidentView(IncidentFormView):
     form_class = EditIncidentForm
     service = services.edit_incident
     heading = "事故の編集"
+    template_name = "incidents/edit_incident.html"
 
     @cached_property
     def asked(self) -> list[str]:

@@ -26,6 +26,8 @@ class CloseIncidentView(IncidentFormView):
 
     def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
         promises = list(promises_of(self.object, self.user))
+        if self.object.held_until:
+            promises.append(Promise("保留した公表の見直し", "", self.object.held_until, "", ""))
         papers = readable(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了する前に、発出または取りやめをしてください）"

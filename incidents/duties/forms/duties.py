@@ -27,7 +27,7 @@ class Part(NamedTuple):
 
 
 class AnswerDutiesForm(CaseForm):
-    """報告義務の判定: each head a question, with what the facts suggest chosen; what is left open stays open."""
+    """報告義務の判定: each head a question, beside what the facts suggest; what is left open stays open."""
 
     reportable_on = day_box("報告の対象と知った日", required=False, help_text="報告期限を、この日から起算します。")
     reportable_reason = text_box("後から報告の対象と知った理由", 2, required=False)
@@ -45,7 +45,6 @@ class AnswerDutiesForm(CaseForm):
                 label=f"{article}　{question.words}",
                 choices=DutyReply,
                 required=False,
-                initial=None if question.suggestion.reply == DutyReply.UNKNOWN else question.suggestion.reply,
                 widget=forms.RadioSelect,
                 # What was counted is typed by people: it is escaped here, since help texts are not.
                 help_text=format_html("判定（参考）：{}　{}", question.suggestion.reply.label, question.suggestion.why),

@@ -70,6 +70,37 @@ def answer_duties(
     return incident.save_as(actor, action="answer_duties")
 
 
+@transaction.atomic
+def settle_duties(
+    incident: Incident,
+    *,
+    facts: Mapping[str, bool],
+    replies: Mapping[str, DutyReply],
+    lock: int,
+    on: date,
+    actor: Actor,
+) -> Incident:
+    """Store `facts`, and answer every open head as they suggest. `replies` answer the heads that no fact settles.
+
+    What is still unknown is recorded as 確認中. Raises StaleEdit.
+    """
+    incident = locked(incident, actor, "answer_duties")
+    if facts:
+        rules.require(actor, "edit_incident", incident)
+        incident.check_lock(lock)
+        lock = incident.store_as(actor, action="edit_incident", **facts).lock
+    answers = {}
+    for question in duties_of(incident, on).unsettled:
+        reply, reason = question.suggestion
+        if reply == DutyReply.UNKNOWN:
+            reply = replies.get(question.head.code, DutyReply.UNKNOWN)
+            reason = f"「{question.words}」に「{'はい' if reply == DutyReply.YES else 'いいえ'}」と回答"
+        if reply == DutyReply.UNKNOWN:
+            reason = question.answer.reason if question.answer else ""
+        answers[question.head.code] = (reply, reason)
+    return answer_duties(incident, answers=answers, lock=lock, on=on, actor=actor)
+
+
 def _count_from(incident: Incident, day: date | None, reason: str, on: date) -> None:
     """No deadline that was running before `day` is put off."""
     incident.reportable_on, incident.reportable_reason = day, reason if day else ""

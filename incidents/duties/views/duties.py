@@ -9,8 +9,10 @@ from common.views import as_of
 from common.wareki import format_date
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.duties import AnswerDutiesForm, ExemptNoticeForm, SettleSeverityForm
+from incidents.duties.forms.questions import DutyQuestionsForm
 from incidents.duties.services import duties as services
 from incidents.duties.standing import duties_of
+from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Incident, IncidentStatus
 from organization import rules
 
@@ -24,18 +26,41 @@ def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 
 class AnswerDutiesView(IncidentFormView):
-    form_class = AnswerDutiesForm
+    form_class: type[AnswerDutiesForm | DutyQuestionsForm] = AnswerDutiesForm
     service = services.answer_duties
     heading = "報告義務の判定"
     submit_label = "この判定で確定"
     template_name = "incidents/answer_duties.html"
 
+    def prepare(self) -> None:
+        """`?only=open` asks what is still open. A released POST to the desk answers head by head."""
+        super().prepare()
+        is_by_head = self.request.method == "POST" and "adopts_suggestions" not in self.request.POST
+        if self.url_query.get("only") == OPEN_ONLY and not is_by_head:
+            self.form_class = DutyQuestionsForm
+            self.template_name = "incidents/duty_questions.html"
+
     def form_options(self) -> dict[str, Any]:
-        return {"duties": duties_of(self.object, self.today), "for_office": rules.may(self.user, "exempt_notice")}
+        duties = duties_of(self.object, self.today)
+        if self.form_class is DutyQuestionsForm:
+            return {"duties": duties, "incident": self.object}
+        return {"duties": duties, "for_office": rules.may(self.user, "exempt_notice")}
+
+    def perform(self, form: AnswerDutiesForm | DutyQuestionsForm) -> Incident:
+        if isinstance(form, DutyQuestionsForm):
+            return services.settle_duties(self.object, on=self.today, actor=self.user, **form.arguments())
+        return services.answer_duties(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def get_success_message(self, result: Incident) -> str:
-        left = len(duties_of(result, self.today).unsettled)
-        return "報告義務の判定を保存しました。" + (f"未選択または確認中の要件が{left}件残っています。" if left else "")
+        duties = duties_of(result, self.today)
+        message = "報告義務の判定を保存しました。"
+        if duties.running or duties.lacks_guideline_report:
+            message += "個人情報保護委員会への報告が必要です。"
+        elif duties.is_free:
+            message += "該当する要件はありません。"
+        if duties.unsettled:
+            message += f"未選択または確認中の要件が{len(duties.unsettled)}件残っています。"
+        return message
 
 
 class ExemptNoticeView(IncidentFormView):
@@ -51,6 +76,7 @@ class SettleSeverityView(IncidentFormView):
     form_class = SettleSeverityForm
     service = services.settle_severity
     heading = "重大事故の判定"
+    submit_label = "判定を保存"
     explanation = (
         "重大事故に該当すると、同じ実施機関のすべての事務で評価書の修正と提出が必要になり、"
         "1年間はしきい値判断にも反映されます（特定個人情報保護評価に関する規則第6条第1項、第14条第1項）。"

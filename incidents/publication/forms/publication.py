@@ -9,11 +9,11 @@ from common import municipality
 from common.municipality import localize_lazy
 from common.text import row_number
 from common.validators import long_text, reason_text
+from common.values.dates import Side
 from common.wareki import Precision, format_date
-from incidents.models import Channel, Incident, Publication, Strand
-from incidents.models.choices import Harm
+from incidents.models import Incident, Publication, Strand
 from incidents.publication import wording
-from incidents.publication.publishing import PUBLISHING, names_in
+from incidents.publication.publishing import HELD, PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_former_contact
 from incidents.statements.contacts import contact_on
@@ -55,12 +55,10 @@ class SummaryForm(LockedForm):
         if not self.asks_what_happened():
             del self.fields["what"], self.fields["way"], self.fields["whom"]
             return
-        summary, way = self.fields["public_summary"], incident.channel.replace(Channel.MAIL_TO, Channel.MAIL_CC)
+        summary = self.fields["public_summary"]
         summary.required, summary.help_text = False, f"空欄の場合は、上の3項目から作成します。{summary.help_text}"
-        is_known = incident.is_attack or incident.loss not in (Harm.YES, Harm.FEARED)  # or it was lost on that way
         self.initial |= {
             "public_summary": "",
-            "way": way * is_known,
             "whom": wording.RECIPIENTS.get(incident.recipient),
         }
 
@@ -149,15 +147,24 @@ class WordingForm(SummaryForm):
 class DecidePublicationForm(SummaryForm):
     """公表方法の決定."""
 
-    optional_notes = SummaryForm.optional_notes | {"publication_ground": "基準と異なる場合に入力"}
+    optional_notes = SummaryForm.optional_notes | {
+        "publication_ground": "基準と異なる場合と保留する場合に入力",
+        "held_until": "保留する場合は必須",
+    }
 
-    publication = forms.ChoiceField(label="公表方法", choices=Publication, widget=forms.RadioSelect)
+    publication = forms.ChoiceField(
+        label="公表方法", choices=[*Publication.choices, (HELD, "公表を保留する")], widget=forms.RadioSelect
+    )
+    held_until = day_box(
+        "保留を見直す日", required=False, side=Side.FUTURE, help_text="事故を終了した後も、この日に要対応に表示します。"
+    )
     publication_ground = text_box(
         "公表方法の理由",
         2,
         required=False,
         help_text=localize_lazy(
-            "基準と異なる方法とする場合（区長の判断で直ちに公表する場合など）や、公表しない場合に入力します。"
+            "基準と異なる方法とする場合（区長の判断で直ちに公表する場合など）や、公表しない場合、保留する場合に入力します。"
+            "氏名は入力しないでください。"
         ),
     )
     public_summary = text_box(
@@ -169,13 +176,23 @@ class DecidePublicationForm(SummaryForm):
     )
     reason = text_box("訂正の理由", 2, help_text="公開しません。公表ページには、訂正した日を表示します。")
     published_on = day_box("公表日")
-    field_order = ("publication", "publication_ground", "what", "way", "whom", "public_summary", "names_checked")
+    field_order = (
+        "publication",
+        "publication_ground",
+        "held_until",
+        "what",
+        "way",
+        "whom",
+        "public_summary",
+        "names_checked",
+    )
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
         if not is_published(incident):
             del self.fields["reason"], self.fields["published_on"]
             return
+        del self.fields["held_until"]
         self.fields["published_on"].required = incident.published_on.precision == Precision.DAY  # a table's may not be
         for name in ("publication", "publication_ground"):
             self.fields[name].widget = forms.HiddenInput()
@@ -188,6 +205,10 @@ class DecidePublicationForm(SummaryForm):
         """The desk's one click and a released POST send no `way`."""
         if "way" in self.data and self.cleaned_data.get("publication") in PUBLISHING:
             self.build_summary()
+        if self.cleaned_data.get("publication") == HELD:
+            for name, label in (("publication_ground", "保留する理由"), ("held_until", "保留を見直す日")):
+                if name in self.cleaned_data and not self.cleaned_data[name]:
+                    self.add_error(name, f"{label}を入力してください。")
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
@@ -195,6 +216,8 @@ class DecidePublicationForm(SummaryForm):
         day = incident.published_on
         shown = {"published_on": day.text if day.precision == Precision.DAY else ""}
         proposed = {"public_summary": wording.public_words(incident)}
+        if incident.held_until:  # it is decided anew, and the hold's reason is no ground for that
+            shown |= {"publication": "", "publication_ground": ""}
         if incident.published_facts:  # typed with the edit
             edits = incident.history.filter(action="edit_incident", published_facts__isnull=False)
             reasons = edits.order_by("-history_id").values_list("history_change_reason", flat=True)
@@ -203,7 +226,10 @@ class DecidePublicationForm(SummaryForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"reason": "", "published_on": None} | super().arguments()
+        given = {"reason": "", "published_on": None} | super().arguments()
+        if given["publication"] == HELD:
+            return given | {"publication": Publication.WITHHELD}
+        return given | {"held_until": None}
 
 
 class PublishForm(CaseForm):

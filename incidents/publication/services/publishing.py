@@ -1,14 +1,16 @@
 """事故の公表: how a case is published, and the day on which it was; one at once, the others of a period together."""
 
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from datetime import date
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
-from incidents.models import Incident, Publication, StatementKind
+from incidents.models import Incident, Publication, Statement, StatementKind
 from incidents.publication.corrections import keep_published, present_facts, require_present_figures
 from incidents.publication.publishing import (
     PUBLISHING,
@@ -23,7 +25,7 @@ from incidents.publication.publishing import (
     waiting,
 )
 from incidents.publication.wording import is_bare
-from incidents.statements.joint_releases import statements_about
+from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
 from organization.locks import locked
@@ -63,6 +65,7 @@ class PressReleaseIsOut(DomainError):
     def __init__(self, issued_on: date) -> None:
         super().__init__(
             f"この事故は、{format_date(issued_on)}にプレスリリースで発表しています。「公表しない」にはできません。"
+            "保留もできません。"
         )
 
 
@@ -119,12 +122,15 @@ def decide_publication(
     on: date,
     actor: Actor,
     published_on: date | None = None,
+    held_until: date | None = None,
 ) -> Incident:
     """公表方法の決定 under the criteria of the day `on`, with the words for everybody (empty: those of the case).
 
     Of a published case it publishes a correction, with a reason: the words, the day (`published_on`; None: as it is)
     and the present facts. Raises GroundRequired, NotJudged, PressReleaseIsOut, NoDecisionByHead, NamesStaff,
     LooksLikeName, AlreadyPublished, FutureDay, ReasonRequired, StaleEdit.
+
+    With `held_until`, a withheld publication comes up again on that day. Any other decision ends such a hold.
     """
     incident = locked(incident, actor, "decide_publication")
     incident.check_lock(lock)
@@ -138,6 +144,11 @@ def decide_publication(
         _check_way(incident, publication, publication_ground, on)
     incident.publication, incident.publication_ground = publication, publication_ground
     incident.public_summary = public_summary
+    incident.held_until = held_until if publication == Publication.WITHHELD else None
+    if incident.held_until:
+        if incident.held_until <= on:
+            raise ValidationError({"held_until": "保留を見直す日は、明日以降の日にしてください。"})
+        incident.hold_reason = publication_ground
     if publication in PUBLISHING:
         require_public_words(incident, names_checked=names_checked)
         require_present_figures(incident, public_words(incident))
@@ -199,6 +210,29 @@ def publish_incident(incident: Incident, *, published_on: date, lock: int, on: d
     if incident.publication != Publication.AT_ONCE:
         raise NotDecided(Publication.AT_ONCE)
     return _publish(incident, published_on, on, actor, "publish_incident")
+
+
+def published_with(release: Statement) -> list[Incident]:
+    """Return the incidents whose public page only waits for this paper's announcement."""
+    if release.kind != StatementKind.PRESS_RELEASE:
+        return []
+    decided = [incident for incident in incidents_of(release) if incident.publication == Publication.AT_ONCE]
+    return [incident for incident in decided if not is_published(incident) and not is_bare(public_words(incident))]
+
+
+def publish_announced(release: Statement, *, announced_on: date, on: date, actor: Actor) -> None:
+    """Publish the incidents of a press release on the day of its announcement."""
+    for incident in published_with(release):
+        if not rules.may_on(actor, "publish_incident", incident):
+            continue
+        # The announcement has happened in any case. A refused page keeps its step and its task, which say why.
+        with suppress(DomainError, ValidationError):
+            publish_incident(incident, published_on=announced_on, lock=incident.lock, on=on, actor=actor)
+
+
+def require_not_held(paper: Statement) -> None:
+    if paper.kind == StatementKind.PRESS_RELEASE and paper.incident.held_until:
+        raise DomainError("この事故は、公表を保留しています。発表する場合は、先に公表方法を決定してください。")
 
 
 @transaction.atomic

@@ -86,13 +86,14 @@ class DecidePublicationView(IncidentFormView):
         return {"is_published": services.is_published(self.object), "changes": changes, "former_figure": former}
 
     def get_form(self, form_class: Any = None) -> Any:
-        """With what the criteria say, which is chosen until something is decided."""
+        """What the criteria say stands beside the choices. Only the link that names a hold chooses one."""
         form = super().get_form(form_class)
         if told := publishing.suggestion(self.object, publishing.policy_on(self.today)):
             proposed = f"公表基準では「{told.way.label}」。" if told.way else ""
             form.fields["publication"].help_text = f"{proposed}{told.why}"
-            if told.way and not self.object.publication:
-                form.initial["publication"] = told.way
+        if self.url_query.get("publication") == publishing.HELD and "held_until" in form.fields:
+            form.initial["publication"] = publishing.HELD
+            form.initial["publication_ground"] = self.object.hold_reason if self.object.held_until else ""
         return form
 
 

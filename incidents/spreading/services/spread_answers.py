@@ -9,6 +9,7 @@ from django.db import transaction
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor
+from incidents.cases.services.relations import require_linkable
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, Spread, SpreadAnswer, SpreadReply
 from incidents.statements.checks import known_day
@@ -78,6 +79,17 @@ def report_found(answer: SpreadAnswer, *, actor: Actor, **report: Any) -> Incide
         return incident
     answer.store_as(actor, action="report_found", found=incident)
     return incident
+
+
+@transaction.atomic
+def link_found(answer: SpreadAnswer, *, incident: Incident | None, lock: int, on: date, actor: Actor) -> SpreadAnswer:
+    """Link an incident that is reported already. None removes the link. Raises NothingFound, ValidationError."""
+    answer = _locked(answer, actor, "link_found")
+    answer.check_lock(lock)
+    if answer.reply != SpreadReply.FOUND:
+        raise NothingFound
+    require_linkable(incident, actor, on)
+    return answer.store_as(actor, action="link_found", found=incident)
 
 
 def _write(

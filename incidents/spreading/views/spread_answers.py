@@ -9,6 +9,7 @@ from django.views.decorators.http import require_GET
 
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.views.relations import LinkIncidentView
 from incidents.models import SpreadAnswer, SpreadReply
 from incidents.spreading.forms import AnswerSpreadForm, EnterSpreadAnswerForm
 from incidents.spreading.services import spread_answers as services
@@ -45,7 +46,9 @@ class SpreadAnswerListView(ListView):
 def view_spreadanswer(request: HttpRequest, pk: int) -> HttpResponse:
     """横展開の照会と回答: the text that was sent, and one answer; nothing of the case behind it."""
     answer = rules.find(_ANSWERS, request.user, "view_spreadanswer", pk=pk)
-    may = rules.allowed(request.user, ["answer_spread", "enter_spread_answer", "report_found"], answer)
+    may = rules.allowed(request.user, ["answer_spread", "enter_spread_answer", "report_found", "link_found"], answer)
+    if answer.reply != SpreadReply.FOUND:
+        may.discard("link_found")
     if answer.reply != SpreadReply.FOUND or answer.has_case:
         may.discard("report_found")
     found = answer.found
@@ -98,3 +101,9 @@ class ReportFoundView(AnswerFormView):
 
     def perform(self, form: Any) -> Any:
         return self.call_service(on=self.today, **form.arguments())
+
+
+class LinkFoundView(LinkIncidentView):
+    queryset = _ANSWERS
+    service = services.link_found
+    incident_field = "found"

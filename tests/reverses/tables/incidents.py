@@ -5,7 +5,7 @@ from datetime import timedelta
 from common import fiscal_year
 from common.wareki import parse
 from incidents.cases import figures
-from incidents.cases.services import reporting, reversals
+from incidents.cases.services import relations, reporting, reversals
 from incidents.duties.services import tellings
 from incidents.models import SpreadReply, StatementKind
 from incidents.publication.services import yearly_tables
@@ -13,6 +13,7 @@ from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spread_answers, spreading
 from incidents.statements import services as statements
 from tests.incidents import factories
+from tests.organization.factories import DepartmentFactory, OrganFactory
 from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
@@ -75,6 +76,11 @@ def spread(w):
     spread_answers.answer_spread(w.answer, on=DAY, actor=w.other_clerk, **given)
 
 
+@start(accepted)
+def second_organ(w):
+    w.elections = DepartmentFactory(name="選挙課", parent=OrganFactory(name="選挙管理委員会"))
+
+
 @start(kind)
 def last_years(w):
     reporting.accept_incident(reporting.report_incident(**report_of(w, "R6.5.10")), actor=w.office)
@@ -85,6 +91,15 @@ PAIRS = [
         "report_incident",
         kind,
         lambda w: reporting.report_incident(**report_of(w)),
+        cancel_result,
+        stays=CANCELLED_INCIDENT,
+    ),
+    Pair(
+        "report_related_incident",
+        second_organ,
+        lambda w: relations.report_related_incident(
+            w.incident, **report_of(w) | {"department": w.elections, "actor": w.office}
+        ),
         cancel_result,
         stays=CANCELLED_INCIDENT,
     ),

@@ -1,0 +1,77 @@
+"""The cases that lead to an incident, such as a complaint. One of them may show that it was known earlier."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+
+from django.db.models import OuterRef, QuerySet, Subquery
+
+from common.wareki import format_date
+from incidents.duties.asking import knowing
+from incidents.models import Incident, SpreadAnswer
+
+
+@dataclass(frozen=True)
+class Origin:
+    """A kind of such a case. `knowing_field` is the incident's day of knowing that its `day_field` speaks to."""
+
+    rows: QuerySet[Any]
+    incident_field: str
+    day_field: str
+    day_label: str
+    knowing_field: str
+
+    @property
+    def view_action(self) -> str:
+        return f"view_{self.rows.model._meta.model_name}"
+
+    @property
+    def annotation(self) -> str:
+        return f"first_{self.rows.model._meta.model_name}_on"
+
+    def of(self, incident: Incident | OuterRef) -> QuerySet[Any]:
+        return self.rows.filter(**{self.incident_field: incident}).order_by(self.day_field)
+
+
+# The apps above add theirs while they start.
+ORIGINS = [Origin(SpreadAnswer.objects.all(), "found", "answered_on", "横展開の回答日", "department_knew_on")]
+
+
+class EarlierDay(NamedTuple):
+    origin: Origin
+    day: date
+    counted_from: date
+
+    def __str__(self) -> str:
+        return (
+            f"{self.origin.day_label}（{format_date(self.day)}）は、"
+            f"この事故を知った日（{format_date(self.counted_from)}）より前です。"
+        )
+
+
+def with_origin_days(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
+    """Read the first day of each kind with the incident, which saves a query for each."""
+    days = {origin.annotation: Subquery(origin.of(OuterRef("pk")).values(origin.day_field)[:1]) for origin in ORIGINS}
+    annotated: QuerySet[Incident] = incidents.annotate(**days)
+    return annotated
+
+
+def first_day(incident: Incident, origin: Origin) -> date | None:
+    day: date | None
+    if hasattr(incident, origin.annotation):
+        day = getattr(incident, origin.annotation)
+    else:
+        day = origin.of(incident).values_list(origin.day_field, flat=True).first()
+    return day
+
+
+def earlier_day(incident: Incident) -> EarlierDay | None:
+    """Return the first day of an origin that lies before day 1, unless the office has dismissed it."""
+    counted_from = knowing(incident).day
+    found = []
+    for origin in ORIGINS:
+        day = first_day(incident, origin)
+        if day and counted_from and day < counted_from:
+            found.append(EarlierDay(origin, day, counted_from))
+    earliest = min(found, key=lambda earlier: earlier.day, default=None)
+    return earliest if earliest and earliest.day != incident.dismissed_knowing_on else None

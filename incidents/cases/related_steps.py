@@ -1,0 +1,60 @@
+"""The steps and links of an incident that come from other cases: its origins, other 実施機関, and its 横展開."""
+
+from collections.abc import Collection, Iterator
+
+from django.db.models import Exists, OuterRef, QuerySet
+from django.urls import reverse
+
+from incidents.cases.organs import organs_of, related_incidents
+from incidents.cases.origins import ORIGINS, earlier_day, first_day, with_origin_days
+from incidents.duties.standing import Duties
+from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
+from organization import rules
+from organization.models import User
+from web.steps import Button, Link, Step, Wait
+
+
+def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
+    """Most incidents have no related case. These annotations save the queries for them."""
+    return with_origin_days(incidents).annotate(
+        has_related=Exists(Incident.objects.filter(related_to=OuterRef("pk"))),
+        has_open_spread=Exists(Spread.objects.filter(incident=OuterRef("pk"), status=SpreadStatus.OPEN)),
+    )
+
+
+def related_links(incident: Incident, user: User) -> Iterator[Link]:
+    if incident.related_to_id or getattr(incident, "has_related", True):
+        for other in rules.permitted(related_incidents(incident), user, "view_incident").select_related("department"):
+            department = f"（{other.department.name}）" if other.department else ""
+            yield Link(f"他の実施機関の事故：{other}{department}", other.get_absolute_url())
+    for origin in ORIGINS:
+        if first_day(incident, origin) and rules.may(user, origin.view_action):
+            for row in rules.permitted(origin.of(incident), user, origin.view_action):
+                yield Link(str(row), row.get_absolute_url())
+
+
+def earlier_day_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
+    if "review_knowing_day" in may and earlier_day(incident):
+        yield Step("起算日の確認", button=Button("起算日を確認", reverse("review_knowing_day", args=[incident.pk])))
+
+
+def other_organ_steps(incident: Incident, duties: Duties, may: Collection[str]) -> Iterator[Step]:
+    """Point out a reportable incident whose 所管 belong to several 実施機関."""
+    if "report_related_incident" not in may or not duties.found or incident.status == IncidentStatus.CLOSED:
+        return
+    others = "、".join(organs_of(incident)[1:])
+    if others and not related_incidents(incident).exists():
+        note = f"{others}の保有個人情報も対象の場合は、その実施機関の報告と本人への通知が別に必要です。"
+        button = Button("別の事故として登録", reverse("report_related_incident", args=[incident.pk]))
+        yield Step("他の実施機関の報告と通知", optional=True, note=note, button=button)
+
+
+def spread_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
+    is_office = "open_spread" in may or "reopen_incident" in may
+    if not is_office or not getattr(incident, "has_open_spread", True):
+        return
+    for spread in incident.spreads.filter(status=SpreadStatus.OPEN):
+        unanswered = spread.answers.filter(reply="").count()
+        wait = Wait("横展開の回答を待っています", spread.due_on, [("未回答", f"{unanswered:,}件")])
+        button = Button("回答を確認", spread.get_absolute_url())
+        yield Step("横展開の締切り", optional=True, button=button, wait=wait if unanswered else None)

@@ -1,0 +1,85 @@
+"""Links between an incident and other cases, and what they mean for its day 1."""
+
+from datetime import date, timedelta
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Q, QuerySet
+
+from common.wareki import PartialDate
+from history.errors import DomainError
+from history.writing import Actor
+from incidents.cases.organs import organ_of, organs_of
+from incidents.cases.origins import earlier_day
+from incidents.cases.services.reporting import report_incident
+from incidents.cases.services.rows import locked
+from incidents.models import Incident, IncidentStatus
+from organization import rules
+
+_RECENT = timedelta(days=2 * 366)
+
+
+def linkable_incidents(actor: Actor, on: date) -> QuerySet[Incident]:
+    """Only the office links to a closed incident, since nobody would look at that again."""
+    offered = Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN])
+    if rules.is_granted(actor, "reopen_incident"):
+        since = on - _RECENT
+        offered |= Q(filed_on__gte=since) | Q(occurred_on__start__gte=since.isoformat())
+    return rules.permitted(Incident.objects.standing().filter(offered), actor, "view_incident")
+
+
+def require_linkable(incident: Incident | None, actor: Actor, on: date) -> None:
+    if incident and not linkable_incidents(actor, on).filter(pk=incident.pk).exists():
+        raise ValidationError({"incident": "この事故には関連付けできません。一覧から選択し直してください。"})
+
+
+@transaction.atomic
+def report_related_incident(first: Incident, *, on: date, actor: Actor, **report: Any) -> Incident:
+    """Report the same event for another 実施機関. `report` is what `report_incident` takes."""
+    first = locked(first, actor, "report_related_incident")
+    if [organ_of(report["department"])] == organs_of(first)[:1]:
+        message = "元の事故と同じ実施機関の課です。同じ実施機関の課は、元の事故の編集で「所管」に追加してください。"
+        raise ValidationError({"department": message})
+    report["values"] = {"finder": first.finder, "media": first.media, **report["values"]}
+    incident = report_incident(on=on, actor=actor, **report)
+    if incident.related_to_id is None:
+        incident.store_as(actor, action="report_related_incident", related_to=first)
+    return incident
+
+
+@transaction.atomic
+def link_related_incident(row: Incident, *, incident: Incident | None, lock: int, on: date, actor: Actor) -> Incident:
+    """Link an incident that another 実施機関 has reported already. None removes the link."""
+    row = locked(row, actor, "link_related_incident")
+    row.check_lock(lock)
+    require_linkable(incident, actor, on)
+    if incident and organs_of(incident)[:1] == organs_of(row)[:1]:
+        raise ValidationError(
+            {"incident": "同じ実施機関の事故です。二重に報告された事故は、一方を取り消してください。"}
+        )
+    if incident and incident.related_to_id == row.pk:
+        raise ValidationError({"incident": "既に関連付けられています。解除は、その事故のページで行います。"})
+    return row.store_as(actor, action="link_related_incident", related_to=incident)
+
+
+@transaction.atomic
+def review_knowing_day(
+    incident: Incident, *, day: date | None, adopts: bool, reason: str, lock: int, actor: Actor
+) -> Incident:
+    """Count the deadlines from the earlier `day` of an origin, or record why the incident was not known then."""
+    incident = locked(incident, actor, "review_knowing_day")
+    incident.check_lock(lock)
+    earlier = earlier_day(incident)
+    if earlier is None or earlier.day != day:
+        raise DomainError("この日付は、確認の対象ではなくなりました。事故のページを開き直してください。")
+    if not adopts:
+        if not reason.strip():
+            raise ValidationError({"reason": "その日には事態を知らなかったと判断した理由を入力してください。"})
+        return incident.store_as(actor, action="review_knowing_day", reason=reason, dismissed_knowing_on=day)
+    if earlier.day < (incident.occurred_on.start or date.min):
+        raise DomainError("事故の発生日より前の日です。先に「事故を編集」で、発生日を改めてください。")
+    setattr(incident, earlier.origin.knowing_field, PartialDate.of(earlier.day))
+    if earlier.day < (incident.noticed_on.start or date.max):
+        incident.noticed_on = PartialDate.of(earlier.day)
+    return incident.store_as(actor, action="review_knowing_day", reason=reason)

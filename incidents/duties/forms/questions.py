@@ -1,0 +1,83 @@
+"""The one set of questions that settles an incident's duties. It asks only what the report has left open."""
+
+from copy import copy
+from typing import Any
+
+from django import forms
+from django.forms.boundfield import BoundField
+from django.utils.html import escape
+
+from common import explicit_answers
+from common.leaks import Head, Law
+from incidents.duties.facts import fact_for, suggest
+from incidents.duties.standing import Duties
+from incidents.models import DutyReply, Incident
+from web.forms import RowForm
+
+_CHOICES = [(DutyReply.YES, "はい"), (DutyReply.NO, "いいえ"), (DutyReply.UNKNOWN, "確認中")]
+_FACT_QUESTIONS = {
+    "has_special_care": ("要配慮個人情報が含まれますか。", "病歴、障害、犯罪の経歴など"),
+    "risks_property": ("財産的被害が生じるおそれがありますか。", "クレジットカード番号の不正な利用など"),
+    "is_wrongful": ("不正の目的をもって行われたおそれがありますか。", "盗難、不正アクセス、不正な持出しなど"),
+    "has_my_number": ("個人番号（マイナンバー）が含まれますか。", "含む場合は、1人分でも報告します。"),
+}
+
+
+class DutyQuestionsForm(RowForm):
+    """A fact is asked once, however many heads rest on it. A head is asked only where no fact can settle it."""
+
+    adopts_suggestions = forms.BooleanField(widget=forms.HiddenInput, initial=True)
+
+    def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.duties = duties
+        self.incident = incident
+        self.asked_heads: dict[str, Head] = {}
+        self.suggested: dict[tuple[str, str], list[Head]] = {}
+        quantities = list(incident.quantities.filter(is_removed=False))
+        with_my_number = copy(incident)
+        with_my_number.has_my_number = True
+        for question in duties.unsettled:
+            head = question.head
+            reply, why = question.suggestion
+            if reply != DutyReply.UNKNOWN:
+                self.suggested.setdefault((reply.label, why), []).append(head)
+                continue
+            own_fact = fact_for(head, with_my_number)
+            for name in filter(None, [own_fact, fact_for(head, incident)]):
+                self._ask(name, *_FACT_QUESTIONS[name])
+            suggestion = suggest(head, with_my_number, quantities)
+            if not own_fact and suggestion.reply == DutyReply.UNKNOWN:
+                name = f"reply_{head.code}"
+                self.asked_heads[name] = head
+                self._ask(name, question.words, suggestion.why if head.more_than else head.article)
+
+    def _ask(self, name: str, label: str, hint: str) -> None:
+        is_needed = not self._follows_my_number(name) or self.data.get("has_my_number") == DutyReply.YES
+        field = explicit_answers.question(label, _CHOICES, required=is_needed, help_text=escape(hint))
+        field.error_messages["required"] = f"「{label}」に回答してください。不明な場合は「確認中」を選択します。"
+        self.fields[name] = field
+        self.needed = self.needed | {name}
+
+    def _follows_my_number(self, name: str) -> bool:
+        head = self.asked_heads.get(name)
+        return head is not None and head.law == Law.MY_NUMBER and self.incident.has_my_number is None
+
+    def first_questions(self) -> list[BoundField]:
+        return [field for field in self.visible_fields() if not self._follows_my_number(field.name)]
+
+    def my_number_questions(self) -> list[BoundField]:
+        return [field for field in self.visible_fields() if self._follows_my_number(field.name)]
+
+    def arguments(self) -> dict[str, Any]:
+        given = self.cleaned_data
+        facts = {}
+        for name in _FACT_QUESTIONS:
+            if given.get(name) in (DutyReply.YES, DutyReply.NO):
+                facts[name] = given[name] == DutyReply.YES
+        replies = {}
+        for name, head in self.asked_heads.items():
+            was_shown = facts.get("has_my_number") or not self._follows_my_number(name)
+            if given[name] and was_shown:
+                replies[head.code] = DutyReply(given[name])
+        return {"facts": facts, "replies": replies, "lock": given["lock"]}

@@ -1,0 +1,34 @@
+"""Where the judgement of an incident's duties is made, and what it waits for."""
+
+from django.urls import reverse
+
+from common.wareki import month_day
+from incidents.duties.standing import Duties
+from incidents.models import DutyReply, Incident
+from web.steps import Wait
+
+OPEN_ONLY = "open"
+
+
+def needs_review(duties: Duties) -> bool:
+    """Return whether an answer was given for other facts than the present ones."""
+    return bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
+
+
+def judgement_url(incident: Incident, duties: Duties) -> str:
+    query = None if needs_review(duties) else {"only": OPEN_ONLY}
+    return reverse("answer_duties", args=[incident.pk], query=query)
+
+
+def wait_for_facts(duties: Duties) -> Wait | None:
+    """Return the wait once every open head was answered 確認中. The legal clock runs on, so it stays a task."""
+    if not duties.unsettled or needs_review(duties):
+        return None
+    if any(not question.answer or question.suggestion.reply != DutyReply.UNKNOWN for question in duties.unsettled):
+        return None
+    heads = list(dict.fromkeys(question.head.words for question in duties.unsettled))
+    facts = [("確認中の要件", "、".join(heads[:2]) + ("など" if heads[2:] else ""))]
+    if duties.awaited:
+        deadline = duties.awaited[-1] if duties.running else duties.awaited[0]
+        facts.append(("確認の期限", f"{month_day(deadline.last)}（{deadline.label}）"))
+    return Wait("所管課の調査の結果を待っています", facts=facts)

@@ -1,0 +1,99 @@
+"""The desk asks once for what settles the duties, and no form opens on a verdict or an outside event."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from incidents.duties.standing import duties_of
+from incidents.models import Incident
+from tests.complaints.factories import complaint
+from tests.home.dashboards import tasks
+from tests.incidents.desk_user import DeskUser, officer_with_policy
+from tests.incidents.factories import known
+from tests.incidents.pages import boxes
+from tests.incidents.test_statements import complete, drafted
+from tests.incidents.test_steps import CLEAR
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+TODAY = timezone.localdate()
+
+
+_rows, officer = shared(officer_with_policy)
+
+
+ALL_NO = dict.fromkeys(CLEAR, "no")
+
+
+def test_one_set_of_questions_settles_the_duties_and_the_severity(officer):
+    incident = known(str(TODAY), figures="150名分")
+    desk = DeskUser(officer).visit(incident)
+    assert desk.present_step == "報告義務の判定"
+    assert not desk.page.root.xpath("//main//*[@class='tabs' or contains(@class, 'note-warn') or @checked]")
+    desk.click("この判定で確定", status=422)
+    assert not incident.duty_answers.exists()
+
+    desk.click("この判定で確定", **ALL_NO | {"has_special_care": "yes", "reply_mynumber-1": "yes"})
+
+    incident.refresh_from_db()
+    duties = duties_of(incident, TODAY)
+    assert [head.code for head in duties.found] == ["rule43-1", "rule43-4"]
+    assert (duties.unsettled, duties.severity, incident.has_my_number) == ([], None, False)
+    assert desk.present_step == "個人情報保護委員会への速報"
+
+
+def test_what_no_fact_settles_is_asked_in_the_same_form(officer):
+    incident = known(str(TODAY), figures="60世帯")
+    desk = DeskUser(officer).visit(incident)
+    desk.click("この判定で確定", status=422, **ALL_NO | {"has_my_number": "yes", "reply_rule43-4": "yes"})
+    desk.click("この判定で確定", **{"reply_mynumber-*": "no"})
+    duties = duties_of(Incident.objects.get(), TODAY)
+    assert [head.code for head in duties.found] == ["rule43-4"]
+    assert (duties.unsettled, duties.lacks_guideline_report) == ([], True)
+
+
+def test_a_fact_that_is_being_looked_into_is_a_wait_and_is_asked_alone_afterwards(officer):
+    incident = known(str(TODAY))
+    desk = DeskUser(officer).visit(incident).click("この判定で確定", **ALL_NO | {"is_wrongful": "unknown"})
+    assert desk.present_step == "所管課の調査の結果を待っています"
+    assert tasks(officer, "incident_clocks")
+    desk.click("調査の結果が分かった")
+    assert set(desk.page.root.xpath("//main//*[@type='radio']/@name")) == {"is_wrongful"}
+    desk.click("この判定で確定", is_wrongful="no")
+    assert duties_of(Incident.objects.get(), TODAY).is_free
+
+
+def test_a_released_post_to_the_desk_answers_only_its_heads(officer):
+    incident = known(figures="150名分", **CLEAR)
+    step = f"{reverse('answer_duties', args=[incident.pk])} {incident.lock}"
+    url = reverse("advance_incident", args=[incident.pk], query={"step": step})
+    DeskUser(officer).client.post(url, {"lock": incident.lock, "reply_rule43-4": "yes"})
+    assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
+
+
+def test_no_form_opens_on_a_verdict_or_a_guess(officer):
+    incident = known(channel="mail", has_private_note=True, **CLEAR)
+    report = complete(drafted(incident, day=TODAY))
+    client = DeskUser(officer).client
+    for route, keys, names in (
+        ("report_incident", [], "actor noticed_on kind"),
+        ("answer_duties", [incident.pk], "reply_rule43-1 reply_rule43-4"),
+        ("settle_severity", [incident.pk], "is_serious"),
+        ("decide_publication", [incident.pk], "publication way"),
+        ("word_incident", [incident.pk], "way"),
+        ("edit_tellings", [incident.pk], "audience told_on means reach"),
+        ("edit_measures", [incident.pk], "done_on"),
+        ("issue_statement", [incident.pk, report.pk], "sending"),
+        ("answer_complaint", [complaint().pk], "result"),
+    ):
+        served = boxes(client, reverse(route, args=keys))
+        assert [name for name in names.split() if served[name]] == [], route
+
+
+def test_persons_count_as_told_only_when_the_user_says_so(officer):
+    incident = known(str(TODAY))
+    desk = DeskUser(officer).visit(incident).click("電話や訪問で知らせた")
+    desk.click("追加", status=422, told_on=str(TODAY), persons="2")
+    desk.click("追加", reach="uncounted")
+    assert incident.tellings.get().reach == ""

@@ -129,7 +129,7 @@ def require_joinable(kind: str, others: Sequence[Incident]) -> None:
     for other in others:
         is_withheld = other.publication == Publication.WITHHELD
         if is_withheld or other.status not in (IncidentStatus.OPEN, IncidentStatus.CLOSED):
-            state = other.get_publication_display() if is_withheld else other.get_status_display()
+            state = other.publication_words if is_withheld else other.get_status_display()
             raise NotJoinable(
                 f"「{other}」は「{state}」のため、併せて発表できません。この事故を除いて、書類を作成してください。"
             )

@@ -339,6 +339,8 @@ def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
     is_up = facts.incident.corrected_on or not awaits_upload("public_entry", "incidents", facts.incident.token)
     if is_up and published.start and published.start <= facts.day and published.start not in facts.released_on:
         lines.append(f"{published.told()}公表")
+    if facts.incident.held_until and not lines:
+        return "未公表（公表を保留中）"
     return "\n".join(lines) or _UNPUBLISHED.get(facts.incident.publication, "")
 
 

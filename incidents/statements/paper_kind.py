@@ -16,6 +16,7 @@ from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, Telling
+from incidents.publication.services.publishing import publish_announced
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services
 from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
@@ -110,6 +111,8 @@ class Statements(PaperKind):
             _note_first_report(incident, before, actor, action)
         if row.kind in RECIPIENTS and dispatch.options.get("records_telling"):
             _note_telling(row, dispatch, actor, action)
+        if dispatch.options.get("publishes") and dispatch.counts_from:
+            publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
         return services.draft_correction(row, sentence, on, actor)

@@ -33,6 +33,7 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.statements import DUTY_PAPERS
+from incidents.publication.services.publishing import require_not_held
 from incidents.statements import form_items
 from incidents.statements.changes import DATE_SECTION, changes_of, day_at_issue, head_facts
 from incidents.statements.checks import (
@@ -293,6 +294,7 @@ def issue_statement(
     persons: int | None = None,
     particulars: Particulars = NO_PARTICULARS,
     reach: str = "",
+    publishes: bool = False,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
@@ -313,6 +315,8 @@ def issue_statement(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
     ) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons}
+        if publishes:  # its sending then records the day of publication too
+            dispatch.options["publishes"] = True
         if row.paper_day != drafted_day:
             _take_sections(row, actor, "issue_statement", only=DATE_SECTION)
         for section in (one for one in row.sections.all() if one.is_empty_advice and not one.is_removed):
@@ -336,6 +340,7 @@ def require_ready(statement: Statement, on: date, actor: Actor) -> None:
 
 
 def _require_fit(row: Statement, issued_on: date, on: date) -> None:
+    require_not_held(row)
     known = known_day(row.incident)
     if issued_on > on or (known.start and issued_on < known.start):
         raise WrongIssueDay(known, on)

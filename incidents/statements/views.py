@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
@@ -22,6 +23,7 @@ from history.casekeys import CaseKeyErased
 from incidents.cases.steps import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.publication.services.publishing import published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import completeness, form_items, services
 from incidents.statements.checks import (
@@ -257,7 +259,12 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         if "sending" in form.fields:
             done = _SENT.get(self.object.kind, "送付した")
             form.fields["sending"].choices = [(LATER, "まだ送付していない（後で登録する）"), ("now", done)]
-            form.fields["sending"].initial = LATER
+            if published_with(self.object):
+                form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
+                form.fields["sending"].help_text = (
+                    "発表を登録すると、その日を公表日として、対外的な概要を公表ページにも掲載します。"
+                    "掲載は取り消せません。"
+                )
         return form
 
     def get_success_message(self, result: Any) -> str:

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from common.explicit_answers import ask, was_asked
 from files.forms import CheckedFileField
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
@@ -13,6 +14,7 @@ from incidents.models import Audience, Means, Reach, Telling
 from web.forms import CaseForm, text_box
 
 MOST_PERSONS = 999_999_999
+_UNCOUNTED = "uncounted"
 
 
 class EditTellingForm(CaseForm):
@@ -42,7 +44,6 @@ class EditTellingForm(CaseForm):
         label="本人通知の区分",
         choices=[*Reach.choices, ("", "数えない（通知文の行は、発出時の人数で数える）")],
         required=False,
-        initial=Reach.OWED,
         help_text="相手が本人で、概要、項目、原因、二次被害などを伝えた場合に、人数を数えます。謝罪のみの連絡とホームページへの掲載は数えません。"
         "発出した通知文は、改めて登録しません。",
     )
@@ -67,7 +68,7 @@ class EditTellingForm(CaseForm):
 class TellingForm(EditTellingForm):
     """報告・通知先の登録."""
 
-    optional_notes = {"persons": "不達のときは必須"}
+    optional_notes = {"persons": "不達のときは必須", "reach": "本人の人数を入力するときは必須"}
 
     lock = None  # type: ignore[assignment]
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False, min_value=0, max_value=MOST_PERSONS)
@@ -76,6 +77,15 @@ class TellingForm(EditTellingForm):
         super().__init__(*args, **kwargs)
         self.fields["letter"] = CheckedFileField(label="送付文書", purpose=LETTER, required=False)
         self.fields["letter"].help_text += "登録後は差し替えできません。"
+        reach = ask(self.fields["reach"], required=False)
+        reach.choices = [("", "選択してください"), *Reach.choices, (_UNCOUNTED, "数えない")]
+
+    def clean_reach(self) -> str:
+        given = self.cleaned_data
+        counts_persons = given.get("audience") == Audience.PERSONS and given.get("persons")
+        if counts_persons and was_asked(self, "reach") and not given["reach"]:
+            raise forms.ValidationError("通知できたのか、届かなかったのかを、本人通知の区分で選択してください。")
+        return "" if given["reach"] == _UNCOUNTED else given["reach"]
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

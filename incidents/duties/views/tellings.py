@@ -38,7 +38,7 @@ class EditTellingsView(IncidentFormView):
 
     def perform(self, form: TellingForm) -> Telling:
         row: Telling = super().perform(form)
-        if row.audience == Audience.PERSONS and form.cleaned_data["reach"] and not row.persons:
+        if row.audience == Audience.PERSONS and not row.persons:
             messages.warning(
                 self.request, "人数が空欄のため、通知済みには数えていません。「編集」で人数を入力できます。"
             )

@@ -11,15 +11,19 @@ class SafeguardsConfig(AppConfig):
         from audits import precheck
         from audits.rotation import concerns
         from exchange import registers
+        from incidents.cases.origins import ORIGINS, Origin
         from notices import nightly
         from organization.moves import cancellations, followers
         from safeguards.attendance import ACTION, CODE, AttendanceResource
         from safeguards.board.evidence import attended_between, unmet_counts
         from safeguards.board.precheck import QUESTIONS
+        from safeguards.models import LogReview
         from safeguards.moves import RosterFollower, register_shares, restore_roster
         from safeguards.proofs import register_purpose
         from safeguards.services.reminders import follow_up
 
+        reviews = LogReview.objects.standing()
+        ORIGINS.append(Origin(reviews, "incident", "reviewed_on", "ログを点検した日", "department_knew_on"))
         registers.register(
             registers.Register(
                 CODE,

@@ -48,4 +48,5 @@ urlpatterns = in_menu(
     path("reviews/<int:pk>/dismiss/", logs.DismissAnomalyView.as_view(), name="dismiss_log_anomaly"),
     path("reviews/<int:pk>/dismiss/undo/", logs.UndoDismissalView.as_view(), name="undo_anomaly_dismissal"),
     path("reviews/<int:pk>/incident/", logs.ReportIncidentView.as_view(), name="report_log_incident"),
+    path("reviews/<int:pk>/incident/link/", logs.LinkReviewView.as_view(), name="link_log_incident"),
 )

@@ -13,6 +13,7 @@ from common.text import name_key
 from history.errors import DomainError
 from history.once import once, sent_before
 from history.writing import Actor
+from incidents.cases.services.relations import require_linkable
 from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, IncidentStatus
 from organization import rules
@@ -104,3 +105,14 @@ def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: 
     if there is None:
         write(review, {"incident": incident, "dismissal_reason": ""}, actor, "report_log_incident")
     return incident
+
+
+@transaction.atomic
+def link_log_incident(review: LogReview, *, incident: Incident | None, lock: int, actor: Actor, on: date) -> LogReview:
+    """Link an incident that is reported already. None removes the link. Raises DomainError, ValidationError."""
+    review = locked(review, actor, "link_log_incident")
+    review.check_lock(lock)
+    if not review.anomalies:
+        raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
+    require_linkable(incident, actor, on)
+    return review.store_as(actor, action="link_log_incident", incident=incident, dismissal_reason="")

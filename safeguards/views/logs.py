@@ -12,6 +12,7 @@ from django.views.decorators.http import require_GET
 from common.paging import ListPage
 from history import changes
 from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.views.relations import LinkIncidentView
 from organization import rules
 from organization.models.departments import heir_for
 from safeguards.board import evidence
@@ -98,6 +99,8 @@ def view_logreview(request: Any, pk: int) -> HttpResponse:
         *["dismiss_log_anomaly"] * is_open,
         *["undo_anomaly_dismissal"] * bool(review.dismissal_reason),
     ]
+    if review.anomalies:
+        actions.append("link_log_incident")
     context = {
         "review": review,
         "incident": incident,
@@ -164,3 +167,8 @@ class ReportIncidentView(ReviewFormView):
         review = self.object
         said = {"title": f"{review.system}のログの異常", "summary": review.anomalies, "noticed_on": review.reviewed_on}
         return said | {"department": heir_for(self.user, review.system.department, self.today)}
+
+
+class LinkReviewView(LinkIncidentView):
+    queryset = _REVIEWS
+    service = services.link_log_incident

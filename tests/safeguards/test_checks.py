@@ -18,6 +18,7 @@ from safeguards.models import SelfCheckItem
 from safeguards.services import logs, self_checks
 from tests.audits.factories import picture
 from tests.home.dashboards import groups, tasks
+from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import reported
 from tests.organization.factories import person
 from tests.safeguards import factories as made
@@ -148,6 +149,15 @@ def test_an_anomaly_waits_for_the_office_and_the_head_and_its_department_cannot_
 def anomaly(ward):
     found = {"anomalies": "私的な照会", "action_taken": "注意した。"}
     return made.review(ward.system, date(YEAR, 11, 30), date(YEAR, 10, 1), **found)
+
+
+def test_an_anomaly_is_linked_to_a_reported_incident_and_its_earlier_day_is_pointed_out(ward):
+    review = anomaly(ward).store_as(ward.office, action="edit_log_review", reviewed_on=date(YEAR, 12, 1))
+    incident = reported(ward.late)
+    office = DeskUser(ward.office).visit(review).click("報告済みの事故に関連付け")
+    office.click("関連付けを保存", incident=incident.pk)
+    assert "ログを点検した日（" in office.text
+    assert tasks(ward.office, "log_anomalies") == []
 
 
 def test_an_anomaly_offers_no_report_into_a_module_that_is_off_and_no_cancelling_that_is_refused(ward):

@@ -161,6 +161,10 @@ def incidents():
         Page("edit_incident", "kokai-tanto", [owed.pk], query="?only=closing"),
         Page("view_incident", "kokai-tanto", [owed.pk]),
         Page("answer_duties", "kokai-tanto", [owed.pk]),
+        Page("answer_duties", "kokai-tanto", [incident.pk], query="?only=open"),
+        Page("report_related_incident", "kokai-tanto", [owed.pk]),
+        Page("link_related_incident", "kokai-tanto", [owed.pk]),
+        Page("review_knowing_day", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),
         Page("settle_severity", "kokai-tanto", [owed.pk]),
         *[Page(f"{name}_statement", "kokai-tanto", [owed.pk, report.pk]) for name in ("copy", "complete", "issue")],
@@ -230,6 +234,7 @@ def _spreads(incident, department):
         Page("view_spreadanswer", "kansa", [found.pk]),
         Page("spread_answer_list", "suishin-tanto"),
         *[Page(name, "suishin-tanto", [found.pk]) for name in ("view_spreadanswer", "answer_spread", "report_found")],
+        Page("link_found", "suishin-tanto", [found.pk]),
     ]
 
 

@@ -98,6 +98,7 @@ def _complaints(today, department):
             Page(name, OFFICE, [leak.pk])
             for name in ("view_complaint", "refer_complaint", "report_complaint_incident", "dismiss_complaint_leak")
         ],
+        Page("link_complaint_incident", OFFICE, [leak.pk]),
         Page("undo_leak_dismissal", OFFICE, [dismissed.pk]),
         *[Page(name, OFFICE) for name in ("complaint_list", "receive_complaint")],
         *[Page(name, OFFICE, [row.pk]) for name in ("view_complaint", *steps)],

@@ -45,4 +45,5 @@ def safeguards():
             Page(name, clerk, [review.pk])
             for name in ("view_logreview", "edit_log_review", "cancel_log_review", "report_log_incident")
         ],
+        Page("link_log_incident", clerk, [review.pk]),
     ]

@@ -129,7 +129,7 @@ PAST = {
     "incidents.DutyAnswer": "answered_on",
     "incidents.Incident": (
         "corrected_on department_knew_on ended_on exemption_decided_on filed_on noticed_on occurred_on "
-        "office_knew_on published_on reportable_on reported_on"
+        "dismissed_knowing_on office_knew_on published_on reportable_on reported_on"
     ),
     "incidents.Measure": "done_on",
     "incidents.Spread": "closed_on opened_on",

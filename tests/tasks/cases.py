@@ -323,6 +323,11 @@ def ready_to_close(w):
     w.incident.store_as(w.office, action="decide_publication", publication="withheld", publication_ground=REASON)
 
 
+@start(ready_to_close)
+def hold_ended(w):
+    w.incident.store_as(w.office, action="decide_publication", held_until=DAY, hold_reason=REASON)
+
+
 @start(publication_decided)
 def publication_outdated(w):
     incident = cases.Incident.objects.get()
@@ -335,9 +340,10 @@ INCIDENTS = [
     Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
     Case("incidents.PublicationsToCorrect", publication_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
-    Case("incidents.PublicationsToDo", publication_decided, "office"),
+    Case("incidents.PublicationsToDo", publication_decided, "office", press=["発表せずに公表日を登録"]),
+    Case("incidents.HeldPublications", hold_ended, "office", typed={"publication_ground": REASON}),
     Case("incidents.IncidentsToAccept", incidents.reported, "office"),
-    Case("incidents.ReportsOwed", incidents.accepted, "office", typed={"reply_*": "no"}),
+    Case("incidents.ReportsOwed", incidents.accepted, "office", typed={"has_*": "no", "risks_*": "no", "is_*": "no"}),
     Case("incidents.OwnIncidents", incidents.accepted, "clerk", typed={"lines": "R8.2.27 連絡があった。"}),
     Case("incidents.OwnIncidents", timeline_entered, "clerk"),
     Case("incidents.OutdatedTables", table_outdated, "office", press=["編集"], typed={"reason": REASON}),

@@ -200,9 +200,9 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         "part": outcome.opened("part"),
         "rest": "" if letter.appeal else _rest(outcome),
         "reason": _reason(letter, outcome.kind, outcome.opened("reason"), rows),
-        **cost_facts(letter, list(sheets.values())),
+        **cost_facts(letter, sheets),
         "documents": _table(
-            (numbers[row.pk], row.opened("title"), f"{count}枚" if count else "") for row, count in sheets.items()
+            (numbers[row.pk], row.opened("title"), _extent(row, count)) for row, count in sheets.items()
         ),
         "withheld": _table(rows),
         "special": outcome.get_basis_display(),
@@ -210,6 +210,11 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         "transferred_to": outcome.transferred_to,
         "conferred_on": _day(outcome.conferred_on),
     }
+
+
+def _extent(document: Document, sheets: int | None) -> str:
+    parts = [f"{sheets}枚" if sheets else "", f"光ディスク{document.discs}枚" if document.discs else ""]
+    return "、".join(filter(None, parts))
 
 
 def _rest(outcome: Outcome) -> str:

@@ -20,7 +20,7 @@ _REQUEST_MAYBE = (
 )
 _DECISION = "decided_on part rest reason"
 _WISHES = "wish_granted wish_refused wish_again"
-_SHOWING = f"{_DECISION} documents purpose special special_reason {_WISHES} copy_cost payment reduction"
+_SHOWING = f"{_DECISION} documents purpose special special_reason {_WISHES} disc_method copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed appealed_kind filed_on attachments"
 _APPEAL_MAYBE = (

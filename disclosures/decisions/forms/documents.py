@@ -21,6 +21,7 @@ from web.forms import CaseForm, text_box
 
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
+_MEDIA = (Column("colour_pages", "うちカラー", is_short=True), Column("discs", "光ディスク", is_short=True))
 Row = Mapping[str, str]
 
 
@@ -40,8 +41,9 @@ class DocumentsForm(CaseForm):
         documents, parts = (
             len(related_rows.standing(case, name)) + MOST_ROWS for name in ("documents", "withholdings")
         )
+        media = _MEDIA if case.kind == RequestKind.DISCLOSURE else ()
         self.fields["documents"] = RowsFormField(
-            label="対象文書", columns=_DOCUMENTS, blank_rows=self.blank_rows, most=documents
+            label="対象文書", columns=(*_DOCUMENTS, *media), blank_rows=self.blank_rows, most=documents
         )
         if case.kind == RequestKind.DISCLOSURE:  # of what is to be corrected or stopped nothing is withheld
             self.fields["withheld"] = RowsFormField(
@@ -72,7 +74,8 @@ class DocumentsForm(CaseForm):
         numbers = {document.pk: str(number) for number, document in enumerate(documents, start=1)}
         for document in documents:
             pages = "" if document.pages is None else str(document.pages)
-            shown["documents"].append({"title": document.opened("title"), "pages": pages})
+            media = {column.name: str(getattr(document, column.name) or "") for column in _MEDIA}
+            shown["documents"].append({"title": document.opened("title"), "pages": pages, **media})
         for row in parts_of(case, documents):
             texts = {name: row.opened(name) for name in ("part", "reason")}
             shown["withheld"].append(
@@ -97,7 +100,7 @@ class DocumentsForm(CaseForm):
         found = []
         for number, row in enumerate(documents, start=1):
             try:
-                found.append(Found(row["title"], _pages(row["pages"]), held.get(number, [])))
+                found.append(Found(row["title"], _pages(row["pages"]), held.get(number, []), **_media(row)))
             except ValidationError as fault:
                 self.add_error("documents", f"{number}行目：{fault.message}")
         return found
@@ -181,6 +184,14 @@ def _number(text: str, words: str, most: int) -> int:
 
 def _pages(text: str) -> int | None:
     return _number(text, "枚数", _MOST_PAGES) if text else None
+
+
+def _media(row: Row) -> dict[str, int]:
+    typed = [column for column in _MEDIA if row.get(column.name, "").strip("0０")]
+    counts = {column.name: _number(row[column.name], column.label, _MOST_PAGES) for column in typed}
+    if counts.get("colour_pages", 0) > (_pages(row["pages"]) or 0):
+        raise ValidationError("「枚数」には、カラーを含む合計を入力してください。")
+    return counts
 
 
 def _place(text: str, documents: int) -> int:

@@ -256,6 +256,7 @@ def undo(outcome: Outcome, actor: Actor, reason: str, **values: object) -> Outco
     if is_sent(outcome):
         raise AlreadySent
     _refuse_used(outcome, executions="実施の記録", appeals="審査請求", further="見直しによる決定")
+    _refuse_used(outcome, applications="実施の申出", payments="費用の記録")
     _require_latest(outcome)
     if case.death_known_on is not None:
         raise OutcomeInUse("本人の死亡の登録")

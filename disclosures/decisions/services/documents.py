@@ -45,6 +45,8 @@ class Found:
     title: str
     pages: int | None = None
     withheld: Sequence[Held] = field(default_factory=tuple)
+    colour_pages: int | None = None
+    discs: int | None = None
 
 
 def grounds_of(case: DisclosureRequest) -> QuerySet:
@@ -111,7 +113,7 @@ def write_documents(
         if one is None:
             _drop(row, actor, action)
             continue
-        values = {"pages": one.pages}
+        values = {"pages": one.pages, "colour_pages": one.colour_pages, "discs": one.discs}
         if row is None:
             row, following = Document(case=case, referral=referral, position=following), following + 1
         row = write(row, actor, action, values, {"title": one.title})
@@ -130,6 +132,8 @@ def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> Disclo
         if one is not None:
             row = related_rows.copied(row or Document(pk=next(keys), position=next(positions)), case)
             row.pages = one.pages
+            row.colour_pages = one.colour_pages
+            row.discs = one.discs
             row.seal(title=one.title)
             documents.append(row)
             for place, held in enumerate(one.withheld):

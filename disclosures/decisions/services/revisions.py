@@ -112,6 +112,7 @@ def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
 
 
 def _copy(source: Document, target: Document, actor: Actor, action: str, **values: object) -> None:
-    write(target, actor, action, {"pages": source.pages, **values}, {"title": source.opened("title")})
+    counts = {"pages": source.pages, "colour_pages": source.colour_pages, "discs": source.discs}
+    write(target, actor, action, {**counts, **values}, {"title": source.opened("title")})
     rows = source.withholdings.standing().select_related("ground", "case__key")
     write_withheld(target, [Held(row.opened("part"), row.opened("reason"), row.ground) for row in rows], actor, action)

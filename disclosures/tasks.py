@@ -11,16 +11,17 @@ from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySe
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
-from disclosures.appeals.rules import UPHOLDING, not_carried_out, unserved
+from common.wareki import format_date
+from disclosures.appeals.rules import not_carried_out, unserved
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, EXECUTE, WAITS, awaits_execution, with_waits
-from disclosures.cases.services.closing import awaited_executions
-from disclosures.cases.steps import steps_of
+from disclosures.cases.steps import steps_after_notice, steps_of
 from disclosures.cases.steps.codes import StepCode
+from disclosures.cases.steps.waits import RequestWait, present_wait
 from disclosures.deadlines.notices import deadline_runs, left_on
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.deadlines.services.deadlines import policy_of
+from disclosures.deadlines.services.deadlines import policy_of, prefetch_policies
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
@@ -30,6 +31,7 @@ from disclosures.models import (
     CopyState,
     DisclosureRequest,
     Document,
+    Execution,
     Letter,
     LetterKind,
     Referral,
@@ -40,11 +42,11 @@ from disclosures.redaction.drafts import Draft
 from dispatches.models import Approval, Dispatch, Status
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
-from web.steps import awaited, current
+from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, register
 from web.tasks.sources import WEEK
 
-_UPHELD = Appeal.objects.standing().filter(case=OuterRef("pk"), ruling__in=UPHOLDING)
+_AFTER_THE_NOTICE = (EXECUTE, DONE, "fee", "remedy")
 # By the code of a step or of an open point.
 _VERBS = {
     StepCode.DECIDE: "決定を入力する",
@@ -53,10 +55,10 @@ _VERBS = {
     StepCode.REFER: "所管課に照会する",
     StepCode.DOCUMENTS: "対象文書を特定する",
     StepCode.EXECUTE: "開示を実施する",
+    StepCode.SEND: "写しを送付する",
+    StepCode.REFUND: "過納の費用を還付する",
     StepCode.CLOSE: "請求を終了する",
     "referral": "所管課の回答を確認する",
-    "remedy": "所管課の実施を確認する",
-    "fee": "費用を受領する",
 }
 
 
@@ -75,6 +77,20 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
         if url and (form == step if step else one.kind == LetterKind.DECISION):
             return {"button": "送付を登録" if one.stage == Status.ISSUED else "発出", "step_url": url}
     return {}
+
+
+def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
+    """A legal deadline runs during most waits, so its last week makes a task too."""
+    is_due = wait.is_due(today) or (task.countdown is not None and task.countdown.days <= WEEK)
+    until = f"（{format_date(wait.until, 'weekday')}まで）" if wait.until else ""
+    return replace(
+        task,
+        verb=wait.verb,
+        detail=f"{wait.heading}{until}。{task.detail}",
+        state=("waiting", wait.state),
+        day=task.day or wait.until,
+        is_awaited=not is_due,
+    )
 
 
 class OnOfficeDays(TaskSource):
@@ -102,6 +118,10 @@ class RequestsToDecide(OnOfficeDays):
 
     def tasks(self, items: list[Any]) -> list[Task]:
         related_rows.prefetch(items)
+        partly_decided = [
+            case for case in items if case.status == RequestStatus.OPEN and related_rows.standing(case, "outcomes")
+        ]
+        related_rows.prefetch(partly_decided, "applications", "payments")
         may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
         return [self._task(case, may) for case in items]
 
@@ -110,18 +130,16 @@ class RequestsToDecide(OnOfficeDays):
         if case.status != RequestStatus.OPEN:  # whose later steps would take queries of their own
             return self.line(case, verb=verb_of(StepCode.NOTICE), detail=term, **_paper_button(case))
         steps = steps_of(case, may, self.day, compares=False)
-        owed = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
-        if current(steps) or not owed:
-            step = current(steps) or awaited(steps) or steps[-1]
-            form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
-            later = dropwhile(lambda one: one.code != StepCode.DECIDED, steps)
-            if left := [one.title for one in later if one is not step and current([one])]:
-                term += f"ほかに必要な対応：{'、'.join(left)}"
-            return self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
-        # The law's deadline runs while a department is asked, so its last week is late too.
-        task = self.line(case, verb="所管課に回答を督促する", detail=f"所管課の回答待ち　{term}".strip())
-        is_late = any(row.due_on and row.due_on < self.day for row in owed)
-        return replace(task, is_awaited=not (is_late or (task.countdown and task.countdown.days <= WEEK)))
+        if wait := present_wait(steps):
+            waits = [step.wait for step in steps if step.is_open and not step.optional]
+            overdue = (other for other in waits if isinstance(other, RequestWait) and other.is_due(self.day))
+            return _as_wait(self.line(case, detail=term), next(overdue, wait), self.day)
+        step = current(steps) or awaited(steps) or steps[-1]
+        form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
+        later = dropwhile(lambda other: other.code != StepCode.DECIDED, steps)
+        if left := [other.title for other in later if other is not step and current([other])]:
+            term += f"ほかに必要な対応：{'、'.join(left)}"
+        return self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
 
     def calendar_items(self) -> list[Any]:
         cases = list(super().calendar_items())
@@ -178,21 +196,38 @@ class RequestsToFinish(TaskSource):
         appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
         # Those are listed as due, but a part that was notified does not wait for the rest.
         is_due = Q(pk__in=DisclosureRequest.objects.filter(deadline_runs()))
+        unpaid = Execution.objects.standing().filter(case=OuterRef("pk"), fee__gt=0, paid_on=None)
         is_listed = Case(
-            When(is_due, then=awaits_execution()), default=~Q(pk__in=under_way), output_field=BooleanField()
+            When(is_due, then=awaits_execution() | Exists(unpaid)),
+            default=~Q(pk__in=under_way),
+            output_field=BooleanField(),
         )
         return ended.filter(is_listed, erased_on=None).exclude(pk__in=appealed)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        return super().read(with_waits(rows).annotate(is_running=deadline_runs(), has_won=Exists(_UPHELD)))
+        return super().read(with_waits(rows).select_related("key").annotate(is_running=deadline_runs()))
 
-    def task(self, row: Any) -> Task:
-        code = EXECUTE if row.is_running else row.waits_for
-        if row.has_won and row.waits_for in (DONE, EXECUTE):  # only the documents themselves tell what is left
-            code = EXECUTE if awaited_executions(row) else DONE
+    def tasks(self, items: list[Any]) -> list[Task]:
+        notified = [case for case in items if case.is_running or case.waits_for in _AFTER_THE_NOTICE]
+        related_rows.prefetch_decided(notified)
+        prefetch_policies(notified)
+        actions = (*DISCLOSURES, "edit_redaction")
+        may = {action for action in actions if rules.may_in_state(self.user, action, RequestStatus.DECIDED)}
+        return [self._task(case, steps_after_notice(case, may, self.day) if case in notified else []) for case in items]
+
+    def _task(self, row: Any, steps: list[Step]) -> Task:
         # Under the same URL the home would merge this row into that of the decision on the rest.
         url = f"{row.get_absolute_url()}#main" if row.is_running else ""
-        return self.line(row, verb=verb_of(code, WAITS[row.waits_for]), step_url=url)
+        step = current(steps) or awaited(steps)
+        if step and isinstance(step.wait, RequestWait):
+            return _as_wait(self.line(row, step_url=url, detail=step.note), step.wait, self.day)
+        if step:
+            return self.line(row, verb=verb_of(step.code, step.name), step_url=url)
+        for lapsed in steps:
+            if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
+                return _as_wait(self.line(row, step_url=url), lapsed.wait, self.day)
+        code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents themselves tell what is left
+        return self.line(row, verb=verb_of(code, WAITS[code]), step_url=url)
 
 
 @register

@@ -7,7 +7,7 @@ from disclosures.cases.views import closing, log, receiving, request_forms
 from disclosures.deadlines import views as terms
 from disclosures.decisions.views import deciding, referring
 from disclosures.desk import views as desk
-from disclosures.execution.views import afterwards, fees
+from disclosures.execution.views import afterwards, events, fees, slips
 from disclosures.letters import views as letters
 from disclosures.redaction import urls as redaction_urls
 from disclosures.redaction.views import redaction
@@ -131,6 +131,14 @@ urlpatterns += in_menu(
         "<int:pk>/third-parties/<int:row>/remove/", afterwards.RemoveThirdPartyView.as_view(), name="remove_third_party"
     ),
     path("<int:pk>/outcomes/<int:row>/execute/", afterwards.ExecuteDisclosureView.as_view(), name="execute_disclosure"),
+    path("<int:pk>/outcomes/<int:row>/apply/", events.RecordApplicationView.as_view(), name="record_application"),
+    path("<int:pk>/applications/<int:row>/remove/", events.RemoveApplicationView.as_view(), name="remove_application"),
+    path("<int:pk>/outcomes/<int:row>/cost.pdf", slips.print_cost_notice, name="print_cost_notice"),
+    path("<int:pk>/outcomes/<int:row>/pay/", events.RecordPaymentView.as_view(), name="record_payment"),
+    path("<int:pk>/payments/<int:row>/remove/", events.RemovePaymentView.as_view(), name="remove_payment"),
+    path("<int:pk>/payments/<int:row>/receipt.pdf", slips.print_receipt, name="print_receipt"),
+    path("<int:pk>/return/", events.RecordRequestReturnView.as_view(), name="record_request_return"),
+    path("<int:pk>/returns/<int:row>/revoke/", events.RevokeCopyReturnView.as_view(), name="revoke_copy_return"),
     path("<int:pk>/executions/<int:row>/pay/", afterwards.PayFeeView.as_view(), name="pay_fee"),
     path("<int:pk>/executions/<int:row>/remove/", afterwards.RemoveExecutionView.as_view(), name="remove_execution"),
     path("<int:pk>/outcomes/<int:row>/appeal/", appeals.FileAppealView.as_view(), name="file_appeal"),

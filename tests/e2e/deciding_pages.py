@@ -6,6 +6,8 @@ from disclosures.appeals.services.parties import Person, join_appeal
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.recipients import Recipient
+from disclosures.execution.services.applications import record_application
+from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind
 from history.writing import SYSTEM
@@ -27,7 +29,7 @@ from tests.e2e.page import Page
 
 def deciding():
     """開示等請求: one that departments look for, one that is carried out, one after a correction."""
-    return [*_asked(), *_carried_out(), *_corrected()]
+    return [*_asked(), *_carried_out(), *_awaiting_money(), *_corrected()]
 
 
 def _department(name):
@@ -74,7 +76,7 @@ def _carried_out():
         joined: ("notify_party", "remove_participant", "edit_party_address"),
         outcome: ("notify_outcome", "remove_outcome", "revise_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party", "edit_third_party_address"),
-        execution: ("pay_fee", "remove_execution"),
+        execution: ("pay_fee", "remove_execution", "revoke_copy_return"),
         appeal: (
             "consult_appeal",
             "report_appeal",
@@ -93,6 +95,25 @@ def _carried_out():
         Page("view_disclosurerequest", "kokai-tanto", [case.pk], query="?tab=course"),
         Page("abandon_revision", "kokai-tanto", [revised.case_id, revised.pk]),
         *[Page(name, "kokai-tanto", [case.pk, row.pk]) for row, names in rows.items() for name in names],
+    ]
+
+
+def _awaiting_money():
+    outcome = notified()
+    application = record_application(
+        outcome, method="sending", applied_on=ON, postage=110, copy_cost=30, on=ON, actor=SYSTEM
+    )
+    payment = record_payment(outcome, amount=30, paid_on=ON, on=ON, actor=SYSTEM)
+    rows = {
+        "record_application": outcome,
+        "record_payment": outcome,
+        "remove_application": application,
+        "remove_payment": payment,
+    }
+    return [
+        Page("view_disclosurerequest", "kokai-tanto", [outcome.case_id]),
+        Page("record_request_return", "kokai-tanto", [executed(notified(), method="sending").case_id]),
+        *[Page(name, "kokai-tanto", [outcome.case_id, row.pk]) for name, row in rows.items()],
     ]
 
 

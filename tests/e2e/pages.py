@@ -239,6 +239,8 @@ EXCUSED = {
     "identify_person": "answers a POST with the page of the referral: tests/disclosures/test_identify_person.py",
     "remove_clauses": "answers a POST and leads to the editor",
     "print_erasure": "a PDF",
+    "print_cost_notice": "a PDF",
+    "print_receipt": "a PDF",
     "refresh_disposal": "answers a POST and leads to the list",
     "print_disposal": "a PDF",
     "print_incident_year": "a PDF",

@@ -52,6 +52,7 @@ NO_TASK = {
     "disclosures.AppealEvent.due_on": "a party's day; the appeal is the office's task until its ruling is served",
     "disclosures.AppealParty.reply_by": "the same day, as a 弁明書 gave it",
     "disclosures.DisclosureRequest.wished_on": "a wish, which binds nobody; the disclosure is a task until it is done",
+    "disclosures.Application.wished_on": "the requester's day; after it the awaited request becomes a task",
     "disclosures.EndReminder.ends_on": "records which deadline a reminder was sent for",
     "disclosures.ThirdParty.due_on": "the third party's day; after it the request's task moves on to the decision",
     "notices.Reminder.kept_until": _EXPIRY,
@@ -107,7 +108,9 @@ PAST = {
         "received_on remedied_on term_entered_on transferred_on"
     ),
     "disclosures.EndReminder": "told_on",
-    "disclosures.Execution": "applied_on executed_on paid_on",
+    "disclosures.Execution": "applied_on executed_on paid_on returned_on",
+    "disclosures.Application": "applied_on",
+    "disclosures.Payment": "paid_on",
     "disclosures.Letter": "issued_on paper_day",
     "disclosures.Look": "looked_at",
     "disclosures.Outcome": "conferred_on decided_on notified_on",

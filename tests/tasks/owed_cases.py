@@ -110,7 +110,7 @@ CASES = [
     Case("councils.EndingTerms", term_ends, "secretary", typed={"number": "2"}),
     Case("councils.FollowUps", councils.followup, "clerk"),
     Case("councils.FollowUpsToReport", councils.followup_answered, "secretary"),
-    Case("disclosures.LapsedCorrections", correction_lapsed, "office", press=["補正の完了*"]),
+    Case("disclosures.LapsedCorrections", correction_lapsed, "office", press=["補正が届いた"]),
     Case("disposal.ListToDrawUp", ran_out, "office"),
     Case("disposal.PartsToConfirm", listed, "clerk"),
     Case("disposal.ListsToDecide", listed, "office_head"),

@@ -10,7 +10,7 @@ from disclosures.deadlines.services import corrections, extending
 from disclosures.decisions.services import deciding, referring, revisions
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
-from disclosures.execution.services import recipients, third_parties
+from disclosures.execution.services import applications, payments, recipients, returns, third_parties
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
@@ -103,6 +103,36 @@ def execute(w):
 @start(notified)
 def executed(w):
     execute(w)
+
+
+def apply(w):
+    given = {"method": "sending", "applied_on": DAY, "postage": 110, "copy_cost": 30}
+    return applications.record_application(w.outcome, on=DAY, actor=w.office, **given)
+
+
+def pay(w):
+    return payments.record_payment(w.outcome, amount=140, paid_on=DAY, on=DAY, actor=w.office)
+
+
+@start(notified)
+def paid(w):
+    apply(w)
+    pay(w)
+
+
+@start(notified)
+def unpaid(w):
+    steps.executed(w.outcome, on=DAY, fee=140)
+
+
+@start(paid)
+def posted(w):
+    w.execution = steps.executed(w.outcome, on=DAY, method="sending", fee=140)
+    closing.close_request(w.case, retention_years=5, on=DAY, actor=w.office)
+
+
+def take_return(w):
+    return returns.record_copy_return(w.execution, returned_on=DAY, on=DAY, actor=w.office)
 
 
 def file_appeal(w):
@@ -315,11 +345,19 @@ PAIRS = [
             "the reason is encrypted in the row, and shown only once the paper is cancelled",
         ),
     ),
+    Pair("record_application", notified, apply, lambda w: remove(w.result, "remove_application", w)),
+    Pair("record_payment", unpaid, pay, lambda w: payments.remove_payment(w.result, reason=REASON, actor=w.office)),
+    Pair(
+        "record_request_return",
+        posted,
+        take_return,
+        lambda w: returns.revoke_copy_return(w.result, reason=REASON, actor=w.office),
+    ),
     Pair(
         "execute_disclosure",
         notified,
         execute,
-        lambda w: remove(w.result, "remove_execution", w),
+        lambda w: payments.remove_execution(w.result, reason=REASON, actor=w.office),
         stays={"Handover gained * execution_id=*": "it is a line of its execution, and counts only with that"},
     ),
     Pair(

@@ -18,6 +18,7 @@ class DisclosuresConfig(AppConfig):
         from disclosures.demo.demo import load_terms
         from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
+        from disclosures.execution.sheets import register_cost_sheets
         from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
         from disclosures.letters.defaults import counter_place, counter_places
         from disclosures.letters.paper_kind import LETTERS
@@ -46,6 +47,7 @@ class DisclosuresConfig(AppConfig):
         register_documents()
         register_shares()
         register_erasure()
+        register_cost_sheets()
         register_jobs()
         register_redaction()
         register_requests()

@@ -40,7 +40,7 @@ register(
         FeeSchedule,
         Group.DISCLOSURES,
         "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
-        ["payment", "request_fee", "sheet_cost"],
+        ["payment", "request_fee", "sheet_cost", "colour_cost", "disc_cost"],
     ),
     Master(
         "execution-policy",

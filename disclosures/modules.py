@@ -5,7 +5,7 @@ from organization.modules import Module, register
 from organization.permissions import PARTS
 
 _GO_ON = {"erase_request", "print_erasure", "look_list"}  # disposal and the trail
-_NAMES = {"disclosures", "letter", "address-page", "request-form", "requests"}
+_NAMES = {"disclosures", "letter", "address-page", "cost-notice", "cost-receipt", "request-form", "requests"}
 
 register(
     Module(

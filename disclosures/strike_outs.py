@@ -16,6 +16,7 @@ _NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None, returns=
 _NOT_LEFT: dict[type[Model], Q] = {
     **dict.fromkeys((models.Execution, models.Appeal, models.RecipientNotice), Q(is_removed=True)),
     **dict.fromkeys((models.RequestCorrection, models.ThirdParty), Q(is_removed=True) | Q(is_notice_unsent=True)),
+    **dict.fromkeys((models.Application, models.Payment), Q(is_removed=True)),
     models.Outcome: Q(is_removed=True) | Q(notified_on=None),
     models.Letter: ~Q(status=models.LetterStatus.ISSUED) | Q(pk__in=_NEVER_SENT),
 }

@@ -117,10 +117,11 @@ def awaits_execution() -> Exists:
     """The requests with a notified disclosure that is not carried out in full. It does not bar the closing."""
     shown = Outcome.objects.standing().filter(case=OuterRef("pk"), kind__in=SHOWING, is_replaced=False)
     shown = shown.filter(case__authority_lost_on=None, case__death_known_on=None, notified_on__isnull=False)
-    handed = Handover.objects.standing().filter(execution__isnull=False)
+    handed = Handover.objects.standing().filter(execution__isnull=False, execution__returned_on=None)
     left = Document.objects.standing().filter(outcome__in=handed.values("execution__outcome"))
     left = left.exclude(pk__in=handed.values("document"))
-    owed = shown.filter(~Q(pk__in=Execution.objects.standing().values("outcome")) | Q(documents__in=left))
+    delivered = Execution.objects.standing().filter(returned_on=None)
+    owed = shown.filter(~Q(pk__in=delivered.values("outcome")) | Q(documents__in=left))
     return Exists(owed)
 
 

@@ -32,7 +32,7 @@ RELATIONS = {
 }
 _OF_THE_PAGE = RELATIONS | {
     "appeal_events": [], "appeal_parties": ["third_party"], "copies": [], "new_withholdings": ["document", "ground"],
-    "originals": [], "recipient_notices": [],
+    "originals": [], "recipient_notices": [], "applications": [], "payments": [],
 }  # fmt: skip
 # The key of a row that is only previewed: no stored row has it, and a query may ask for it.
 UNSAVED = -1
@@ -50,6 +50,22 @@ def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
             remember(_stored, every(case, name), case, name)
 
 
+def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
+    """Prefetch all that the steps after a decision read. A relation without rows takes no query."""
+    if not cases:
+        return
+    rows = for_page(DisclosureRequest.objects.filter(pk__in=[case.pk for case in cases]))
+    flags = list(rows.values(*(f"has_{name}" for name in _OF_THE_PAGE)))
+    for name in _OF_THE_PAGE:
+        if any(row[f"has_{name}"] for row in flags):
+            prefetch(cases, name)
+            continue
+        for case in cases:
+            setattr(case, f"prefetched_{name}", [])
+    for case in cases:
+        _link_rows(case)
+
+
 def for_page(cases: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
     """Each knows which of its relations have rows, for `prefetch_page`."""
     return cases.annotate(**{f"has_{name}": Exists(_all(name).filter(case=OuterRef("pk"))) for name in _OF_THE_PAGE})
@@ -61,6 +77,10 @@ def prefetch_page(case: DisclosureRequest) -> None:
         found = _stored(case, name) if getattr(case, f"has_{name}") else []
         setattr(case, f"prefetched_{name}", found)
         remember(_stored, found, case, name)
+    _link_rows(case)
+
+
+def _link_rows(case: DisclosureRequest) -> None:
     case.read_once = _kept(case)
     rows = {(type(row), row.pk): row for name in _OF_THE_PAGE for row in every(case, name)}
     for row in rows.values():

@@ -77,6 +77,7 @@ class AskRequestCorrectionView(RequestFormView):
     form_class = AskCorrectionForm
     service = corrections.ask_request_correction
     heading = "補正を求める"
+    submit_label = "補正の求めを登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"asked_on": self.today}
@@ -88,6 +89,7 @@ class RescheduleView(RowFormView):
     form_class = RescheduleForm
     service = notices.reschedule_notice
     heading = "期限・送付日の登録"
+    submit_label = "期限・送付日を登録"
     explanation = "{object}　期限を定め直すか、別に作成した通知書を送付した日を登録します。"
     rows = "corrections"
     is_confidential = False
@@ -103,6 +105,7 @@ class SettleRequestCorrectionView(RowFormView):
     form_class = SettleCorrectionForm
     service = corrections.settle_request_correction
     heading = "補正の完了"
+    submit_label = "補正を受け付けた"
     rows = "corrections"
 
     def get_initial(self) -> dict[str, Any]:
@@ -153,6 +156,7 @@ class NotifyMassView(RequestFormView):
     form_class = MassForm
     service = extending.notify_mass
     heading = "期限の特例の通知"
+    submit_label = "期限の特例を登録"
     is_confidential = False
 
     def get_initial(self) -> dict[str, Any]:

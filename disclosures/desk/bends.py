@@ -10,6 +10,8 @@ from disclosures.appeals.stays import is_stayed
 from disclosures.cases.steps.progress import Progress
 from disclosures.deadlines.notices import left_on
 from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
+from disclosures.execution.plans import Plan
+from disclosures.execution.services.returns import is_posted
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, Letter, LetterKind, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
@@ -58,6 +60,16 @@ def _pending(now: Progress) -> list[Appeal]:
     return [one for one in now.appeals if one.ruled_on is None]
 
 
+def _has_postings(now: Progress) -> bool:
+    has_letters = any(letter.sent_on and letter.dispatch_key for letter in now.letters)
+    return has_letters or any(map(is_posted, now.rows("executions")))
+
+
+def _open_to_application(now: Progress) -> list[Outcome]:
+    plans = [Plan(outcome, now.today) for outcome in now.outcomes]
+    return [plan.outcome for plan in plans if plan.is_offered and (plan.due_documents or not plan.documents)]
+
+
 def _revisable(now: Progress) -> list[Outcome]:
     told = [one for one in now.outcomes if one.notified_on and one.kind != OutcomeKind.REVOKED]
     return [] if now.case.lapsed_on else [one for one in told if not (one.is_replaced or one.awaits)]
@@ -90,8 +102,8 @@ BENDS = (
     Bend("revise_outcome", "通知した決定を改める、文書が後から見つかった", "決定の見直し", _revisable),
     Bend("abandon_revision", "決定の見直しが不要になった", "見直しの取りやめ",
          lambda now: [one for one in now.outcomes if one.awaits]),
-    Bend("issue_letter", "送付した書類が戻ってきた", "返戻の登録",
-         lambda now: [one for one in now.letters if one.sent_on and one.dispatch_key]),
+    Bend("record_request_return", "送付した書類や写しが戻ってきた", "返戻の登録", _has_postings),
+    Bend("record_application", "実施の方法や日の申出があった", "申出の登録", _open_to_application),
     Bend("strike_out_request", "同じ請求を二重に入力した", "受付の取消し",
          lambda now: not (_left(now) or now.appeals or any(one.notified_on for one in now.outcomes))),
     Bend("correct_request_day", "請求のあった日を誤って入力した", "請求のあった日の訂正"),
@@ -113,7 +125,5 @@ def link_to(action: str, row: Model) -> tuple[str, str]:
     """The name and the URL of a bend's row."""
     if isinstance(row, Referral):
         return row.department.name, reverse(action, args=[row.pk])
-    if isinstance(row, Letter):  # whoever issues it records its return
-        return f"{row.get_kind_display()}　{row.number}".strip(), reverse("record_return", args=[row.dispatch_key])
     name = f"{format_date(row.filed_on)}受付" if isinstance(row, Appeal) else words_of(cast(Outcome, row))
     return name, reverse(action, args=[row.case_id, row.pk])  # type: ignore[attr-defined]

@@ -7,37 +7,45 @@ from django.db import transaction
 
 from disclosures.cases.forms.closing import CloseForm
 from disclosures.cases.open_points import refusals
-from disclosures.cases.services.closing import awaited_executions, close_request
+from disclosures.cases.services.closing import awaited_executions, close_request, unfinished
 from disclosures.cases.views.closing import usual_years
-from disclosures.execution.forms.afterwards import POSTING, ExecuteDisclosureForm
+from disclosures.execution.accounts import accounts_of
+from disclosures.execution.forms.handover import ExecuteDisclosureForm
+from disclosures.execution.plans import plans_of
 from disclosures.execution.views.afterwards import ExecuteDisclosureView
-from disclosures.models import Execution, Method
-
-_UNUSUAL = ("applied_on", "is_late_excused", "waived", "file")
+from disclosures.models import DisclosureRequest, Execution, RequestStatus
 
 
 class ExecuteAndClose(ExecuteDisclosureView):
-    submit_label = "実施を登録"
+    has_closed = False
 
     def get_form(self, form_class: object = None) -> ExecuteDisclosureForm:
         form: ExecuteDisclosureForm = super().get_form()
-        case, fields = self.subject, form.fields
-        if fields["sheets"].initial:
-            fields["method"].initial = case.wished_method or Method.COPY
-        fields["paid_on"].initial = self.today if fields["fee"].initial else None
-        if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) == 1:
-            fields["closes"] = forms.BooleanField(label="あわせて請求を終了する", required=False, initial=True)
-            fields["retention_years"] = years = deepcopy(CloseForm.base_fields["retention_years"])
-            years.required, years.initial = bool(form.data.get("closes")), usual_years(case)
-            form.optional_notes = form.optional_notes | {"retention_years": "終了するときは必須"}
-        form.SECTIONS = (POSTING, ("申出、減免、PDFの検査", _UNUSUAL))  # type: ignore[assignment]
-        form.opens_all = case.wished_method == Method.ONLINE and not form.offers
+        case = self.subject
+        if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) <= 1:
+            form.fields["closes"] = forms.BooleanField(required=False, widget=forms.HiddenInput)  # of a released POST
+            if case.status != RequestStatus.OPEN or form.data.get("closes"):
+                years = deepcopy(CloseForm.base_fields["retention_years"])
+                years.required = bool(form.data.get("closes"))
+                years.initial = usual_years(case)
+                years.help_text = "翌年度の4月1日から起算します。空欄の場合は、請求を終了しません。"
+                form.fields["retention_years"] = years
+                form.optional_notes = form.optional_notes | {"retention_years": "あわせて終了するとき"}
         return form
 
     @transaction.atomic
     def perform(self, form: ExecuteDisclosureForm) -> Execution:
         execution: Execution = super().perform(form)
-        if form.cleaned_data.get("closes"):
-            years = form.cleaned_data["retention_years"]
+        years = form.cleaned_data.get("retention_years")
+        if years and (form.cleaned_data["closes"] or (form.is_from_page and self._is_finished(execution.case))):
             close_request(self.subject, retention_years=years, on=self.today, actor=self.user)
+            self.has_closed = True
         return execution
+
+    def _is_finished(self, case: DisclosureRequest) -> bool:
+        if refusals(case) or unfinished(case, self.today) or plans_of(case, awaited_executions(case), self.today):
+            return False
+        return not any(account.refundable for account in accounts_of(case))
+
+    def get_success_message(self, result: Execution) -> str:
+        return super().get_success_message(result) + ("請求を終了しました。" if self.has_closed else "")

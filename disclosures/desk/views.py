@@ -18,6 +18,7 @@ from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.handling import answering
 from disclosures.cases.steps.progress import Progress
+from disclosures.cases.steps.waits import present_wait
 from disclosures.cases.views import case as panels
 from disclosures.cases.views.answering import REQUESTS, find_open, find_request
 from disclosures.cases.wording import present_subject
@@ -105,6 +106,9 @@ class RequestDesk(Desk[Letter]):
         self.papers, self.may_issue = self.progress.letters, "issue_letter" in self.may
         steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
         self.is_appealed = awaited(one for one in steps if one.code == StepCode.APPEAL) is not None
+        self.wait = present_wait(steps)
+        if self.request.method == "POST" and (named := _named_execution(steps, self.query.get("step", ""))):
+            return named
         is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
             step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
@@ -144,6 +148,7 @@ class RequestDesk(Desk[Letter]):
             "bends": [(*words, self._opened(url)) for *words, url in self.unusual],
             "tab": self.request.GET.get("tab", ""),
             "sees_course": True,
+            "wait": self.wait,
             "is_appealed": self.is_appealed and case.status == RequestStatus.DECIDED,
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
             "changeable": next(changeable, None),
@@ -183,6 +188,16 @@ class RequestDesk(Desk[Letter]):
         letter.opened_words = words_of(letter)
         paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
         return {"has_paper": True, "letter": letter, "paper": paper}
+
+
+def _named_execution(steps: list[Step], url: str) -> list[Step] | None:
+    """A released program posts an execution to the desk, whichever event the wait before it expects."""
+    for step in steps:
+        if step.code == StepCode.EXECUTE and step.wait and step.button:
+            for event in (step.button, *step.wait.events):
+                if event.url.startswith(f"{url}?method="):
+                    return leading(steps, step, Button(event.label, url))
+    return None
 
 
 def _is_being_written(letter: Letter, *, decides: bool) -> bool:

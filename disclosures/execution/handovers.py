@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.cases import related_rows
-from disclosures.models import DisclosureRequest, Document, Method, Outcome
+from disclosures.models import Application, DisclosureRequest, Document, Method, Outcome
 from disclosures.redaction.marks import keyed
 from disclosures.redaction.parts import NOT_DISCLOSED, basis_of
 
@@ -17,11 +17,12 @@ class Disclosed(NamedTuple):
     name: str
     methods: set[str]
     is_given_up: bool
+    is_returned: bool = False  # its copy was made and charged, and came back by post
 
     @property
     def is_left(self) -> bool:
         """Whether it keeps the request from being closed."""
-        return not (self.methods or self.is_given_up)
+        return (self.is_returned or not self.methods) and not self.is_given_up
 
     @property
     def is_copied(self) -> bool:
@@ -53,15 +54,18 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
     since = (decision.appeal and (decision.told_on or decision.appeal.ruled_on)) or date.min
     rows = related_rows.standing(case, "handovers")
     unnamed = set(related_rows.standing(case, "executions")) - {row.execution for row in rows}
-    of_all = {one.method for one in unnamed if one.outcome_id == outcome.pk and one.executed_on >= since}
+    of_all = {row for row in unnamed if row.outcome_id == outcome.pk and row.executed_on >= since}
     rows = [row for row in rows if not (row.execution and row.execution.is_removed)]
     found = []
     for document, name in names.items():
         if decision.appeal and basis_of(document).obstacle == NOT_DISCLOSED:  # another 実施機関's refusal stands
             continue
         key = (document.pk, parts_key(document))
-        methods = {row.execution and row.execution.method for row in rows if (row.document_id, row.parts_key) == key}
-        found.append(Disclosed(document, name, of_all | methods - {None}, None in methods))
+        own = {row.execution for row in rows if (row.document_id, row.parts_key) == key}
+        executions = of_all | own - {None}
+        methods = {execution.method for execution in executions if not execution.returned_on}
+        is_returned = any(execution.returned_on for execution in executions) and methods <= {Method.READING}
+        found.append(Disclosed(document, name, methods, None in own, is_returned))
     return found
 
 
@@ -74,3 +78,16 @@ def told_disclosures(case: DisclosureRequest) -> list[list[Disclosed]]:
 def documents_left(case: DisclosureRequest) -> list[Disclosed]:
     """Of all decisions."""
     return [one for some in told_disclosures(case) for one in some if one.is_left]
+
+
+def present_application(outcome: Outcome) -> Application | None:
+    """Return the latest 申出 about the decision in force, unless the copies that it asked for have come back."""
+    applications: list[Application] = related_rows.of(outcome, "applications")
+    if not applications:
+        return None
+    latest = applications[-1]
+    appeal = in_force(outcome).appeal
+    is_spent = any(
+        row.returned_on and row.application_id == latest.pk for row in related_rows.of(outcome, "executions")
+    )
+    return latest if latest.appeal_id == (appeal.pk if appeal else None) and not is_spent else None

@@ -30,6 +30,12 @@ def problems_of(text: str, paper_day: date) -> Iterator[str]:
             yield "終了の時刻を、開始の時刻より後にしてください"
 
 
+def offered_days(text: str, paper_day: date) -> list[date]:
+    """Return the days that bound the period in which the requester may come, in their order."""
+    lines = [line for line in text.splitlines() if ITEMS[1] in line]
+    return sorted(day for line in lines for day in days_in(line, paper_day))
+
+
 def hours_in(text: str) -> dict[str, str]:
     """`opens` and `closes` as a letter spells them; empty unless `text` names exactly one period."""
     plain = unicodedata.normalize("NFKC", text)

@@ -3,8 +3,10 @@
 from disclosures.models.afterwards import Appeal, AppealParty, Execution, RecipientNotice, ThirdParty
 from disclosures.models.appeals import AppealEvent, EventKind, NewWithholding
 from disclosures.models.choices import (
+    AT_THE_COUNTER,
     ENDINGS,
     Finding,
+    IdentityProof,
     Intake,
     Method,
     OutcomeKind,
@@ -22,6 +24,7 @@ from disclosures.models.letters import Letter, LetterKind, LetterStatus
 from disclosures.models.name_searches import NameSearch
 from disclosures.models.notes import WISH_NOTES, CaseNote, NoteKind
 from disclosures.models.ordinances import ClosedDay, ExecutionPolicy, FeeSchedule
+from disclosures.models.payments import Application, Payment, PaymentKind
 from disclosures.models.people import Look, RequesterIdentity, SeenProof
 from disclosures.models.policies import TermPolicy
 from disclosures.models.redaction import (
@@ -50,11 +53,13 @@ from disclosures.models.reference import (
 from disclosures.models.requests import DisclosureRequest, Requester
 
 __all__ = [
+    "AT_THE_COUNTER",
     "ENDINGS",
     "WISH_NOTES",
     "Appeal",
     "AppealEvent",
     "AppealParty",
+    "Application",
     "BandKind",
     "CaseNote",
     "ClosedDay",
@@ -76,6 +81,7 @@ __all__ = [
     "Finding",
     "Ground",
     "Handover",
+    "IdentityProof",
     "Intake",
     "Letter",
     "LetterKind",
@@ -92,6 +98,8 @@ __all__ = [
     "Outcome",
     "OutcomeKind",
     "PartyRole",
+    "Payment",
+    "PaymentKind",
     "Phrase",
     "ProofKind",
     "Proves",

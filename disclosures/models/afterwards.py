@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from common.validators import MAX_REASON, reason_text
-from disclosures.models.choices import Finding, Method, OutcomeKind, PartyRole, Ruling, SpecialBasis
+from disclosures.models.choices import Finding, IdentityProof, Method, OutcomeKind, PartyRole, Ruling, SpecialBasis
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from dispatches.models import POSTAL_WAYS
@@ -69,6 +69,15 @@ class Execution(AboutRequest, TrackedModel):
     applied_on = models.DateField("申出のあった日", null=True, blank=True)  # 法第87条第3項
     executed_on = models.DateField("実施した日")
     sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
+    colour_sheets = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)
+    discs = models.PositiveIntegerField("光ディスクの枚数", null=True, blank=True)
+    application = models.ForeignKey(
+        "Application", models.PROTECT, null=True, blank=True, related_name="executions", verbose_name="実施の申出"
+    )
+    identity_proof = models.CharField("本人確認の書類", max_length=12, choices=IdentityProof, blank=True, default="")
+    returned_on = models.DateField("返戻日", null=True, blank=True)
+    # Once this is set, `fee`, `waived` and `paid_on` follow the decision's payments (disclosures.execution.accounts).
+    charge = models.PositiveIntegerField("納付を求めた額（円）", null=True, blank=True)
     fee = models.PositiveIntegerField("費用（円）", default=0)
     waived = models.PositiveIntegerField("費用の減免額（円）", null=True, blank=True)  # `fee` is what is left
     paid_on = models.DateField("費用の受領日", null=True, blank=True)

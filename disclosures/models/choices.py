@@ -56,6 +56,18 @@ class Method(models.TextChoices):
     ONLINE = "online", "電子データの提供"
 
 
+# The methods for which the requester comes to the office.
+AT_THE_COUNTER = (Method.READING, Method.COPY)
+
+
+class IdentityProof(models.TextChoices):
+    """The requester shows one of these at the counter."""
+
+    LICENCE = "licence", "運転免許証"
+    NUMBER_CARD = "number_card", "個人番号カード"
+    OTHER = "other", "その他"
+
+
 # What ends a request, or a part of it, without a decision.
 ENDINGS = (OutcomeKind.WITHDRAWN, OutcomeKind.DECEASED)
 

@@ -203,6 +203,8 @@ class Document(AboutRequest, TrackedModel, HasPage):
     )
     title = SealedField("文書の件名", longest=400)
     pages = models.PositiveIntegerField("枚数", null=True, blank=True)
+    colour_pages = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)
+    discs = models.PositiveIntegerField("光ディスクの枚数", null=True, blank=True)
     outcome = models.ForeignKey(
         Outcome, models.PROTECT, null=True, blank=True, related_name="documents", verbose_name="処理の結果"
     )

@@ -60,8 +60,10 @@ class FeeSchedule(Dated):
         "開示請求の手数料（円）", default=0, help_text="1件当たりの額です。無料のときは0にします。"
     )
     sheet_cost = models.PositiveIntegerField("写し1枚の費用（円）")
+    colour_cost = models.PositiveIntegerField("カラーの写し1枚の費用（円）", null=True, blank=True)
+    disc_cost = models.PositiveIntegerField("光ディスク1枚の費用（円）", null=True, blank=True)
     other_costs = models.CharField(
-        "その他の写しの費用", max_length=200, blank=True, help_text="カラー、光ディスクなど。通知書に記載されます。"
+        "その他の写しの費用", max_length=200, blank=True, help_text="通知書に記載されます。計算には含みません。"
     )
     payment = models.CharField("納付方法", max_length=200, help_text="通知書に記載されます。")
     reduction = models.CharField("減免の要件と手続", max_length=200, blank=True, help_text="通知書に記載されます。")

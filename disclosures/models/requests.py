@@ -103,6 +103,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     """開示等請求: what a person asks about their own data. In code a `case`: a request is what a browser sends."""
 
     is_statutory_maximum: bool  # annotated by `with_statutory_maximum`
+    opened_person: dict[str, str]  # set for a sheet, once the look is logged
     read_once: dict[object, object] | None = None  # disclosures.cases.related_rows
 
     fiscal_year = models.PositiveSmallIntegerField("年度", editable=False)

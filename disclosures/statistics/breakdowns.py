@@ -33,8 +33,8 @@ _OTHER_ORGANS = {SEVERAL_ORGANS: "複数の実施機関", NO_ORGAN: "所管課�
 # 開示の実施: label, unit and aggregate by code.
 _EXECUTIONS: Mapping[str, tuple[str, str, Any]] = {
     "readings": ("閲覧", "件", Count("pk", filter=Q(method=Method.READING))),
-    "copies": ("写しの交付", "件", Count("pk", filter=~Q(method=Method.READING))),
-    "copied_sheets": ("写しの枚数", "枚", Sum("sheets", default=0)),
+    "copies": ("写しの交付", "件", Count("pk", filter=~Q(method=Method.READING) & Q(returned_on=None))),
+    "copied_sheets": ("写しの枚数", "枚", Sum("sheets", filter=Q(returned_on=None), default=0)),
     "fees": ("費用", "円", Sum("fee", default=0)),
 }
 # (year, dimension) → the dimension's value → (what is counted, kind of request) → number

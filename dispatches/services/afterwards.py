@@ -64,15 +64,19 @@ def revoke_sending(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -
     return _follow(save(dispatch, actor, "revoke_sending", reason), row, before, on, actor)
 
 
+def require_return_day(sent_on: date, returned_on: date, on: date) -> None:
+    if not sent_on <= returned_on <= on:
+        words = f"返戻日は、送付日（{format_date(sent_on)}）から本日（{format_date(on)}）までの日にしてください。"
+        raise ValidationError({"returned_on": words})
+
+
 @transaction.atomic
 def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Actor) -> Dispatch:
     """返戻の登録: the posting stays on record, and the paper is owed again. Raises OtherStage, ValidationError."""
     dispatch, row = locked(dispatch, actor, "record_return")
     if (before := dispatch.counts_from) is None or not dispatch.paper_kind.ways:
         raise OtherStage("送付済みの書類ではないため、返戻は登録できません。")
-    if not before <= returned_on <= on:
-        words = f"返戻日は、送付日（{format_date(before)}）から本日（{format_date(on)}）までの日にしてください。"
-        raise ValidationError({"returned_on": words})
+    require_return_day(before, returned_on, on)
     dispatch.returns.append({"sent_on": str(before), "way": dispatch.way, "returned_on": str(returned_on)})
     dispatch.status = Status.ISSUED if dispatch.is_in_force else dispatch.status
     dispatch.sent_on, dispatch.way = None, ""

@@ -148,8 +148,10 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
     )
     if item["stage"] == "answered":
         attach_record(case.documents.get(), case.identity.opened("name"), day)
-    if item["stage"] == "decided":
+    if item["stage"] in ("decided", "notified"):
         day = scenario.ago(1)
-        deciding.decide_request(
+        outcome = deciding.decide_request(
             case, kind=OutcomeKind.PARTIAL, decided_on=day, scope=deciding.Scope(), reason="", on=day, actor=SYSTEM
         )
+        if item["stage"] == "notified":
+            deciding.notify_outcome(outcome, notified_on=day, on=day, actor=SYSTEM)

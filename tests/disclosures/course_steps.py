@@ -19,7 +19,7 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, undecided
 from disclosures.execution.recipients import Recipient, corrected_on
-from disclosures.execution.services import executing, fees, recipients, third_parties
+from disclosures.execution.services import executing, fees, payments, recipients, third_parties
 from disclosures.letters import services as letters
 from disclosures.letters.services.decisions import rule_with_letter
 from disclosures.letters.subjects import course_subjects
@@ -238,7 +238,7 @@ class RequestSteps(Sending, Course):
 
     @step(standing("executions"))
     def remove_execution(self, execution):
-        remove_row(execution, action="remove_execution", **self.why)
+        payments.remove_execution(execution, **self.why)
 
     @step(when=corrected_on)
     def list_recipients(self, case):

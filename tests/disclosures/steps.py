@@ -53,7 +53,7 @@ def decided(case, kind=OutcomeKind.FULL, documents=(), part="", leaves_rest=Fals
 
 def notified(case=None, on=ON, **given):
     """A decision that shows something and was told."""
-    outcome = decided(case or received(), **given)
+    outcome = decided(case or received(), on=max(on, ON), **given)
     return notify_outcome(outcome, notified_on=on, on=on, actor=SYSTEM)
 
 

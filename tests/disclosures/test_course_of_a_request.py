@@ -24,6 +24,7 @@ from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.draft_steps import DRAFT_ROUTES, DraftSteps
 from tests.disclosures.entry_steps import ENTRY_ROUTES, EntrySteps
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, requester_kind
+from tests.disclosures.handover_steps import HANDOVER_ROUTES, HandoverSteps
 from tests.disclosures.notice_steps import NOTICE_ROUTES, NoticeSteps
 from tests.disclosures.revision_steps import RevisionSteps
 from tests.disclosures.steps import ON, correction, executed
@@ -73,7 +74,7 @@ def _ward():
 _rows, ward = shared(_ward)
 
 
-class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestSteps):
+class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, RevisionSteps, RequestSteps):
     ROUTES = (
         *NOTICE_ROUTES,
         f"{SHOWN} execute_disclosure pay_fee close_request erase_request",
@@ -99,6 +100,7 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
         *(f"disclosure decide_request:kind={kind}" for kind in ("absent", "dismissed", "transferred")),
         *(f"correction decide_request:kind={kind}" for kind in ("accepted", "partly_accepted", "declined")),
         *ENTRY_ROUTES,
+        *HANDOVER_ROUTES,
         *DRAFT_ROUTES,
         "disclosure withdraw_request close_request file_inaction_appeal",
         "disclosure file_inaction_appeal withdraw_request",
@@ -149,6 +151,7 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
         self.days_are_in_order(case)
         self.only_what_has_left_moves_the_deadline(case)
         self.check_entries(case)
+        self.the_money_adds_up(case)
         self.what_is_withheld_fits_the_result(case)
         self.a_decision_is_a_draft_until_its_approval(case)
         self.nothing_refused_or_revoked_is_shown(case)
@@ -236,7 +239,9 @@ class RequestCourse(DraftSteps, EntrySteps, NoticeSteps, RevisionSteps, RequestS
     def each_document_is_charged_once_and_none_is_forgotten(self, case):
         """Of the decisions that no ruling has changed."""
         handovers = case.handovers.filter(is_removed=False).exclude(execution__is_removed=True)
-        assert case.status == RequestStatus.CLOSED or case.appeals.exists() or not handovers.filter(execution=None)
+        handovers = handovers.filter(execution__returned_on=None)
+        is_resumed = case.appeals.exists() or case.history.filter(action="record_request_return").exists()
+        assert case.status == RequestStatus.CLOSED or is_resumed or not handovers.filter(execution=None)
         outcomes = case.outcomes.standing().filter(kind__in=(OutcomeKind.FULL, OutcomeKind.PARTIAL))
         for outcome in outcomes.exclude(appeals__ruling__in=UPHOLDING).exclude(notified_on=None):
             for document in outcome.documents.standing():

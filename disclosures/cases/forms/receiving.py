@@ -44,7 +44,7 @@ class RequestForm(ConditionalForm):
     )
 
     received_on = day_box("請求のあった日")
-    intake = forms.ChoiceField(label="受付の方法", choices=Intake)
+    intake = forms.ChoiceField(label="受付の方法", choices=[("", _CHOOSE), *Intake.choices])
     requester_kind = forms.ModelChoiceField(
         label="請求者の区分",
         queryset=RequesterKind.objects.none(),

@@ -15,7 +15,13 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked, settled_status
 from disclosures.decisions.outcomes import SHOWING
-from disclosures.execution.handovers import disclosed_by, documents_left, parts_key, told_disclosures
+from disclosures.execution.handovers import (
+    disclosed_by,
+    documents_left,
+    parts_key,
+    present_application,
+    told_disclosures,
+)
 from disclosures.models import DisclosureRequest, Handover, LetterStatus, Outcome, RequestStatus
 from dispatches.models import UNDELIVERED, Status
 from history.errors import DomainError
@@ -38,9 +44,16 @@ class AwaitedExecution(NamedTuple):
         case = self.outcome.case
         return bool(self.outcome.is_as_wished and (case.wished_method or case.wished_on)) and not self.follows_ruling
 
+    @property
+    def is_asked_for(self) -> bool:
+        """Return whether the requester has asked for it, so that it cannot lapse."""
+        if self.needs_no_application or present_application(self.outcome):
+            return True
+        return not self.follows_ruling and any(row.returned_on for row in related_rows.of(self.outcome, "executions"))
+
     def is_due(self, on: date) -> bool:
         """Whether the person may still come for it, which keeps the request from being closed."""
-        return self.apply_by is not None and (on <= self.apply_by or self.needs_no_application)
+        return self.apply_by is not None and (on <= self.apply_by or self.is_asked_for)
 
 
 class NotFinished(DomainError):
@@ -90,7 +103,7 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     rest = [one for some in begun for one in some if one.is_left]
     found = [
         f"{'裁決に基づく' if one.follows_ruling else ''}開示を実施していません"
-        + ("（申出は不要です）" if one.needs_no_application else f"（申出は{format_date(one.apply_by)}まで）")
+        + ("" if one.is_asked_for else f"（申出は{format_date(one.apply_by)}まで）")
         for one in awaited_executions(case)
         if one.apply_by and one.is_due(on) and all(other.document.outcome_id != one.outcome.pk for other in rest)
     ]
@@ -119,7 +132,7 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
                 continue
             # Between a ruling and the notice after it, the appeal's own steps lead.
             documents = disclosed_by(outcome) if is_anew or not decision.appeal else []
-            days = [one.executed_on for one in executed if one.outcome_id == outcome.pk]
+            days = [one.executed_on for one in executed if one.outcome_id == outcome.pk and not one.returned_on]
             is_begun = any(on >= day or not is_anew for on in days)
             if any(one.is_left for one in documents) if documents else not is_begun:
                 told.append((outcome, day, is_anew))
@@ -141,7 +154,7 @@ def owed_after_ruling(case: DisclosureRequest) -> list[AwaitedExecution]:
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
     """終了の取消し: back to what it was, and what was given up is owed again. Raises ReasonRequired, AlreadyErased."""
     # A program may still reopen a request that its appeal has reopened.
-    case = locked(case, actor, _RESUMING if _closed_before_appeal(case) else "reopen_request")
+    case = locked(case, actor, _RESUMING if _closed_before(case, _RESUMING) else "reopen_request")
     _reopen(case, actor, "reopen_request", reason)
     for row in case.handovers.standing().filter(execution=None):
         take_back(row, actor, "reopen_request", reason)
@@ -154,20 +167,28 @@ def resume_for_appeal(case: DisclosureRequest, actor: Actor) -> None:
         _reopen(case, actor, _RESUMING, "審査請求の手続のため")
 
 
-def close_as_before(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:
-    """Undo `resume_for_appeal` where the appeal was a false entry, and nothing else has happened since."""
-    if (day := _closed_before_appeal(case)) and not (
+def resume_for_return(case: DisclosureRequest, actor: Actor, action: str) -> None:
+    """Reopen a locked request whose copies have come back. What was given up stays so. Raises AlreadyErased."""
+    if case.status == RequestStatus.CLOSED:
+        _reopen(case, actor, action, "写しが返戻されたため")
+
+
+def close_as_before(
+    case: DisclosureRequest, actor: Actor, action: str, reason: str, resumed_by: str = _RESUMING
+) -> None:
+    """Close a request again that a false entry has reopened, if nothing else has happened since."""
+    if (day := _closed_before(case, resumed_by)) and not (
         case.appeals.standing().filter(ruled_on__gt=day).exists() or refusals(case) or unfinished(case, day)
     ):
         case.store_as(actor, action=action, reason=reason, status=RequestStatus.CLOSED, closed_on=day)
 
 
-def _closed_before_appeal(case: DisclosureRequest) -> date | None:
-    """The day of its closing, where an appeal has reopened it and nothing has changed it since."""
+def _closed_before(case: DisclosureRequest, resumed_by: str) -> date | None:
+    """Return the day of its closing, where that action has reopened it and nothing has changed it since."""
     versions = case.history.order_by("history_id")
     closed = versions.filter(status=RequestStatus.CLOSED).last()
     since = list(versions.filter(history_id__gt=closed.history_id).values_list("action", flat=True)) if closed else []
-    return closed.closed_on if since and set(since) == {_RESUMING} else None
+    return closed.closed_on if since and set(since) == {resumed_by} else None
 
 
 def _reopen(case: DisclosureRequest, actor: Actor, action: str, reason: str) -> None:

@@ -254,7 +254,8 @@ def _check_disclosure(case: DisclosureRequest) -> None:
     """Raise ValidationError where the earlier request, if it is one of this ward, was not carried out on that day."""
     if case.disclosure is None:
         return
-    days = case.disclosure.executions.standing().order_by("executed_on").values_list("executed_on", flat=True)
+    delivered = case.disclosure.executions.standing().filter(returned_on=None)
+    days = delivered.order_by("executed_on").values_list("executed_on", flat=True)
     if not days:
         raise ValidationError({"disclosure": f"{case.disclosure.number}には、開示の実施の記録がありません。"})
     if case.disclosed_on not in days:

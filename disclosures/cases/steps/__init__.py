@@ -5,8 +5,9 @@ from dataclasses import replace
 from datetime import date
 
 from disclosures.appeals import steps as appeals
-from disclosures.cases.steps import afterwards, handling
+from disclosures.cases.steps import afterwards, handling, handover
 from disclosures.cases.steps.progress import Progress
+from disclosures.cases.steps.waits import with_work_first
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import DisclosureRequest
 from disclosures.redaction import steps as redaction
@@ -29,13 +30,26 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
         *handling.decision(progress),
         *afterwards.notices(progress),
         *redaction.copies(progress),
-        *afterwards.execution(progress),
-        *afterwards.fees(progress),
+        *handover.execution(progress),
+        *handover.fees(progress),
         *([] if is_ruled else recipients),
         *appeals.appeals(progress),
-        *afterwards.execution_after_ruling(progress),
+        *handover.execution_after_ruling(progress),
         *(recipients if is_ruled else []),
         *afterwards.closing(progress),
     ]
     count = OfficeDays().countdown
-    return [replace(step, count=count) if step.due else step for step in steps]
+    return [replace(step, count=count) if step.due else step for step in with_work_first(steps, today)]
+
+
+def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
+    """Return only the steps that carry its decisions out, for a list of many requests."""
+    progress = Progress(case, may, today, compares=False)
+    steps = [
+        *redaction.copies(progress),
+        *handover.execution(progress),
+        *handover.fees(progress),
+        *handover.execution_after_ruling(progress),
+        *afterwards.recipients(progress),
+    ]
+    return with_work_first(steps, today)

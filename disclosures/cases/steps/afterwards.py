@@ -1,20 +1,19 @@
 """The steps after a decision, up to the erasure."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
+from datetime import date, timedelta
 
-from disclosures.appeals.decisions import first_told_on, in_force, is_revoked
-from disclosures.appeals.stays import is_contested
+from disclosures.appeals.decisions import is_revoked
 from disclosures.cases.open_points import refusals
-from disclosures.cases.services.closing import AwaitedExecution, unfinished
+from disclosures.cases.services.closing import unfinished
 from disclosures.cases.services.erasing import erasable_from
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
-from disclosures.decisions.outcomes import SHOWING, words_of
-from disclosures.execution.handovers import disclosed_by
+from disclosures.cases.steps.waits import RequestWait
+from disclosures.decisions.outcomes import words_of
 from disclosures.execution.recipients import corrected_on, untold
 from disclosures.execution.remedies import Remedy, remedies_of
-from disclosures.execution.services.executing import CONTESTED, why_not_executable
 from disclosures.execution.services.third_parties import is_told
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
@@ -23,6 +22,7 @@ from disclosures.models.requests import DisclosureRequest
 from dispatches.models import Status
 from web.steps import Link, Step
 
+_TIME_TO_REMEDY = timedelta(days=7)
 _GONE = (Status.SENT, Status.REPLACED)
 
 
@@ -64,62 +64,6 @@ def _notices_of(progress: Progress, outcome: Outcome, *, is_one_of_several: bool
                 note=f"{subject.words}。決定後直ちに通知します（法第86条第3項）。",
                 links=progress.links("通知日のみ登録", "tell_third_party", party.pk),
             )
-
-
-def execution(progress: Progress) -> Iterator[Step]:
-    """開示の実施: one step for all decisions that disclose."""
-    case, title = progress.case, "開示の実施"
-    if case.kind != RequestKind.DISCLOSURE:
-        return
-    shown = [row for row in progress.outcomes if row.kind in SHOWING and case.lapsed_on is None]
-    awaited = [one for one in progress.awaited if not one.follows_ruling]
-    shown = [row for row in shown if in_force(row).discloses]
-    if awaited and not progress.is_closed:
-        yield replace(_execute(progress, title, awaited), code=StepCode.EXECUTE)
-    elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
-        yield Step(title, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
-    elif last := next(reversed(progress.rows("executions")), None):
-        yield Step(title, done=True, note=f"{day_text(last.executed_on)}　{last.get_method_display()}")
-
-
-def execution_after_ruling(progress: Progress) -> Iterator[Step]:
-    """The same of what a 裁決 has granted."""
-    awaited = [one for one in progress.awaited if one.follows_ruling]
-    if awaited and not progress.is_closed:
-        yield _execute(progress, "裁決に基づく開示の実施", awaited)
-
-
-def _execute(progress: Progress, title: str, awaited: Sequence[AwaitedExecution]) -> Step:
-    first, *others = awaited
-    if why := why_not_executable(first.outcome, progress.today):
-        return Step(title, note=why)
-    links = [
-        link
-        for one in others
-        for link in progress.links(f"{words_of(one.outcome)}の実施", "execute_disclosure", one.outcome.pk)
-    ]
-    button = progress.button("実施を登録", "execute_disclosure", first.outcome.pk)
-    if is_contested(first.outcome):
-        return Step(title, optional=True, note=CONTESTED, links=links, button=button)
-    is_appealed = any(one.ruled_on is None for one in progress.appeals)  # which leads, and bars the closing
-    if ((documents := disclosed_by(first.outcome)) or first.follows_ruling) and not is_appealed:
-        links += progress.links("交付せずに終了", "close_request")
-    if first.apply_by is None or first.needs_no_application or not all(one.is_left for one in documents):
-        return Step(title, optional=is_appealed, links=links, button=button)
-    if first.is_due(progress.today):
-        note = f"申出の期限は{day_text(first.apply_by)}です。"
-        return Step(title, optional=is_appealed, note=note, links=links, button=button)
-    note = f"申出の期限（{day_text(first.apply_by)}）を経過しました。"
-    return Step(title, optional=is_appealed or not first.follows_ruling, note=note, links=links, button=button)
-
-
-def fees(progress: Progress) -> Iterator[Step]:
-    """What is still to be paid, for the request and for copies."""
-    if owed := progress.case.fee_owed:
-        button = progress.button("受領を登録", "record_request_fee")
-        yield Step("手数料の受領", optional=progress.is_open, note=f"{owed:,}円", button=button)
-    for row in (one for one in progress.rows("executions") if one.fee and not one.paid_on):
-        yield Step("費用の受領", note=f"{row.fee:,}円", button=progress.button("受領を登録", "pay_fee", row.pk))
 
 
 def recipients(progress: Progress) -> Iterator[Step]:
@@ -164,7 +108,10 @@ def _remedy(progress: Progress, remedy: Remedy) -> Step:
     note = "" if remedy.is_owed or not holder.remedied_on else day_text(holder.remedied_on)
     if isinstance(holder, Referral):
         links = [Link(holder.department.name, holder.get_absolute_url())]
-        return Step(title, done=bool(note), note=note or "所管課による実施の登録を待っています。", links=links)
+        heading = f"{holder.department.name}による{title}を待っています"
+        until = max(remedy.granted_on, remedy.outcome.notified_on or date.min) + _TIME_TO_REMEDY
+        wait = RequestWait(heading, until, state="実施待ち", verb="所管課の実施を確認する")
+        return Step(title, done=bool(note), note=note, links=links, wait=wait)
     if note:
         return Step(title, done=True, note=note, links=progress.links("実施した日を訂正", "record_request_remedy"))
     button = progress.button("実施を登録", "record_request_remedy")
@@ -181,12 +128,19 @@ def closing(progress: Progress) -> Iterator[Step]:
     elif progress.is_open and not progress.outcomes:
         yield Step("終了", code=StepCode.CLOSE, note="上の手順の完了後に終了できます。")
     elif points := [*refusals(case), *unfinished(case, progress.today)]:
-        yield Step("終了", code=StepCode.CLOSE, note=f"{'。'.join(points)}。", links=_drafts(progress))
+        yield Step(
+            "終了", code=StepCode.CLOSE, note=f"{'。'.join(points)}。", links=[*_drafts(progress), *_give_up(progress)]
+        )
     elif any(one.follows_ruling for one in progress.awaited):
-        yield Step("終了", code=StepCode.CLOSE, note="裁決に基づく開示を実施していません。")
+        yield Step("終了", code=StepCode.CLOSE, note="裁決に基づく開示を実施していません。", links=_give_up(progress))
     else:
         button = progress.button("請求を終了", "close_request")
         yield Step("終了", code=StepCode.CLOSE, note="保存年限を登録して終了します。", button=button)
+
+
+def _give_up(progress: Progress) -> list[Link]:
+    has_documents = any(plan.documents or plan.follows_ruling for plan in progress.plans)
+    return progress.links("交付せずに終了", "close_request") if has_documents and not refusals(progress.case) else []
 
 
 def _erasure(progress: Progress, note: str) -> Step:

@@ -14,5 +14,7 @@ class StepCode(StrEnum):
     DECIDED = "decided"
     NOTICE = "notice"
     EXECUTE = "execute"
+    SEND = "send"
+    REFUND = "refund"
     APPEAL = "appeal"  # each step of an appeal
     CLOSE = "done"

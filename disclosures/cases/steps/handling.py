@@ -10,11 +10,13 @@ from common import municipality
 from disclosures.appeals.decisions import in_force
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.cases.steps.waits import RequestWait
 from disclosures.deadlines.notices import TERMS
 from disclosures.decisions.outcomes import draft_of, words_of
 from disclosures.decisions.services.deciding import waits
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
 from disclosures.decisions.services.referring import why_unanswerable
+from disclosures.execution.plans import REVIEW_AFTER
 from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import letter_of
 from disclosures.models import (
@@ -52,8 +54,8 @@ def receipt(progress: Progress) -> Iterator[Step]:
     if progress.is_open and (missing := unproven(case)):
         yield Step(
             "本人確認",
-            # The letter that asks for the papers comes first.
-            optional=any(row.is_notice_unsent and not row.corrected_on for row in progress.rows("corrections")),
+            # The 補正 that asks for the papers comes first.
+            optional=any(not row.corrected_on for row in progress.rows("corrections")),
             note=f"{'、'.join(missing)}を確認する書類が必要です。",
             links=progress.links("補正を求める", "ask_request_correction"),
             button=progress.button("確認書類を登録", "edit_request"),
@@ -68,8 +70,17 @@ def corrections(progress: Progress) -> Iterator[Step]:
         if row.corrected_on is not None:
             yield Step("補正", done=True, note=f"{day_text(row.corrected_on)}補正済み")
         elif is_awaited and not row.is_notice_unsent:
-            button = progress.button("補正の完了を登録", "settle_request_correction", row.pk)
-            yield Step("補正", note="補正に要する日数は、決定の期間に算入しません。", button=button, due=row.due_on)
+            button = progress.button("補正が届いた", "settle_request_correction", row.pk)
+            wait = RequestWait(
+                "請求者の補正を待っています",
+                row.due_on or row.asked_on + REVIEW_AFTER,
+                facts=[("補正を求めた日", day_text(row.asked_on))],
+                events=progress.links("請求が取り下げられた", "withdraw_request"),
+                state="補正待ち",
+                verb="補正されない請求に対応する",
+            )
+            note = "補正に要する日数は、決定の期間に算入しません。"
+            yield Step("補正", note=note, button=button, due=row.due_on, wait=wait)
 
 
 def search(progress: Progress) -> Iterator[Step]:
@@ -97,6 +108,9 @@ def search(progress: Progress) -> Iterator[Step]:
             for row, words in why_unanswerable(awaited, progress.today).items():
                 removal = Link(f"{row.department.name}への照会の取消し", reverse("remove_referral", args=[row.pk]))
                 step = replace(step, note=step.note + words, links=[*step.links, removal])
+        if step.is_open and not step.button:
+            heading = f"{'、'.join(row.department.name for row in awaited)}の回答を待っています"
+            step = replace(step, wait=RequestWait(heading, due, state="回答待ち", verb="所管課に回答を督促する"))
         yield step
     undecided = {row.pk for row in documents if row.outcome_id is None}
     if not (undecided or awaited) and any(row.awaits == Revision.SUPPLEMENT for row in progress.outcomes):
@@ -139,7 +153,7 @@ def third_parties(progress: Progress) -> Iterator[Step]:
         is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
         title, is_owed = f"第三者{number}への意見照会", progress.is_open if row.is_notice_unsent else is_awaited
         yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_owed, third_party=row)
-        title, button = f"第三者{number}の意見書", progress.button("意見書を登録", "answer_third_party", row.pk)
+        title, button = f"第三者{number}の意見書", progress.button("意見書が届いた", "answer_third_party", row.pk)
         if row.is_notice_unsent:
             yield Step(title, optional=not progress.is_open, note="提出を求める期間は、照会書の送付から始まります。")
         elif row.answered_on is not None:
@@ -147,7 +161,11 @@ def third_parties(progress: Progress) -> Iterator[Step]:
                 title, done=True, note=f"{day_text(row.answered_on)}　{'反対あり' if row.opposes else '反対なし'}"
             )
         elif is_awaited:
-            yield Step(title, note=f"{day_text(row.due_on)}まで", button=button, due=row.due_on)
+            facts = [("照会した日", day_text(row.asked_on))]
+            wait = RequestWait(
+                f"{title}を待っています", row.due_on, facts, state="意見書待ち", verb="意見書の提出を確認する"
+            )
+            yield Step(title, button=button, due=row.due_on, wait=wait)
         else:
             yield Step(title, optional=True, note="意見書の提出はありません。", button=button)
 

@@ -12,6 +12,7 @@ from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
 from disclosures.deadlines.notices import ACTS, is_of_earlier_term
+from disclosures.execution.plans import Plan, plans_of
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from dispatches.models import UNDELIVERED, Status
@@ -51,6 +52,10 @@ class Progress:
     def awaited(self) -> list[AwaitedExecution]:
         """The disclosures that were notified and not carried out."""
         return awaited_executions(self.case) if self.has_outcome_or_appeal else []
+
+    @cached_property
+    def plans(self) -> list[Plan]:
+        return [] if self.is_closed else plans_of(self.case, self.awaited, self.today)
 
     def button(self, label: str, action: str, *rows: int) -> Button | None:
         """None for a reader who may not."""

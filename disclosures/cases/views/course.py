@@ -18,6 +18,7 @@ from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from, words_of
 from disclosures.execution.handovers import document_names
+from disclosures.execution.prices import handed_quantity
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
@@ -99,7 +100,9 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
         "documents": documents,
         "outcomes": outcomes,
         "third_parties": third_parties,
-        "executions": [(row, opened(row, "tracking_number", reads=reads)) for row in executions],
+        "executions": [(row, opened(row, "tracking_number", reads=reads), handed_quantity(row)) for row in executions],
+        "applications": related_rows.standing(case, "applications"),
+        "payments": related_rows.standing(case, "payments"),
         "handovers": _handovers(case, reads=reads) if outcomes and documents else [],
         "earliest": _earliest(case, outcomes, third_parties),
         "appeals": appeals,

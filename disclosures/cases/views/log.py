@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, CharField, QuerySet, Value, When
+from django.db.models import Case, CharField, OuterRef, QuerySet, Subquery, Sum, Value, When
 from django.utils.functional import cached_property
 
 from common.expressions import FirstDayOfFiscalYear
@@ -18,7 +18,7 @@ from disclosures.deadlines.notices import deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Referral, RequestStatus
+from disclosures.models import DisclosureRequest, Execution, Method, Referral, RequestStatus
 from disclosures.statistics.behind import Figure, requests_behind
 from organization import rules
 from organization.models import Department
@@ -54,6 +54,17 @@ def _released_state(row: Any) -> str:
     return str(row.shown_state.label).replace("済", "ずみ")  # released
 
 
+def _execution_columns() -> list[Column]:
+    executions = Execution.objects.standing().filter(case=OuterRef("pk"))
+    last = executions.filter(returned_on=None).order_by("-executed_on", "-pk")[:1]
+    fees = executions.order_by().values("case").annotate(total=Sum("fee")).values("total")
+    return [
+        extra_column("開示を実施した日", Subquery(last.values("executed_on")), Kind.DATE),
+        extra_column("実施の方法", Subquery(last.values("method")), Kind.CHOICE, choices=dict(Method.choices)),
+        extra_column("費用（円）", Subquery(fees), Kind.NUMBER),
+    ]
+
+
 class RequestListView(ListView):
     """Those received by the 基準日, in the state of that day."""
 
@@ -85,6 +96,7 @@ class RequestListView(ListView):
             Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=Kind.TEXT),
             extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), Kind.YEAR),
             *field_columns(DisclosureRequest, "requester_kind", "intake"),
+            *(_execution_columns() if rules.may(self.user, "view_request_outcome") else []),
         ]
 
     def running_until(self, row: Any) -> date | None:

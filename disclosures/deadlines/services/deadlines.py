@@ -11,12 +11,22 @@ from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
 from history import side_effects
+from history.periods import in_force
 from history.writing import SYSTEM, Actor, current_write
 
 
 def policy_of(case: DisclosureRequest) -> TermPolicy:
     """期限の方針 of the day on which the request was received. Raises NoTermPolicy."""
     return related_rows.once(case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on))
+
+
+def prefetch_policies(cases: Sequence[DisclosureRequest]) -> None:
+    """Read `policy_of` for many prefetched requests with one query."""
+    policies = TermPolicy.objects.all()
+    for case in cases:
+        for policy in policies:
+            if case.read_once is not None and policy.kind == case.kind and in_force(policy, case.received_on):
+                case.read_once.setdefault("policy", policy)
 
 
 def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as_planned: bool = False) -> Deadline:

@@ -1,100 +1,139 @@
 """The documents of one 開示の実施, from which its sheets and their cost follow."""
 
 from collections.abc import Iterable
-from datetime import date
+from dataclasses import asdict
 
 from django import forms
 from django.core.exceptions import ValidationError
 
-from disclosures.execution.handovers import Disclosed, disclosed_by
-from disclosures.execution.services.fees import schedule_on
-from disclosures.letters.defaults import notified_postage
-from disclosures.models import Method, Outcome
+from disclosures.execution.handovers import Disclosed
+from disclosures.execution.plans import Plan
+from disclosures.execution.prices import Quantity, price_lines, total_of
+from disclosures.models import Method
 from disclosures.redaction.forms import PreparedCopyMixin
 
-_WITHOUT_PAPER = (Method.READING, Method.ONLINE)
+# Each typed number has a hidden field with what the chosen documents add up to.
+_COUNTED = {"sheets": "counted", "colour_sheets": "counted_colour", "discs": "counted_discs"}
+
+
+def _carried() -> forms.IntegerField:
+    return forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
 
 class DocumentsMixin(PreparedCopyMixin):
-    """`counted` and `postage` carry what the page proposed. A POST without `counted` names no documents."""
+    """The hidden fields carry what the page proposed. A POST without `counted` names no documents."""
 
-    counted = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
-    postage = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
+    counted = _carried()
+    counted_colour = _carried()
+    counted_discs = _carried()
+    priced = _carried()
+    postage = _carried()
+    plan: Plan
     leaves_some = False  # whether a document that is due is not preselected
 
-    def offer_documents(self, outcome: Outcome, on: date) -> None:
-        """Preselect those that are due; where some of them have an approved copy, only these."""
-        self.disclosed = {str(one.document.pk): one for one in disclosed_by(outcome)}
-        if not self.disclosed:
-            return
-        self.ready = {str(one.document.pk): one.copy for one in self.drafts if not one.why_not_deliverable()}
-        in_work = {str(one.document.pk) for one in self.drafts}
-        self.sheets_of = {key: one.document.pages for key, one in self.disclosed.items() if key not in in_work}
-        self.sheets_of |= {key: copy.sheets for key, copy in self.ready.items() if copy}
-        due = [key for key, one in self.disclosed.items() if one.is_left]
-        due = due or [key for key, one in self.disclosed.items() if not one.is_copied]
-        chosen = [key for key in due if key in self.ready] or due
+    def offer_documents(self, method: str) -> None:
+        """Preselect those that are due; where some of them have an approved copy, only these and the recordings."""
+        self.disclosed = {str(row.document.pk): row for row in self.plan.documents}
+        ready = {str(draft.document.pk) for draft in self.drafts if not draft.why_not_deliverable()}
+        self.in_work = {str(draft.document.pk) for draft in self.drafts} - ready
+        due = [str(row.document.pk) for row in self.plan.due_documents]
+        chosen = due
+        if ready.intersection(due):
+            chosen = [key for key in due if key in ready or self._quantity_of(key).discs]
         self.leaves_some = chosen != due
-        self.fields["documents"] = forms.MultipleChoiceField(
-            label="実施する文書",
-            required=not self.is_bound or "counted" in self.data,
-            choices=[(key, self._label(key, one)) for key, one in self.disclosed.items()],
-            initial=chosen,
-            widget=forms.CheckboxSelectMultiple,
-        )
-        if any(one.is_copied for one in self.disclosed.values()):
+        if self.disclosed:
+            self.fields["documents"] = forms.MultipleChoiceField(
+                label="実施する文書",
+                required=not self.is_bound or "counted" in self.data,
+                choices=[(key, self._label(key, row)) for key, row in self.disclosed.items()],
+                initial=chosen,
+                widget=forms.CheckboxSelectMultiple,
+            )
+        if any(row.is_copied for row in self.plan.documents):
             self.fields["is_repeated"] = forms.BooleanField(label="交付済みの文書を再度交付する", required=False)
-        self.order_fields(["documents", "is_repeated"])
-        self.sheet_cost = schedule.sheet_cost if (schedule := schedule_on(on)) else 0
-        total = 0 if outcome.case.wished_method == Method.READING else self._total(chosen)
-        self.fields["counted"].initial, self.fields["sheets"].initial = total, total or None
-        self.told_postage = notified_postage(outcome) if schedule else 0
-        self.fields["postage"].initial = postage = self._postage(outcome.case.wished_method, total)
-        if outcome.case.wished_method not in _WITHOUT_PAPER:
-            self.fields["fee"].initial = total * self.sheet_cost + postage or None
-        self.fields["sheets"].help_text = "選択した文書の合計。"
-        if self.sheet_cost:
-            told = f"（通知書では{self.told_postage:,}円）" if self.told_postage else ""
-            self.fields["fee"].help_text = f"1枚{self.sheet_cost:,}円。送付に要する費用{told}を含む合計です。"
+        self._propose(chosen, method)
 
-    def _postage(self, method: str, sheets: int) -> int:
-        return self.told_postage if method == Method.SENDING and sheets else 0
+    def _propose(self, chosen: list[str], method: str) -> None:
+        quantity = self._total(chosen, method)
+        cost = self._cost(chosen, method, quantity)
+        postage = self.plan.postage(method)
+        for name, number in asdict(quantity).items():
+            self.fields[name].initial = number or None
+            self.fields[_COUNTED[name]].initial = number
+        self.fields["priced"].initial = cost or 0
+        self.fields["postage"].initial = postage
+        self.fields["fee"].initial = (self.plan.account.credit or None) if cost is None else cost + postage
+        lines = price_lines(Quantity(sheets=2, colour_sheets=1, discs=1), self.plan.schedule)
+        prices = [f"{line.medium}1枚{line.price:,}円。" for line in lines if line.price is not None]
+        self.fields["fee"].help_text = f"{''.join(prices)}送付に要する費用と、受領済みの額を含む合計です。"
 
-    def _label(self, key: str, one: Disclosed) -> str:
-        state = "交付済み" if one.is_copied else "閲覧済み" if one.methods else ""
-        notes = [f"{sheets:,}枚" if (sheets := self.sheets_of.get(key)) else "枚数未定", state]
-        return f"{one.name}　{one.document.opened('title')}（{'、'.join(filter(None, notes))}）"
+    def _quantity_of(self, key: str) -> Quantity:
+        return Quantity() if key in self.in_work else self.plan.quantities[int(key)]
 
-    def _total(self, keys: Iterable[str]) -> int:
-        """0 where any of them is not known."""
-        counts = [self.sheets_of.get(key) or 0 for key in keys]
-        return sum(counts) if all(counts) else 0
+    def _label(self, key: str, row: Disclosed) -> str:
+        state = "交付済み" if row.is_copied else "閲覧済み" if row.methods else ""
+        notes = [str(self._quantity_of(key)) or "枚数未定", "返戻" if row.is_returned else state]
+        return f"{row.name}　{row.document.opened('title')}（{'、'.join(filter(None, notes))}）"
 
-    def clean(self) -> dict[str, object]:
-        """Proposed figures follow other documents or another method, and are shown before any money is recorded."""
+    def _total(self, keys: Iterable[str], method: str) -> Quantity:
+        if method == Method.READING:
+            return Quantity()
+        if self.plan.returned:
+            return self.plan.quantity([self.disclosed[key] for key in keys])
+        return total_of(map(self._quantity_of, keys))
+
+    def _cost(self, keys: Iterable[str], method: str, quantity: Quantity) -> int | None:
+        return self.plan.copy_cost(method, [self.disclosed[key] for key in keys], quantity)
+
+    def recount(self) -> None:
+        """Make proposed figures follow other documents, numbers or another method, and show them before saving."""
         given = self.cleaned_data
-        if self.errors or not given.get("documents"):
-            return given
-        is_reading = given["method"] == Method.READING
-        counted, total = given["counted"], 0 if is_reading else self._total(given["documents"])
+        keys = given.get("documents", [])
+        method = given["method"]
+        is_released = given["priced"] is None
+        if is_released and not keys:
+            return
+        total = self._total(keys, method)
         if (offer := self.offers.get(given.get("prepared", ""))) and offer.copy.is_approved:
-            self.offers[offer.copy.digest] = offer._replace(sheets=total)  # for an empty field
-        if (given["sheets"] or 0) != counted:
-            return given
-        fee, postage = given["fee"] or 0, self._postage(given["method"], total)
-        is_as_proposed = given["postage"] == fee - counted * self.sheet_cost  # a typed fee has its own postage
-        more = postage - given["postage"] if is_as_proposed else 0
-        if counted == total and not more:
-            return given
-        fee += more
-        if given["method"] != Method.ONLINE:
-            fee = max(fee + (total - counted) * self.sheet_cost, 0)
-        self.data = data = self.data.copy()  # type: ignore[attr-defined]
-        data["counted"], data["sheets"], data["fee"] = str(total), str(total or ""), str(fee or "")
-        data["postage"] = str(postage)
-        data["paid_on"] = data.get("paid_on", "") if fee else ""
-        told = "枚数と費用を計算し直しました。確認して" if total or is_reading else "枚数と費用を入力して"
+            self.offers[offer.copy.digest] = offer._replace(sheets=total.sheets)  # for an empty field
+        typed = Quantity(**{name: given[name] or 0 for name in _COUNTED})
+        counted = Quantity(**{name: given[hidden] or 0 for name, hidden in _COUNTED.items()})
+        if is_released and typed.sheets != given["counted"]:
+            return
+        quantity = total if typed == counted else typed
+        cost = self._cost(keys, method, quantity)
+        fee = self._fee(cost, counted, is_recounted=quantity != typed) if quantity or typed == counted else given["fee"]
+        if (quantity, fee or 0) == (typed, given["fee"] or 0):
+            given["fee"] = fee
+            return
+        figures = {name: number or None for name, number in asdict(quantity).items()} | {"fee": fee}
+        if method == Method.READING and not (fee or is_released):
+            given.update(figures)
+            return
+        figures |= {_COUNTED[name]: number for name, number in asdict(total).items()}
+        figures |= {"priced": cost or 0, "postage": self.plan.postage(method)}
+        data = self.data.copy()  # type: ignore[attr-defined]
+        for name, number in figures.items():
+            data[name] = "" if number is None else str(number)
+        self.data = data
+        told = "枚数と費用を入力して" if fee is None else "枚数と費用を計算し直しました。確認して"
         raise ValidationError({"sheets": f"選択した文書と方法に合わせて{told}、もう一度登録してください。"})
+
+    def _fee(self, cost: int | None, counted: Quantity, *, is_recounted: bool) -> int | None:
+        """A typed fee has its own postage, and changes only by what other documents cost."""
+        given = self.cleaned_data
+        fee: int | None = given["fee"]
+        priced: int | None = given["priced"]
+        if priced is None:
+            priced = counted.sheets * (self.plan.schedule.sheet_cost if self.plan.schedule else 0)
+            if not is_recounted and self.plan.postage(given["method"]) == (given["postage"] or 0):
+                return fee
+        is_as_proposed = (fee or 0) == priced + (given["postage"] or 0) or (fee is None and not priced)
+        if cost is None:
+            return None if is_as_proposed and priced else fee
+        if is_as_proposed:
+            return cost + self.plan.postage(given["method"])
+        return max((fee or 0) + cost - priced, 0) if is_recounted and priced else fee
 
     def chosen_documents(self) -> dict[str, object]:
         """The service's arguments."""

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
@@ -17,10 +18,12 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from
-from disclosures.execution.handovers import disclosed_by, parts_key
+from disclosures.execution.accounts import is_self_paid
+from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, present_application
+from disclosures.execution.services.payments import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.days import announced_days
-from disclosures.models import AppealParty, Document, Execution, Handover, Method, Outcome
+from disclosures.models import AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.handover import leaving
 from history.errors import DomainError
@@ -29,6 +32,7 @@ from history.writing import Actor
 EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived", "paid_on")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
 EXAMINED = frozenset({Method.ONLINE})
+_NEEDS_PDF = "提供するPDFを選択してください。墨塗りを検査します。録音等のみのときは、光ディスクの枚数を入力します。"
 CONTESTED = "第三者の審査請求が審理中です。開示は取り消せないため、執行停止の要否を確認してから実施します。"
 
 
@@ -60,12 +64,15 @@ def execute_disclosure(
     way: str = "",
     tracking_number: str = "",
     despite_appeal: bool | None = None,
+    payment: tuple[str, date] | None = None,
 ) -> Execution:
     """開示の実施: `values` of EXECUTION_FIELDS; `copy`: what was sent or given as a file, examined before.
 
     Without `documents`, it is of those whose approved copies `copy` stands for, or else of all. Named documents whose
     copies the requester has already need `is_repeated`. `despite_appeal`: the answer to whether it is to be disclosed
-    while a third party's appeal is pending; None where nobody was asked.
+    while a third party's appeal is pending; None where nobody was asked. `payment` has the kind and the day of a
+    payment for what earlier ones leave of the fee. `values` may also have `colour_sheets`, `discs` and
+    `identity_proof`.
     Raises NotExecutable, LateApplication, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "execute_disclosure")
@@ -78,21 +85,25 @@ def execute_disclosure(
     chosen = [one for one in disclosed if one.document in wanted]
     if len(chosen) != len(wanted):
         raise NotExecutable("この決定で開示しない文書が選択されています。選択し直してください。")
-    if values["method"] in EXAMINED and not digest:
-        raise ValidationError({"copy": "提供するPDFを選択してください。墨塗りを検査します。"})
-    if values["method"] in EXAMINED and copies and len(copies) < len(chosen):
-        raise NotExecutable("承認済みの写しがない文書は、そのPDFを選択して、別に実施を登録してください。")
+    _check_returns(outcome, chosen, values["executed_on"])
+    if values["method"] in EXAMINED:
+        _check_examined(chosen, values, len(copies), digest)
     _check_payment(outcome, values["fee"], values["paid_on"], on)
     if (way or tracking_number) and values["method"] != Method.SENDING:
         raise ValidationError({"way": "送付の方法と追跡番号は、写しの送付の場合のみ入力します。"})
     given = {**values, "outcome": outcome, "copy_digest": digest, "way": way}
     keys = {one.document.pk: parts_key(one.document) for one in chosen}
-    for there in outcome.case.executions.standing().filter(**given):  # a second click
+    unpriced = {name: value for name, value in given.items() if name not in ("fee", "waived", "paid_on")}
+    is_same = Q(**given) | Q(**unpriced, charge=values["fee"])
+    for there in outcome.case.executions.standing().filter(is_same, returned_on=None):  # a second click
         if dict(there.handovers.values_list("document", "parts_key")) in (keys, {}):
             return there
     again = "、".join(one.name for one in chosen if one.is_copied)
     if documents and again and not is_repeated and values["method"] != Method.READING:
         raise NotExecutable(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
+    application = present_application(outcome)
+    if application and application.applied_on <= values["executed_on"]:
+        given["application"] = application
     texts = {"tracking_number": tracking_number}
     row: Execution = write(Execution(case=outcome.case), actor, "execute_disclosure", given, texts)
     for document in (one.document for one in chosen):
@@ -100,6 +111,12 @@ def execute_disclosure(
         write(Handover(case=outcome.case, document=document), actor, "execute_disclosure", handed, {})
     for one in copies:
         write(one, actor, "execute_disclosure", {"execution": row}, {})
+    if payment and not row.paid_on:
+        kind, paid_on = payment
+        require_day(outcome.case, "費用の受領日", paid_on, on)
+        pay_rest(row, kind, paid_on, actor, "execute_disclosure")
+    settle(outcome, actor, "execute_disclosure")
+    row.refresh_from_db()
     return row
 
 
@@ -108,7 +125,39 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
     """費用の受取り. Raises WrongDay, ValidationError."""
     row = locked_row(execution, actor, "pay_fee")
     _check_payment(row, row.fee, paid_on, on)
-    return write(row, actor, "pay_fee", {"paid_on": paid_on}, {})
+    if is_self_paid(row):
+        return write(row, actor, "pay_fee", {"paid_on": paid_on}, {})
+    if row.paid_on is None:
+        pay_rest(row, PaymentKind.RECEIVED, paid_on, actor, "pay_fee")
+    elif receipt := row.payments.standing().filter(kind=PaymentKind.RECEIVED).last():
+        write(receipt, actor, "pay_fee", {"paid_on": paid_on}, {})
+    else:
+        raise DomainError("費用は受領済みです。誤りのときは、「処理の経過」で受領を取り消してください。")
+    settle(row.outcome, actor, "pay_fee")
+    row.refresh_from_db()
+    return row
+
+
+def _check_examined(chosen: Sequence[Disclosed], values: Mapping[str, Any], approved: int, digest: str) -> None:
+    papers = [row for row in chosen if not _is_recording(row.document, values.get("discs"))]
+    has_paper = bool(papers) if chosen else bool(values.get("sheets")) or not values.get("discs")
+    if has_paper and not digest:
+        raise ValidationError({"copy": _NEEDS_PDF})
+    if 0 < approved < len(papers):
+        raise NotExecutable("承認済みの写しがない文書は、そのPDFを選択して、別に実施を登録してください。")
+
+
+def _is_recording(document: Document, discs: int | None) -> bool:
+    """Return whether it leaves on a disc and has no pages that could be examined."""
+    return bool(document.discs or discs) and not (document.pages or document.originals.standing().exists())
+
+
+def _check_returns(outcome: Outcome, chosen: Sequence[Disclosed], executed_on: date) -> None:
+    if chosen and not any(row.is_returned for row in chosen):
+        return
+    if posting := outcome.executions.standing().filter(returned_on__gt=executed_on).last():
+        message = f"実施した日が、写しの返戻日（{format_date(posting.returned_on)}）より前です。"
+        raise ValidationError({"executed_on": message})
 
 
 def earliest(outcome: Outcome) -> date | None:

@@ -9,11 +9,15 @@ from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.decisions.views.referring import ReferralFormView
+from disclosures.execution.accounts import Account
 from disclosures.execution.forms import afterwards as forms
+from disclosures.execution.forms.events import RemoveExecutionForm
+from disclosures.execution.forms.handover import ACTS, ExecuteDisclosureForm
 from disclosures.execution.recipients import corrected_on
-from disclosures.execution.services import executing, recipients, third_parties
+from disclosures.execution.services import executing, payments, recipients, third_parties
 from disclosures.letters.services import words_of
 from disclosures.letters.sources import new_figures
+from disclosures.models import Execution
 from disclosures.requesters.views.reading import opened
 
 
@@ -22,18 +26,21 @@ class AskThirdPartyView(AsksByDayView):
     form_takes = {"case": "object", "on": "today"}
     service = third_parties.ask_third_party
     heading = "第三者への意見照会"
+    submit_label = "意見照会を登録"
 
 
 class AnswerThirdPartyView(RowFormView):
     form_class = forms.AnswerThirdPartyForm
     service = third_parties.answer_third_party
     heading = "第三者の意見"
+    submit_label = "意見書の受付を登録"
     rows = "third_parties"
 
 
 class TellThirdPartyView(DayFormView, RowFormView):
     service = third_parties.tell_third_party
     heading = "第三者への開示決定の通知"
+    submit_label = "通知した日を登録"
     rows = "third_parties"
     day_field = ("told_on", "通知した日")
 
@@ -42,6 +49,7 @@ class AddressView(RowFormView):
     form_class = forms.AddressForm
     service = parties.edit_address
     heading = "住所の訂正"
+    submit_label = "住所を訂正"
     explanation = "作成済みの下書きは、最新の内容にするまで発出できません。"
     rows = "third_parties"
 
@@ -62,15 +70,25 @@ class RemoveThirdPartyView(RemovalView):
 class ExecuteDisclosureView(RowFormView):
     """What a copy still hides is shown with its places, and nothing is saved."""
 
-    form_class = forms.ExecuteDisclosureForm
-    form_takes = {"outcome": "object", "on": "today", "actor": "user"}
+    form_class = ExecuteDisclosureForm
+    form_takes = {"outcome": "object", "on": "today", "actor": "user", "method": "method"}
     service = executing.execute_disclosure
     heading = "開示の実施"
     rows = "outcomes"
     template_name = "disclosures/execute_disclosure.html"
     error_fields = {executing.LateApplication: "is_late_excused"}
 
+    @property
+    def method(self) -> str:
+        """Return the method that the pressed button has named."""
+        named = str(self.url_query.get("method", ""))
+        return named if named in ACTS else ""
+
+    def get_success_message(self, result: Execution) -> str:
+        return f"{ACTS[result.method]}を登録しました。"
+
     def page_context(self, form: Any) -> dict[str, Any]:
+        self.submit_label = f"{ACTS.get(form['method'].value(), '実施')}を登録"
         letters = self.subject.letters.issued().filter(outcome=self.object, appeal=in_force(self.object).appeal)
         figures = [one for letter in letters for one in new_figures(letter, words_of(letter))] if form.drafts else []
         stayed = any(one.holds_on(self.today) for one in stays_of(self.object))
@@ -81,19 +99,32 @@ class ExecuteDisclosureView(RowFormView):
 class PayFeeView(DayFormView, RowFormView):
     service = executing.pay_fee
     heading = "費用の受領"
+    submit_label = "費用の受領を登録"
     rows = "executions"
     day_field = ("paid_on", "費用の受領日")
+    success_message = "費用の受領を登録しました。"
+
+    def get_explanation(self) -> str:
+        settlement = Account(self.object.outcome).settlements.get(self.object)
+        return f"未納の{settlement.owed:,}円の受領を登録します。" if settlement and settlement.owed else ""
 
 
-class RemoveExecutionView(RemovalView):
+class RemoveExecutionView(RowFormView):
+    form_class = RemoveExecutionForm
+    form_takes = {"execution": "object"}
+    service = payments.remove_execution
     heading = "開示の実施の取消し"
+    explanation = "誤って登録した実施を取り消します。届かずに戻った写しは、「事情が変わったとき」で返戻を登録します。"
+    submit_label = "取消しを確定"
     rows = "executions"
+    is_confidential = False
 
 
 class RecordRequestRemedyView(RequestFormView):
     form_class = forms.RemedyForm
     service = recipients.record_remedy
     heading = "訂正・利用停止の実施"
+    submit_label = "実施した日を登録"
 
     def get_initial(self) -> dict[str, object]:
         return {"day": self.object.remedied_on or self.today}
@@ -119,6 +150,7 @@ class TellRecipientView(RowFormView):
     form_class = forms.TellRecipientForm
     service = recipients.tell_recipient
     heading = "提供先への通知（{object.name}）"
+    submit_label = "通知の結果を登録"
     rows = "recipient_notices"
 
 

@@ -9,3 +9,4 @@ class RecordRequestFeeView(RequestFormView):
     form_class = RequestFeeForm
     service = fees.record_request_fee
     heading = "手数料と減免"
+    submit_label = "手数料を登録"

@@ -43,7 +43,9 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
         withdrawal = withdraw_request(case, withdrawn_on=reported_on, on=on, actor=actor, is_deemed=True)
         write(withdrawal, actor, "report_authority_loss", {}, {"reason": _REASON})
         case = withdrawal.case
-    elif not shown.exclude(executions__in=case.executions.standing()).exists() and not documents_left(case):
+    elif not shown.exclude(
+        executions__in=case.executions.standing().filter(returned_on=None)
+    ).exists() and not documents_left(case):
         raise NoAuthorityToLose("これから実施する開示がないため、取り下げたものとはみなされません。")
     case.authority_lost_on = reported_on
     case.lock += 1

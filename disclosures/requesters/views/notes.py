@@ -49,7 +49,7 @@ class RecordWishView(RequestFormView):
     form_class = WishForm
     service = notes.add_case_note
     heading = "本人の意思の確認"
-    submit_label = "登録"
+    submit_label = "確認の有無を登録"
 
 
 class RemoveNoteView(RemovalView):

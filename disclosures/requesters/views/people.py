@@ -56,6 +56,7 @@ class EditRequesterView(RequestFormView):
 class RecordDeathView(DayFormView):
     service = deaths.record_death
     heading = "本人の死亡の登録"
+    submit_label = "死亡を登録"
     explanation = (
         "未決定の部分は、決定をせずに終了します。以後は、通知も開示の実施も行いません。遺族や代理人にも開示しません。"
         "通知書が下書きのままの決定は、登録を取り消します。代理人が死亡したときは、この登録はしません。"

@@ -6,6 +6,7 @@ from typing import Any
 
 from disclosures.appeals.decisions import Part, ruled_parts
 from disclosures.cases import related_rows
+from disclosures.execution.prices import Quantity, quantity_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, Withholding
 from history.casekeys import CaseKeyErased
@@ -40,7 +41,7 @@ class ShownDocument:
 
     number: int
     title: str
-    pages: int | None
+    quantity: Quantity
     outcome: Outcome | None
     withheld: list[ShownPart]
     url: str = ""  # of its originals, for who may open them
@@ -91,4 +92,6 @@ def _document(
     title = opened(row, "title", reads=reads)
     is_withdrawn = row.outcome is not None and row.outcome.kind == OutcomeKind.WITHDRAWN
     note = "取下げにより、請求の対象外です。" if is_withdrawn else ""
-    return ShownDocument(number, title, row.pages, row.outcome, list(withheld), url, row.has_originals, note)
+    return ShownDocument(
+        number, title, quantity_of(row, row.pages), row.outcome, list(withheld), url, row.has_originals, note
+    )

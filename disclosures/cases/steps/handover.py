@@ -1,0 +1,196 @@
+"""These steps lead from the notice of a disclosure to its handing over, and settle its cost."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.appeals.stays import is_contested, stays_of
+from disclosures.cases.steps.codes import StepCode
+from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.cases.steps.waits import RequestWait
+from disclosures.decisions.outcomes import SHOWING, words_of
+from disclosures.execution.accounts import Account, accounts_of
+from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
+from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
+from disclosures.kinds import RequestKind
+from disclosures.models import AT_THE_COUNTER, Method, PaymentKind
+from web.steps import Button, Link, Step
+
+_TITLE = "開示の実施"
+_WAITS = {
+    Stage.APPLICATION: RequestWait("請求者の申出を待っています", state="申出待ち", verb="申出のない請求者に連絡する"),
+    Stage.VISIT: RequestWait("請求者の来庁を待っています", state="来庁待ち", verb="来庁のない請求者に連絡する"),
+    Stage.PAYMENT: RequestWait("請求者の費用の納付を待っています", state="納付待ち", verb="費用の納付を督促する"),
+    Stage.RETURNED: RequestWait(
+        "写しが戻りました。請求者に受取方法を確認してください",
+        state="返戻",
+        verb="返戻された写しの受取方法を確認する",
+        is_task=True,
+    ),
+}
+_OBJECTION = RequestWait(
+    "反対した第三者のための期間の経過を待っています", state="期間の経過待ち", verb="開示を実施する"
+)
+
+
+def execution(progress: Progress) -> Iterator[Step]:
+    """Yield a step for each decision that is yet to be carried out, or else one for all."""
+    case = progress.case
+    if case.kind != RequestKind.DISCLOSURE:
+        return
+    shown = [row for row in progress.outcomes if row.kind in SHOWING and not case.lapsed_on and in_force(row).discloses]
+    delivered = [row for row in progress.rows("executions") if not row.returned_on]
+    if plans := [plan for plan in progress.plans if not plan.follows_ruling]:
+        yield from (_step(progress, _TITLE, plan) for plan in plans)
+    elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
+        yield Step(_TITLE, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
+    elif delivered:
+        note = f"{day_text(delivered[-1].executed_on)}　{delivered[-1].get_method_display()}"
+        yield Step(_TITLE, done=True, note=note, links=_receipts(progress))
+
+
+def execution_after_ruling(progress: Progress) -> Iterator[Step]:
+    yield from (_step(progress, f"裁決に基づく{_TITLE}", plan) for plan in progress.plans if plan.follows_ruling)
+
+
+def _receipts(progress: Progress) -> list[Link]:
+    received = [row for row in progress.rows("payments") if row.kind == PaymentKind.RECEIVED]
+    return [link for row in received for link in progress.links(f"領収書（{row.amount:,}円）", "print_receipt", row.pk)]
+
+
+def _with_query(links: list[Link], query: str) -> list[Link]:
+    return [Link(link.label, f"{link.url}?{query}") for link in links]
+
+
+def _step(progress: Progress, title: str, plan: Plan) -> Step:
+    if len(progress.plans) > 1:
+        title = f"{title}（{_subject(plan)}）"
+    step = Step(title, code=StepCode.EXECUTE)
+    if why := why_not_executable(plan.outcome, progress.today):
+        return replace(step, note=why, wait=_objection_wait(progress, plan))
+    is_appealed = any(appeal.ruled_on is None for appeal in progress.appeals)  # which leads, and bars the closing
+    step = replace(step, optional=is_appealed, note=CONTESTED if is_contested(plan.outcome) else "")
+    events = _events(progress, plan)
+    if events:
+        step = replace(step, button=Button(events[0].label, events[0].url))
+    if plan.stage == Stage.SENDING:
+        links = [*events[1:], *progress.links("宛名など", "view_letter", plan.letter.pk)] if plan.letter else events[1:]
+        return replace(step, code=StepCode.SEND, links=[*links, *_receipts(progress)])
+    until = None if plan.stage == Stage.RETURNED else plan.until
+    wait = replace(_WAITS[plan.stage], until=until, facts=_facts(progress, plan), events=events[1:])
+    if plan.stage == Stage.PAYMENT and plan.unpaid:
+        step = replace(step, links=progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk))
+    if plan.stage == Stage.APPLICATION and plan.apply_by and plan.apply_by < progress.today:
+        note = step.note or f"申出の期限（{day_text(plan.apply_by)}）を経過しました。"
+        step = replace(step, optional=is_appealed or not plan.follows_ruling, note=note)
+    return replace(step, wait=wait)
+
+
+def _objection_wait(progress: Progress, plan: Plan) -> RequestWait | None:
+    first_day = earliest(plan.outcome)
+    is_stayed = any(stay.holds_on(progress.today) for stay in stays_of(plan.outcome))
+    if first_day is None or first_day <= progress.today or is_stayed or not plan.is_offered:
+        return None
+    events = progress.links("方法や日の申出があった", "record_application", plan.outcome.pk)
+    events += progress.links("費用が届いた", "record_payment", plan.outcome.pk)
+    return replace(_OBJECTION, facts=_facts(progress, plan), events=events)
+
+
+def _events(progress: Progress, plan: Plan) -> list[Link]:
+    """Return what can happen next, the expected event first."""
+    key = plan.outcome.pk
+    applied = progress.links("方法や日の申出があった", "record_application", key)
+    paid = progress.links("費用が届いた", "record_payment", key)
+    came = progress.links("請求者が来庁した", "execute_disclosure", key)
+    if plan.method not in AT_THE_COUNTER:  # without an agreed method, the form asks for it
+        came = _with_query(came, f"method={Method.COPY if plan.method or plan.returned else ''}")
+    match plan.stage:
+        case Stage.SENDING:
+            return [*progress.links(f"{Method(plan.method).label}を登録", "execute_disclosure", key), *applied, *came]
+        case Stage.PAYMENT:
+            waived = _with_query(progress.links("費用を減免した", "record_payment", key), f"kind={PaymentKind.WAIVED}")
+            return [*paid, *waived, *applied, *came, *progress.links("納付の前に実施した", "execute_disclosure", key)]
+        case Stage.APPLICATION:
+            return [*applied, *came, *paid]
+        case Stage.RETURNED:
+            return [*applied, *came]
+    return [*came, *applied, *([] if progress.compares and plan.unpaid == 0 else paid)]
+
+
+def _subject(plan: Plan) -> str:
+    names = "、".join(row.name for row in plan.due_documents)
+    return f"{words_of(plan.outcome)}　{names}".strip()
+
+
+def _facts(progress: Progress, plan: Plan) -> list[tuple[str, str]]:
+    if not progress.compares:  # a list shows none of them
+        return []
+    facts = [("対象", _subject(plan))] if len(progress.plans) > 1 else []
+    if (posting := plan.returned) and posting.returned_on:
+        facts.append(("返戻", f"{day_text(posting.returned_on)}　{day_text(posting.executed_on)}に送付した写し"))
+    if plan.method:
+        source = f"　{day_text(plan.application.applied_on)}の申出" if plan.application else ""
+        facts.append(("実施の方法", f"{Method(plan.method).label}{source}"))
+    if plan.stage == Stage.VISIT and plan.wished_on:
+        facts.append(("来庁の予定", day_text(plan.wished_on)))
+    elif plan.stage in (Stage.VISIT, Stage.APPLICATION) and plan.offered_days and not plan.returned:
+        facts.append(("受取の期間", f"{day_text(plan.offered_days[0])}から{day_text(plan.offered_days[-1])}まで"))
+    return [*facts, ("費用", _cost_text(plan))]
+
+
+def _cost_text(plan: Plan) -> str:
+    account = plan.account
+    settled = f"{account.credit:,}円を{'受領' if account.refundable else '減免'}済み" if account.credit else ""
+    if plan.cost is None:
+        return f"未定（枚数または単価の登録がありません）　{settled}".strip()
+    if not plan.cost:
+        return "写しの費用は、改めて求めません。" if plan.returned else f"なし　{settled}".strip()
+    postage = plan.postage(plan.method)
+    parts = [str(plan.quantity(plan.due_documents)) if plan.cost > postage else ""]
+    if postage:
+        parts.append(f"送付の費用{postage:,}円")
+    if any(row.is_copied for row in plan.documents):
+        parts.append("交付済みの文書を除く")
+    detail = "、".join(filter(None, parts))
+    return f"{plan.cost:,}円{f'（{detail}）' if detail else ''}　{settled or '未納'}"
+
+
+def fees(progress: Progress) -> Iterator[Step]:
+    """Yield what is still to be paid for the request and for copies, and what was paid too much."""
+    case = progress.case
+    if case.fee_owed:
+        facts = [("手数料", f"{case.fee_owed:,}円　未納")]
+        wait = replace(
+            _WAITS[Stage.PAYMENT],
+            heading="請求者の手数料の納付を待っています",
+            until=case.received_on + REVIEW_AFTER,
+            facts=facts,
+        )
+        button = progress.button("手数料が届いた", "record_request_fee")
+        yield Step("手数料の受領", optional=progress.is_open, button=button, wait=wait)
+    for account in accounts_of(case):
+        for row, settlement in account.settlements.items():
+            if row.fee and not row.paid_on:
+                waived = progress.links("費用を減免した", "record_payment", row.outcome_id)
+                events = progress.links("異なる額が届いた", "record_payment", row.outcome_id)
+                events += _with_query(waived, f"kind={PaymentKind.WAIVED}")
+                facts = [("費用", f"{settlement.owed:,}円　未納"), ("実施した日", day_text(row.executed_on))]
+                wait = replace(_WAITS[Stage.PAYMENT], until=row.executed_on + REVIEW_AFTER, facts=facts, events=events)
+                yield Step("費用の受領", button=progress.button("費用が届いた", "pay_fee", row.pk), wait=wait)
+        if account.refundable and not progress.is_closed:
+            yield from _refund(progress, account)
+
+
+def _refund(progress: Progress, account: Account) -> Iterator[Step]:
+    """Money is left over only once no decision and no execution is to come."""
+    is_awaited = any(plan.account.key == account.key for plan in progress.plans)
+    if is_awaited or progress.is_open or not (first_told_on(account.outcome) or progress.case.lapsed_on):
+        return
+    button = progress.button("還付を登録", "record_payment", account.outcome.pk)
+    yield Step(
+        "費用の還付",
+        code=StepCode.REFUND,
+        optional=any(appeal.ruled_on is None for appeal in progress.appeals),
+        note=f"受領した額のうち{account.refundable:,}円が、実施に充てられていません。",
+        button=replace(button, url=f"{button.url}?kind={PaymentKind.REFUNDED}") if button else None,
+    )

@@ -1,0 +1,223 @@
+"""Say what is agreed about the handing over of a notified decision, what it costs, and who must act next."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from enum import Enum, auto
+from functools import cached_property
+
+from common.wareki import format_date
+from disclosures.appeals.decisions import Decision, first_told_on, in_force
+from disclosures.appeals.stays import last_day_to_apply
+from disclosures.cases import related_rows
+from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.services.closing import AwaitedExecution
+from disclosures.execution.accounts import Account
+from disclosures.execution.handovers import Disclosed, disclosed_by, present_application
+from disclosures.execution.prices import Quantity, cost_of, handed_quantity, quantity_of, total_of
+from disclosures.execution.services.fees import schedule_on
+from disclosures.letters.days import section_of
+from disclosures.letters.defaults import notified_postage
+from disclosures.letters.offer import offered_days
+from disclosures.letters.waiting import EXECUTION
+from disclosures.models import (
+    AT_THE_COUNTER,
+    Application,
+    DisclosureRequest,
+    Execution,
+    FeeSchedule,
+    Letter,
+    LetterKind,
+    Method,
+    Outcome,
+)
+from disclosures.redaction.letters import sheets_of
+
+REVIEW_AFTER = timedelta(days=30)  # a wait without a deadline comes up again then
+
+
+class Stage(Enum):
+    APPLICATION = auto()
+    VISIT = auto()
+    PAYMENT = auto()
+    SENDING = auto()
+    RETURNED = auto()
+
+
+@dataclass
+class Plan:
+    outcome: Outcome
+    today: date
+
+    @cached_property
+    def decision(self) -> Decision:
+        return in_force(self.outcome)
+
+    @cached_property
+    def told_on(self) -> date:
+        ruled_on = self.decision.appeal.ruled_on if self.decision.appeal else None
+        return self.decision.told_on or ruled_on or self.today
+
+    @cached_property
+    def apply_by(self) -> date | None:
+        return last_day_to_apply(self.outcome, self.told_on)
+
+    @property
+    def follows_ruling(self) -> bool:
+        return bool(self.decision.appeal and self.decision.told_on)
+
+    @property
+    def is_offered(self) -> bool:
+        """Return whether the requester was told that something is disclosed, and can still get it."""
+        outcome = self.outcome
+        return bool(
+            self.decision.discloses and first_told_on(outcome) and not (outcome.case.lapsed_on or outcome.is_replaced)
+        )
+
+    @cached_property
+    def letter(self) -> Letter | None:
+        case = self.outcome.case
+        return related_rows.last_issued(case, LetterKind.DECISION, outcome=self.outcome, appeal=self.decision.appeal)
+
+    @cached_property
+    def application(self) -> Application | None:
+        return present_application(self.outcome)
+
+    @cached_property
+    def executions(self) -> list[Execution]:
+        return related_rows.of(self.outcome, "executions")
+
+    @property
+    def has_unmet_application(self) -> bool:
+        application = self.application
+        return application is not None and all(row.application_id != application.pk for row in self.executions)
+
+    @cached_property
+    def documents(self) -> list[Disclosed]:
+        return disclosed_by(self.outcome)
+
+    @property
+    def due_documents(self) -> list[Disclosed]:
+        """After a reading, the documents whose copies can still be asked for are due."""
+        return [row for row in self.documents if row.is_left] or [row for row in self.documents if not row.is_copied]
+
+    @cached_property
+    def returned(self) -> Execution | None:
+        """Return the posting whose copies are back at the office."""
+        if self.documents:
+            postings = self.executions if any(row.is_returned for row in self.documents) else []
+        else:
+            postings = self.executions[-1:]
+        return next((row for row in reversed(postings) if row.returned_on), None)
+
+    @property
+    def _is_wish_granted(self) -> bool:
+        return bool(self.outcome.is_as_wished) and not (self.follows_ruling or self.returned)
+
+    @property
+    def method(self) -> str:
+        """Return the agreed method, which is empty until there is one."""
+        if self.application:
+            return self.application.method
+        return self.outcome.case.wished_method if self._is_wish_granted else ""
+
+    @property
+    def wished_on(self) -> date | None:
+        if self.application:
+            return self.application.wished_on
+        return self.outcome.case.wished_on if self._is_wish_granted else None
+
+    @cached_property
+    def offered_days(self) -> list[date]:
+        return offered_days(section_of(self.letter, EXECUTION), self.letter.paper_day) if self.letter else []
+
+    def why_early(self, day: date) -> str:
+        """Return a sentence if a visit on that day was neither offered nor agreed."""
+        if not self.offered_days or day >= min(self.offered_days[0], self.wished_on or date.max):
+            return ""
+        return f"通知書では、{format_date(self.offered_days[0], 'weekday')}から実施できると案内しています。"
+
+    @cached_property
+    def schedule(self) -> FeeSchedule | None:
+        """The prices that the letter named hold, even if they have changed since."""
+        if self.letter is None:
+            return schedule_on(self.today)
+        if is_outside_the_act(self.outcome.case, self.letter.organ):
+            return None
+        return schedule_on(self.letter.paper_day) or schedule_on(self.today)
+
+    @cached_property
+    def quantities(self) -> dict[int, Quantity]:
+        sheets = sheets_of([row.document for row in self.documents])
+        return {document.pk: quantity_of(document, count) for document, count in sheets.items()}
+
+    def quantity(self, documents: Collection[Disclosed]) -> Quantity:
+        counted = total_of(self.quantities[row.document.pk] for row in documents)
+        return handed_quantity(self.returned) if self.returned and not counted else counted
+
+    def copy_cost(self, method: str, documents: Collection[Disclosed], quantity: Quantity) -> int | None:
+        """Copies that came back were charged when they were posted."""
+        application = self.application if self.has_unmet_application else None
+        if application and application.method == method and application.copy_cost is not None:
+            return application.copy_cost
+        new = [row for row in documents if not row.is_returned]
+        if len(new) < len(documents) or (self.returned and not documents):
+            return cost_of(self.quantity(new), self.schedule, method) if new else 0
+        return cost_of(quantity, self.schedule, method)
+
+    def postage(self, method: str) -> int:
+        if method != Method.SENDING:
+            return 0
+        if self.application and self.application.method == method:
+            return self.application.postage
+        return notified_postage(self.outcome)
+
+    @cached_property
+    def cost(self) -> int | None:
+        """Return the cost of what is due, with its postage, or None where it cannot be computed."""
+        copy_cost = self.copy_cost(self.method, self.due_documents, self.quantity(self.due_documents))
+        return None if copy_cost is None else copy_cost + self.postage(self.method)
+
+    @cached_property
+    def account(self) -> Account:
+        return Account(self.outcome)
+
+    @property
+    def unpaid(self) -> int | None:
+        return None if self.cost is None else max(self.cost - self.account.credit, 0)
+
+    @cached_property
+    def stage(self) -> Stage:
+        if self.returned and not self.application:
+            return Stage.RETURNED
+        if not self.method:
+            return Stage.VISIT if self.wished_on or self.is_begun else Stage.APPLICATION
+        if self.method in AT_THE_COUNTER:
+            return Stage.VISIT
+        is_paid = bool(self.account.credit) if self.unpaid is None else not self.unpaid
+        return Stage.SENDING if is_paid else Stage.PAYMENT
+
+    @property
+    def is_begun(self) -> bool:
+        return not self.follows_ruling and bool(self.executions)
+
+    @property
+    def until(self) -> date:
+        """Return the last day on which the office only waits."""
+        if self.stage == Stage.VISIT and self.wished_on:
+            return self.wished_on
+        if self.application:
+            return self.application.applied_on + REVIEW_AFTER
+        return self.apply_by or self.told_on + REVIEW_AFTER
+
+
+def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[Plan]:
+    """Return those of the `awaited` disclosures, and of the decisions whose copies were asked for after a reading."""
+    outcomes = [row.outcome for row in awaited]
+    plans = [Plan(outcome, today) for outcome in outcomes]
+    for outcome in related_rows.standing(case, "outcomes"):
+        plan = Plan(outcome, today)
+        is_asked_for = outcome not in outcomes and plan.has_unmet_application and plan.is_offered
+        if is_asked_for and not (plan.documents and all(row.is_copied or row.is_given_up for row in plan.documents)):
+            plans.append(plan)
+    return plans

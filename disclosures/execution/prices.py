@@ -1,0 +1,73 @@
+"""Count and price copies in one way for the letter, the desk and the receipt."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from disclosures.models import Document, Execution, FeeSchedule, Method
+
+
+@dataclass(frozen=True)
+class Quantity:
+    """`sheets` includes `colour_sheets`. An execution has fields of the same names."""
+
+    sheets: int = 0
+    colour_sheets: int = 0
+    discs: int = 0
+
+    def __add__(self, other: "Quantity") -> "Quantity":
+        return Quantity(self.sheets + other.sheets, self.colour_sheets + other.colour_sheets, self.discs + other.discs)
+
+    def __bool__(self) -> bool:
+        return bool(self.sheets or self.discs)
+
+    def __str__(self) -> str:
+        if self.is_plain:
+            return f"{self.sheets:,}枚" if self.sheets else ""
+        return "、".join(f"{line.medium}{line.number:,}枚" for line in price_lines(self, None))
+
+    @property
+    def is_plain(self) -> bool:
+        return not (self.colour_sheets or self.discs)
+
+
+class PriceLine(NamedTuple):
+    """`price` is None where the municipality has entered none."""
+
+    medium: str
+    number: int
+    price: int | None
+
+
+def quantity_of(document: Document, sheets: int | None) -> Quantity:
+    """`sheets` are those of its copy, which may differ from the typed number."""
+    sheets = sheets or 0
+    return Quantity(sheets, min(document.colour_pages or 0, sheets), document.discs or 0)
+
+
+def handed_quantity(execution: Execution) -> Quantity:
+    return Quantity(execution.sheets or 0, execution.colour_sheets or 0, execution.discs or 0)
+
+
+def total_of(quantities: Iterable[Quantity]) -> Quantity:
+    """Return their sum, which is empty if any of them was not counted."""
+    counted = list(quantities)
+    return sum(counted, Quantity()) if all(counted) else Quantity()
+
+
+def price_lines(quantity: Quantity, schedule: FeeSchedule | None) -> list[PriceLine]:
+    lines = [
+        PriceLine("白黒", quantity.sheets - quantity.colour_sheets, schedule.sheet_cost if schedule else None),
+        PriceLine("カラー", quantity.colour_sheets, schedule.colour_cost if schedule else None),
+        PriceLine("光ディスク", quantity.discs, schedule.disc_cost if schedule else None),
+    ]
+    return [line for line in lines if line.number]
+
+
+def cost_of(quantity: Quantity, schedule: FeeSchedule | None, method: str = Method.COPY) -> int | None:
+    """Return the cost of making the copies, or None where a number or a price is missing."""
+    if method == Method.READING or (method == Method.ONLINE and not quantity.discs):
+        return 0
+    lines = price_lines(Quantity(discs=quantity.discs) if method == Method.ONLINE else quantity, schedule)
+    costs = [line.number * line.price for line in lines if line.price is not None]
+    return sum(costs) if lines and len(costs) == len(lines) else None

@@ -1,0 +1,92 @@
+"""Record the money for copies, and keep each execution's fee and day of payment in line with it."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.cases.services.entries import take_back, write
+from disclosures.cases.services.rows import locked_row, require_day
+from disclosures.execution.accounts import Account, is_self_paid
+from disclosures.models import Execution, Outcome, Payment, PaymentKind
+from history.errors import DomainError
+from history.writing import Actor
+
+
+@transaction.atomic
+def record_payment(
+    outcome: Outcome,
+    *,
+    amount: int,
+    paid_on: date,
+    on: date,
+    actor: Actor,
+    kind: str = PaymentKind.RECEIVED,
+    seen: int | None = None,
+) -> Payment:
+    """Record a receipt, a waiver or a refund. `seen` is the number of payments that the page showed."""
+    outcome = locked_row(outcome, actor, "record_payment")
+    account = Account(outcome)
+    label = PaymentKind(kind).label
+    if seen not in (None, len(account.payments)):
+        raise DomainError(
+            "画面を開いた後に、費用の登録が変わりました。請求のページで確認してから、開き直してください。"
+        )
+    if amount < 1:
+        raise ValidationError({"amount": "1円以上の額を入力してください。"})
+    if kind == PaymentKind.REFUNDED:
+        if amount > account.refundable:
+            raise ValidationError({"amount": f"還付できるのは、実施に充てていない{account.refundable:,}円までです。"})
+        if paid_on < min(row.paid_on for row in account.payments if row.kind == PaymentKind.RECEIVED):
+            raise ValidationError({"paid_on": "還付した日が、費用の受領日より前です。"})
+    elif not (account.owed or (in_force(outcome).discloses and first_told_on(outcome))):
+        raise DomainError(f"費用の{label}は、開示する決定を通知した後に登録してください。")
+    require_day(outcome.case, f"{label}した日", paid_on, on)
+    values = {"outcome": outcome, "kind": kind, "amount": amount, "paid_on": paid_on}
+    payment: Payment = write(Payment(case=outcome.case), actor, "record_payment", values, {})
+    settle(outcome, actor, "record_payment")
+    return payment
+
+
+@transaction.atomic
+def remove_payment(payment: Payment, *, reason: str, actor: Actor) -> Payment:
+    payment = take_back(locked_row(payment, actor, "remove_payment"), actor, "remove_payment", reason)
+    account = settle(payment.outcome, actor, "remove_payment", reason)
+    if account.total(PaymentKind.REFUNDED) > account.total(PaymentKind.RECEIVED):
+        raise DomainError("この受領について、還付が登録されています。先に還付を取り消してください。")
+    return payment
+
+
+@transaction.atomic
+def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_payment: bool = False) -> Execution:
+    """Revoke an execution. Its payments stay; money that was entered as a part of it stays with `keeps_payment`."""
+    action = "remove_execution"
+    execution = take_back(locked_row(execution, actor, action), actor, action, reason)
+    if keeps_payment and is_self_paid(execution):
+        values = {"kind": PaymentKind.RECEIVED, "amount": execution.fee, "paid_on": execution.paid_on}
+        write(Payment(case=execution.case, outcome=execution.outcome), actor, "record_payment", values, {})
+    settle(execution.outcome, actor, action, reason)
+    return execution
+
+
+def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:
+    """Record what an execution of a locked request still owes as received or waived."""
+    if owed := Account(execution.outcome).settlements[execution].owed:
+        values = {"execution": execution, "kind": kind, "amount": owed, "paid_on": paid_on}
+        write(Payment(case=execution.case, outcome=execution.outcome), actor, action, values, {})
+
+
+def settle(outcome: Outcome, actor: Actor, action: str, reason: str = "") -> Account:
+    """Store the account's result in its executions, from which lists, tasks and the yearly figures read it."""
+    account = Account(outcome)
+    for execution, settlement in account.settlements.items():
+        fee = settlement.charge - settlement.waived
+        paid_on = None if settlement.owed else settlement.last_paid_on
+        if (fee, paid_on) != (execution.fee, execution.paid_on):
+            waived = execution.fee + (execution.waived or 0) - fee
+            charge = settlement.charge if paid_on or settlement.waived else None
+            execution.store_as(
+                actor, action=action, reason=reason, charge=charge, fee=fee, waived=waived or None, paid_on=paid_on
+            )
+    return account

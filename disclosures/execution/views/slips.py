@@ -1,0 +1,44 @@
+"""These pages give the slip about the cost and the receipt as PDFs. Both name the requester, which is logged."""
+
+from django.contrib import messages
+from django.http import Http404, HttpResponse
+from django.utils import timezone
+from django.views.decorators.http import require_GET
+
+from common.views import go_to
+from disclosures.cases.views.answering import find_request, row_of
+from disclosures.execution.plans import Plan
+from disclosures.execution.sheets import NOTICE, RECEIPT
+from disclosures.models import Outcome, Payment, PaymentKind
+from disclosures.requesters.services.people import look_at_requester
+from disclosures.requesters.views.guarding import confidential
+from organization.http import SignedInRequest
+from web.sheets import sheet_pdf
+
+
+@confidential
+@require_GET
+def print_cost_notice(request: SignedInRequest, pk: int, row: int) -> HttpResponse:
+    case = find_request(request, "print_cost_notice", pk)
+    outcome = row_of(case.outcomes.standing(), row)
+    plan = Plan(outcome, timezone.localdate())
+    if not (plan.is_offered and plan.unpaid):
+        messages.error(request, "お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
+        return go_to(request, case)
+    return _print(request, NOTICE, outcome, "費用のお知らせの印刷")
+
+
+@confidential
+@require_GET
+def print_receipt(request: SignedInRequest, pk: int, row: int) -> HttpResponse:
+    case = find_request(request, "print_receipt", pk)
+    if case.erased_on:
+        raise Http404
+    payment = row_of(case.payments.standing().filter(kind=PaymentKind.RECEIVED), row)
+    return _print(request, RECEIPT, payment, "領収書の印刷")
+
+
+def _print(request: SignedInRequest, code: str, row: Outcome | Payment, purpose: str) -> HttpResponse:
+    case = row.case
+    case.opened_person = look_at_requester(case, purpose=purpose, actor=request.user)
+    return sheet_pdf(request, code, row, f"{code}-{case.fiscal_year}-{case.serial}", back=case.get_absolute_url())

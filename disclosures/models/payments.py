@@ -1,0 +1,69 @@
+"""The requester's 申出 and the money for copies are recorded when they arrive, apart from the execution."""
+
+from typing import ClassVar
+
+from django.db import models
+
+from disclosures.models.afterwards import Appeal, Execution
+from disclosures.models.choices import Method
+from disclosures.models.handling import Outcome
+from disclosures.models.requests import AboutRequest, DisclosureRequest
+from history.models import TrackedModel
+from history.removal import StandingQuerySet
+
+
+class Application(AboutRequest, TrackedModel):
+    """The requester says how and when a decision is to be carried out (法第87条第3項). The latest one holds."""
+
+    case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="applications", verbose_name="開示等請求")
+    outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="applications", verbose_name="処理の結果")
+    # The decision after a ruling has no outcome of its own.
+    appeal = models.ForeignKey(Appeal, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="審査請求")
+    applied_on = models.DateField("申出のあった日")
+    method = models.CharField("実施の方法", max_length=8, choices=Method)
+    wished_on = models.DateField("来庁を希望する日", null=True, blank=True)
+    postage = models.PositiveIntegerField("送付に要する費用（円）", default=0)
+    # Null where it follows from the documents and the prices.
+    copy_cost = models.PositiveIntegerField("写しの作成に要する費用（円）", null=True, blank=True)
+    is_removed = models.BooleanField("取消し", default=False)
+
+    objects: ClassVar = StandingQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "実施の申出"
+        verbose_name_plural = "実施の申出"
+        ordering = ["applied_on", "pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case.number}の実施の申出"
+
+
+class PaymentKind(models.TextChoices):
+    RECEIVED = "received", "受領"
+    WAIVED = "waived", "減免"
+    REFUNDED = "refunded", "還付"
+
+
+class Payment(AboutRequest, TrackedModel):
+    """Money for the copies of a decision was received, waived or refunded (disclosures.execution.accounts)."""
+
+    case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="payments", verbose_name="開示等請求")
+    outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="payments", verbose_name="処理の結果")
+    # It pays for this execution first, and for another if this one is revoked.
+    execution = models.ForeignKey(
+        Execution, models.PROTECT, null=True, blank=True, related_name="payments", verbose_name="開示の実施"
+    )
+    kind = models.CharField("区分", max_length=8, choices=PaymentKind)
+    amount = models.PositiveIntegerField("金額（円）")
+    paid_on = models.DateField("受領、減免または還付をした日")
+    is_removed = models.BooleanField("取消し", default=False)
+
+    objects: ClassVar = StandingQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "費用の受領・減免・還付"
+        verbose_name_plural = "費用の受領・減免・還付"
+        ordering = ["paid_on", "pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case.number}の費用の{self.get_kind_display()}"

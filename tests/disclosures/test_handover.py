@@ -1,0 +1,300 @@
+"""From the notice to the handing over, through the pages: the 申出, the money, the posting and a return."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from disclosures.deadlines.services.corrections import ask_request_correction
+from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.revisions import revise_outcome
+from disclosures.models import FeeSchedule
+from disclosures.statistics.breakdowns import breakdowns
+from dispatches.models import Mode
+from history.writing import SYSTEM
+from home.inbox import inbox_of
+from tests.disclosures.factories import PERSON, received, reference
+from tests.disclosures.letters import text
+from tests.disclosures.standing import again
+from tests.disclosures.steps import TITLE, asked, executed, heard, notified
+from tests.disclosures.test_desk import BLANKS, answered_request, office, press
+from tests.dispatches.desk import TODAY, choose
+from tests.printing.papers import fold, text_of
+from tests.visiting import Visitor, words_of
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+_office, desk = shared(office)
+AT_THE_COUNTER = {"identity_proof": "licence", "retention_years": "5"}
+
+
+class Officer:
+    """The officer works on one request, by the words on its buttons."""
+
+    def __init__(self, desk, monkeypatch):
+        self.desk = desk
+        self.monkeypatch = monkeypatch
+        self.visitor = Visitor(desk.people.clerk)
+        self.case = desk.case
+
+    def notify(self, method="copy", documents=None):
+        choose(Mode.NONE)
+        self.case = answered_request(Found(TITLE, 12), values={"wished_method": method})
+        if documents:
+            page = self.visitor.open(reverse("edit_documents", args=[self.case.pk]))
+            self.visitor.press(page, page.primary()[0], documents)
+        press(self.desk.clerk, self.case, kind="full", is_as_wished="yes", number="8総第1号", **BLANKS)
+        press(self.desk.clerk, self.case, sending="now", means="letter")
+        return self.case.outcomes.exclude(notified_on=None).get()
+
+    def let_pass(self, days):
+        now = timezone.now
+        self.monkeypatch.setattr(timezone, "now", lambda: now() + timedelta(days))
+        self.visitor = Visitor(self.desk.people.clerk)
+
+    def page(self):
+        return self.visitor.open(self.case.get_absolute_url())
+
+    def press(self, *labels, page=None, **typed):
+        page = page or self.page()
+        for label in labels:
+            buttons = [button for button in page.buttons() if words_of(button).startswith(label)]
+            assert buttons, (label, str(page))
+            page = self.visitor.press(page, buttons[0], typed)
+        return page
+
+    def record(self, *labels, **typed):
+        page = self.press(*labels, **typed)
+        assert page.status == 200, str(page)
+
+    def undo(self, route, row, **typed):
+        page = self.visitor.open(reverse(route, args=[self.case.pk, row.pk]))
+        return self.visitor.press(page, page.primary()[0], {"reason": "誤りのため", **typed})
+
+    def printed(self, label):
+        return fold(text_of(self.press(label).response.content))
+
+    def step(self):
+        return words_of(self.page().root.xpath("//*[@aria-current='step']")[0])
+
+    def chip(self):
+        return words_of(self.page().root.xpath("//*[@class='head']/*[contains(@class, 'chip')]")[0])
+
+    def home(self):
+        """Return the verbs of the request's tasks, and the states under which it is awaited."""
+        inbox = inbox_of(self.desk.people.clerk, timezone.localdate())
+        own, awaited = ([row.task for row in pile.rows if row.task.title == str(self.case)] for pile in inbox)
+        return [task.verb for task in own], [task.state[1] for task in awaited]
+
+    def figures(self):
+        """Return the year's copies, sheets and yen."""
+        return [cell.count for cell in breakdowns(self.case.fiscal_year)[0].total.cells[-3:]]
+
+    def post_paid_copies(self, **typed):
+        self.record("費用が届いた", "費用の受領を登録")
+        self.record("写しの送付を登録", way="restricted", tracking_number="1234-5678", **typed)
+
+    def take_return(self):
+        page = self.press("送付した書類や写しが戻ってきた")
+        assert self.press("返戻を登録", page=page).status == 422
+        self.record("返戻を登録", page=page, posting=f"copies-{self.case.executions.last().pk}")
+
+
+@pytest.fixture
+def officer(desk, monkeypatch):
+    return Officer(desk, monkeypatch)
+
+
+def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_task(officer):
+    officer.notify()
+    assert (officer.chip(), officer.home()) == ("来庁待ち", ([], ["来庁待ち"]))
+    assert officer.press("方法や日の申出があった", "申出を登録").status == 422
+    officer.record("方法や日の申出があった", "申出を登録", method="sending")
+    assert (officer.chip(), officer.home()) == ("納付待ち", ([], ["納付待ち"]))
+    assert "230円" in officer.step()
+    assert "（申出は不要です）" not in officer.page().response.text
+    notice = officer.printed("費用のお知らせ")
+    assert all(fold(words) in notice for words in (PERSON["name"], "120円", "110円", "230円", "窓口で納付"))
+    officer.let_pass(14)
+    officer.record("費用が届いた", "費用の受領を登録")
+    assert officer.home() == (["写しを送付する"], [])
+    officer.let_pass(1)
+    assert officer.press("写しの送付を登録").status == 422
+    officer.record("写しの送付を登録", way="letter", retention_years="5")
+    execution = officer.case.executions.get()
+    days = [execution.application.applied_on, execution.paid_on, execution.executed_on]
+    assert [(day - TODAY).days for day in days] == [0, 14, 15]
+    assert (officer.chip(), officer.figures()) == ("終了", [1, 12, 230])
+
+
+def test_copies_that_come_back_are_owed_again_and_paid_for_once(officer):
+    officer.notify("sending")
+    officer.post_paid_copies(retention_years="5")
+    assert officer.chip() == "終了"
+    officer.let_pass(40)
+    officer.take_return()
+    assert officer.home() == (["返戻された写しの受取方法を確認する"], [])
+    assert officer.case.letters.get().sent_on == TODAY
+    officer.let_pass(7)
+    officer.record("請求者が来庁した", "写しの交付を登録", **AT_THE_COUNTER)
+    assert (officer.chip(), officer.figures()) == ("終了", [1, 12, 230])
+    assert [payment.amount for payment in officer.case.payments.all()] == [230]
+    course = words_of(officer.page().root.get_element_by_id("course"))
+    assert all(words in course for words in ("1234-5678", "返戻", format_date(TODAY + timedelta(47))))
+
+
+def test_copies_that_are_posted_again_cost_the_postage_alone(officer):
+    officer.notify("sending")
+    officer.post_paid_copies()
+    officer.take_return()
+    officer.record("方法や日の申出があった", "申出を登録", method="sending", postage="140")
+    officer.post_paid_copies()
+    assert officer.figures() == [1, 12, 370]
+    assert officer.undo("revoke_copy_return", officer.case.executions.first()).status == 422
+
+
+WITH_A_RECORDING = {
+    "documents.title": ["相談記録", "相談の録音"],
+    "documents.pages": ["6", ""],
+    "documents.colour_pages": ["2", ""],
+    "documents.discs": ["", "1"],
+}
+
+
+def test_letter_receipt_and_figures_agree_on_colour_sheets_and_a_disc(officer):
+    reference(FeeSchedule, sheet_cost=10, colour_cost=50, disc_cost=100, payment="窓口", valid_from=TODAY)
+    reference(
+        FeeSchedule, sheet_cost=20, colour_cost=80, disc_cost=200, payment="改定", valid_from=TODAY + timedelta(2)
+    )
+    officer.notify(documents=WITH_A_RECORDING)
+    offer = text(officer.case.letters.get(), "execution")
+    assert all(words in offer for words in ("光ディスクに複写", "白黒4枚", "カラー2枚", "光ディスク1枚", "合計240円"))
+    officer.let_pass(5)
+    officer.record("請求者が来庁した", "写しの交付を登録", payment="received", **AT_THE_COUNTER)
+    assert all(fold(words) in officer.printed("領収書") for words in ("240円", "カラー2枚"))
+    assert officer.figures() == [1, 6, 240]
+
+
+def test_a_recording_needs_no_pdf_and_a_price_that_is_not_set_is_asked_for(officer):
+    officer.notify(documents=WITH_A_RECORDING)
+    assert "合計" not in text(officer.case.letters.get(), "execution")
+    recording = officer.case.documents.last()
+    typed = {"method": "online", "documents": [recording.pk], "sheets": "", "colour_sheets": ""}
+    page = officer.press("請求者が来庁した", "写しの交付を登録", **typed)
+    assert "費用を入力してください" in page.response.text
+    officer.record("電子データの提供を登録", page=page, fee="100", payment="received")
+    assert list(officer.case.executions.values_list("discs", "fee", "handovers__document")) == [(1, 100, recording.pk)]
+
+
+def test_the_untouched_form_records_nothing_and_an_early_day_is_asked_about(officer):
+    officer.notify()
+    page = officer.press("請求者が来庁した", "写しの交付を登録")
+    assert set(page.response.context["form"].errors) == {"identity_proof", "payment", "is_early_confirmed"}
+    officer.record("写しの交付を登録", page=page, payment="unpaid", is_early_confirmed="on", **AT_THE_COUNTER)
+    assert (officer.chip(), officer.home()) == ("納付待ち", ([], ["納付待ち"]))
+    officer.let_pass(31)
+    assert officer.home() == (["費用の納付を督促する"], [])
+    officer.record("費用を減免した", "費用の減免を登録", amount="100")
+    officer.record("費用が届いた", "費用の受領を登録")
+    assert (officer.figures(), officer.home()) == ([1, 12, 20], (["請求を終了する"], []))
+
+
+def test_undoing_one_entry_leaves_the_others(officer):
+    officer.notify()
+    case = officer.case
+    officer.record("方法や日の申出があった", "申出を登録", method="sending")
+    officer.post_paid_copies()
+    officer.undo("remove_execution", case.executions.get())
+    assert officer.home() == (["写しを送付する"], [])
+    officer.record("写しの送付を登録", way="letter")
+    officer.undo("remove_application", case.applications.get())
+    assert case.executions.standing().get().paid_on == TODAY
+    officer.undo("remove_payment", case.payments.get())
+    assert (case.executions.standing().get().paid_on, officer.chip()) == (None, "納付待ち")
+
+
+def test_money_that_was_entered_with_its_execution_can_outlast_it(officer):
+    execution = executed(officer.notify("sending"), on=TODAY, method="sending", fee=230, paid_on=TODAY)
+    assert officer.undo("remove_execution", execution).status == 422
+    officer.undo("remove_execution", execution, payment="kept")
+    assert officer.home() == (["写しを送付する"], [])
+
+
+def test_postage_that_was_not_needed_is_refunded_and_a_payment_is_entered_once(officer):
+    officer.notify("sending")
+    page = officer.visitor.open(reverse("record_payment", args=[officer.case.pk, officer.case.outcomes.get().pk]))
+    assert [officer.press("費用の受領を登録", page=page).status for _click in range(2)] == [200, 422]
+    officer.let_pass(5)
+    officer.record("請求者が来庁した", "写しの交付を登録", **AT_THE_COUNTER)
+    assert officer.home() == (["過納の費用を還付する"], [])
+    assert officer.press("費用の還付を登録", amount="111").status == 422
+    officer.record("費用の還付を登録")
+    assert (officer.figures(), officer.home()) == ([1, 12, 120], (["請求を終了する"], []))
+
+
+def test_copies_can_be_asked_for_after_a_reading(officer):
+    officer.notify("reading")
+    officer.let_pass(5)
+    officer.record("請求者が来庁した", "閲覧を登録", identity_proof="other")
+    officer.record("実施の方法や日の申出があった", "申出を登録", method="sending")
+    assert officer.home() == ([], ["納付待ち"])
+    officer.post_paid_copies()
+    assert officer.figures() == [1, 12, 230]
+
+
+def test_each_decision_has_its_own_money_and_a_wait_hides_no_task(officer):
+    case = officer.case = answered_request(Found("相談票", 3), Found("受付簿", 5))
+    first, second = (notified(again(case), TODAY, documents=[row], decided_on=TODAY) for row in case.documents.all())
+    for route, typed in (("record_application", {"method": "sending", "postage": "110"}), ("record_payment", {})):
+        page = officer.visitor.open(reverse(route, args=[case.pk, second.pk]))
+        officer.visitor.press(page, page.primary()[0], typed)
+    assert officer.home() == (["写しを送付する"], [])
+    assert executed(first, on=TODAY).paid_on is None
+    officer.record("写しの送付を登録", way="letter")
+    assert list(second.executions.values_list("fee", "paid_on")) == [(160, TODAY)]
+
+
+def test_money_passes_to_the_decision_that_replaces_its_own(officer):
+    outcome = officer.notify("sending")
+    officer.record("費用が届いた", "費用の受領を登録")
+    revise_outcome(outcome, revision="change", revision_reason="誤り", on=TODAY, actor=SYSTEM)
+    changed = notified(again(officer.case), TODAY, decided_on=TODAY)
+    assert executed(changed, on=TODAY, method="sending", fee=230).paid_on == TODAY
+
+
+def test_a_released_post_to_the_desk_still_hands_over_and_closes(officer):
+    outcome = officer.notify("sending")
+    step = reverse("execute_disclosure", args=[officer.case.pk, outcome.pk])
+    values = {"method": "copy", "executed_on": TODAY, "fee": 30, "paid_on": TODAY, "closes": "on", "retention_years": 5}
+    officer.visitor.client.post(f"{reverse('advance_request', args=[officer.case.pk])}?step={step}", values)
+    assert (officer.chip(), officer.case.executions.get().paid_on) == ("終了", TODAY)
+
+
+def awaits_correction(case):
+    ask_request_correction(case, text="年度", asked_on=TODAY, due_on=None, sends_later=False, on=TODAY, actor=SYSTEM)
+
+
+def awaits_opinion(case):
+    heard(case, answers=False, on=TODAY).store_as(SYSTEM, action="edit_request", is_notice_unsent=False)
+
+
+@pytest.mark.parametrize(
+    ("state", "begin"),
+    [
+        ("補正待ち", awaits_correction),
+        ("回答待ち", lambda case: asked(case, on=TODAY, due_on=TODAY + timedelta(7))),
+        ("意見書待ち", awaits_opinion),
+        ("申出待ち", lambda case: notified(case, TODAY, decided_on=TODAY)),
+    ],
+)
+def test_a_wait_shows_no_form_and_becomes_a_task_after_its_day(officer, state, begin):
+    if begin is not awaits_opinion:
+        officer.case = received(TODAY)
+    begin(officer.case)
+    assert (officer.chip(), officer.home()) == (state, ([], [state]))
+    assert "を待っています" in officer.step()
+    assert not officer.page().root.xpath("//form[@id='page-form']")
+    officer.let_pass(40)
+    assert [len(pile) for pile in officer.home()] == [1, 0]

@@ -34,6 +34,7 @@ from disclosures.models import (
     Execution,
     Letter,
     LetterKind,
+    Payment,
     Referral,
     RequestCorrection,
     RequestStatus,
@@ -46,7 +47,7 @@ from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, register
 from web.tasks.sources import WEEK
 
-_AFTER_THE_NOTICE = (EXECUTE, DONE, "fee", "remedy")
+_AFTER_THE_NOTICE = (EXECUTE, DONE, "fee", "remedy", "appeal")
 # By the code of a step or of an open point.
 _VERBS = {
     StepCode.DECIDE: "決定を入力する",
@@ -202,7 +203,11 @@ class RequestsToFinish(TaskSource):
             default=~Q(pk__in=under_way),
             output_field=BooleanField(),
         )
-        return ended.filter(is_listed, erased_on=None).exclude(pk__in=appealed)
+        # The requester's own appeal does not hold back copies that are paid for, or have come back.
+        is_paid = Q(pk__in=Payment.objects.standing().values("case"))
+        is_back = Q(pk__in=Execution.objects.standing().exclude(returned_on=None).values("case"))
+        is_owed = (is_paid | is_back) & ~Q(pk__in=appealed.filter(is_by_third_party=True)) & Q(awaits_execution())
+        return ended.filter(is_listed, ~Q(pk__in=appealed) | is_owed, erased_on=None)
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(with_waits(rows).select_related("key").annotate(is_running=deadline_runs()))
@@ -216,8 +221,8 @@ class RequestsToFinish(TaskSource):
         return [self._task(case, steps_after_notice(case, may, self.day) if case in notified else []) for case in items]
 
     def _task(self, row: Any, steps: list[Step]) -> Task:
-        # Under the same URL the home would merge this row into that of the decision on the rest.
-        url = f"{row.get_absolute_url()}#main" if row.is_running else ""
+        # Under the same URL the home would merge this row into that of the decision on the rest, or of the appeal.
+        url = f"{row.get_absolute_url()}#main" if row.is_running or row.waits_for == "appeal" else ""
         step = current(steps) or awaited(steps)
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, step_url=url, detail=step.note), step.wait, self.day)

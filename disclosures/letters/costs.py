@@ -1,28 +1,56 @@
 """What a letter that discloses says of the cost of copies, from the municipality's 手数料と費用."""
 
 from collections.abc import Mapping
+from datetime import date
 
 from common import municipality
+from disclosures.appeals.decisions import Part, parts_after, parts_before
 from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
+from disclosures.execution.handovers import parts_key
 from disclosures.execution.prices import Quantity, cost_of, price_lines, quantity_of, total_of
 from disclosures.execution.services.fees import schedule_on
-from disclosures.models import Document, FeeSchedule, Letter
+from disclosures.models import Document, FeeSchedule, Ground, Letter, Method
 
 
 def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[str, str]:
     """Return the facts about copies. The assembly's costs are those of its own ordinance."""
-    quantities = [quantity_of(document, count) for document, count in sheets.items()]
+    due = [document for document in sheets if not _is_delivered(letter, document)] or list(sheets)
+    quantities = [quantity_of(document, sheets[document]) for document in due]
     has_discs = any(quantity.discs for quantity in quantities)
     facts = {"disc_method": "光ディスクに複写したものの交付または送付" if has_discs else ""}
     schedule = related_rows.once(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
     if schedule is None or is_outside_the_act(letter.case, letter.organ):
         return facts | {"copy_cost": f"{municipality.current().name}の条例および規則の定めによります。"}
+    scope = "交付済みで変更のない文書を除き" if len(due) < len(sheets) else ""
     return facts | {
-        "copy_cost": "、".join(filter(None, [_cost_text(quantities, schedule), schedule.other_costs])),
+        "copy_cost": "、".join(filter(None, [scope, _cost_text(quantities, schedule), schedule.other_costs])),
         "payment": schedule.payment,
         "reduction": schedule.reduction,
     }
+
+
+def _is_delivered(letter: Letter, document: Document) -> bool:
+    """Return whether the requester got its copy under an earlier decision, which this one leaves as it is."""
+    appeal = letter.appeal if letter.follows_ruling else None
+    if not (appeal or (letter.outcome and letter.outcome.earlier_id)):
+        return False
+    handovers = [
+        row
+        for row in related_rows.standing(letter.case, "handovers")
+        if row.document_id == document.pk and row.execution and row.execution.method != Method.READING
+        if not (row.execution.is_removed or row.execution.returned_on)
+    ]
+    if appeal is None:
+        earlier = [row for row in handovers if row.execution.outcome_id != letter.outcome_id]
+        return any(row.parts_key == parts_key(document) for row in earlier)
+    if not appeal.new_kind or all(row.execution.executed_on > (appeal.ruled_on or date.max) for row in handovers):
+        return False
+    return _withheld(parts_before(appeal), document) == _withheld(parts_after(appeal), document)
+
+
+def _withheld(parts: list[Part], document: Document) -> set[tuple[str, Ground | None]]:
+    return {(part.part, part.ground) for part in parts if part.document == document}
 
 
 def _cost_text(quantities: list[Quantity], schedule: FeeSchedule) -> str:

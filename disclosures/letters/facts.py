@@ -201,9 +201,7 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         "rest": "" if letter.appeal else _rest(outcome),
         "reason": _reason(letter, outcome.kind, outcome.opened("reason"), rows),
         **cost_facts(letter, sheets),
-        "documents": _table(
-            (numbers[row.pk], row.opened("title"), _extent(row, count)) for row, count in sheets.items()
-        ),
+        "documents": _table((numbers[row.pk], *_document_cells(row, count)) for row, count in sheets.items()),
         "withheld": _table(rows),
         "special": outcome.get_basis_display(),
         "special_reason": outcome.opened("reason") if outcome.basis else "",
@@ -212,9 +210,9 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
     }
 
 
-def _extent(document: Document, sheets: int | None) -> str:
-    parts = [f"{sheets}枚" if sheets else "", f"光ディスク{document.discs}枚" if document.discs else ""]
-    return "、".join(filter(None, parts))
+def _document_cells(document: Document, sheets: int | None) -> tuple[str, str]:
+    discs = f"（光ディスク{document.discs}枚）" if document.discs else ""
+    return document.opened("title") + discs, f"{sheets}枚" if sheets else ""
 
 
 def _rest(outcome: Outcome) -> str:

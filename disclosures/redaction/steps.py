@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from disclosures.cases.steps.progress import Progress
 from disclosures.kinds import RequestKind
-from disclosures.models import CopyState
+from disclosures.models import CopyState, OutcomeKind
 from disclosures.redaction.drafts import Draft
 from web.steps import Button, Link, Step
 
@@ -24,6 +24,8 @@ def copies(progress: Progress) -> Iterator[Step]:
     drafts = [Draft(one) for one in documents if one.pk in attached]
     drafts = [one for one in drafts if not one.basis.obstacle]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
+    shown_in_full = {outcome.pk for outcome in progress.outcomes if outcome.kind == OutcomeKind.FULL}
+    bare = [row for row in bare if row.outcome_id not in shown_in_full and (row.pages or not row.discs)]
     links = [Link(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
     links += [Link(f"{named[one]}（原本なし）", reverse("view_document", args=[one.pk])) for one in bare]
     left = [one for one in drafts if one.copy is None or one.copy.state != CopyState.APPROVED]

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from common.wareki import format_date
 from disclosures.cases.steps import steps_of
@@ -43,6 +44,17 @@ PURPOSE = "健康相談に応じるため（見本）"
 SUBMIT = {"number": "8総第1号", "submit_for_approval": "1"}
 FIRST, LAST = (TODAY + timedelta(days) for days in (3, 30))
 BLANKS = {f"blank_{n}": str(value) for n, value in enumerate((FIRST, LAST, "8:30", 17, 3, "110円"), 1)}
+HANDED_OVER = {
+    "method": "copy",
+    "identity_proof": "licence",
+    "payment": "received",
+    "is_early_confirmed": "on",
+    "retention_years": "5",
+}
+
+
+def handover_url(client, case):
+    return html.fromstring(client.get(case.get_absolute_url()).text).xpath("//a[.='請求者が来庁した']/@href")[0]
 
 
 def answered_request(*found, **given):
@@ -163,12 +175,12 @@ def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(de
     assert row.task.step_url.endswith(f"?letter={letter.pk}")
     assert press(desk.clerk, desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)).status_code == 303
     (task,) = groups(clerk)["requests_to_finish"].rows
-    assert task.verb == "開示を実施する"
-    page = desk.clerk.get(task.url)
+    assert (task.is_awaited, task.state[1]) == (True, "来庁待ち")
+    page = desk.clerk.get(handover_url(desk.clerk, case))
     assert case.looks.at_names().first().purpose == "決定通知書の表示（開示の実施）"
-    for wrong in ({"retention_years": ""}, {"retention_years": "5", "paid_on": ""}):
-        assert (press(desk.clerk, page, **wrong).status_code, case.executions.count()) == (422, 0)
-    assert press(desk.clerk, page, retention_years="5").status_code == 303
+    for wrong in ({"retention_years": "0"}, {"payment": ""}):
+        assert (press(desk.clerk, page, **HANDED_OVER | wrong).status_code, case.executions.count()) == (422, 0)
+    assert press(desk.clerk, page, **HANDED_OVER).status_code == 303
     execution = case.executions.get()
     assert (execution.sheets, execution.fee, execution.paid_on, again(case).status) == (3, 30, TODAY, "closed")
     assert PERSON["name"] not in desk.clerk.get(case.get_absolute_url()).text
@@ -236,12 +248,13 @@ def test_the_proposed_cost_of_a_posted_copy_has_the_postage_that_its_letter_name
     case = answered_request(values={"wished_method": "sending"})
     press(desk.clerk, case, number="8総第1号", **BLANKS)
     press(desk.clerk, case)
-    page = desk.clerk.get(case.get_absolute_url())
+    page = desk.clerk.get(reverse("execute_disclosure", args=[case.pk, case.outcomes.get().pk]))
+    url = page.wsgi_request.path
     assert desk_form(page)[1]["fee"] == "140"
-    for method, fee in (("reading", ""), ("sending", "140"), ("copy", "30")):
-        page = press(desk.clerk, page, method=method, closes="")
+    for method, fee in (("online", "0"), ("sending", "140"), ("copy", "30")):
+        page = desk.clerk.post(url, desk_form(page)[1] | {"method": method})
         assert (page.status_code, desk_form(page)[1].get("fee", "")) == (422, fee)
-    press(desk.clerk, page, method="sending", fee="210")
+    desk.clerk.post(url, desk_form(page)[1] | {"method": "sending", "fee": "210", "way": "letter", "payment": "unpaid"})
     assert case.executions.get().fee == 210
 
 
@@ -274,7 +287,8 @@ def test_what_was_sent_is_returned_or_revised_and_a_new_address_starts_at_the_de
     sent(desk)
     found = bends(desk.clerk, desk.case)
     assert not {"受付の取消し", "登録の取消し（全部開示）", "未送付の決定の取消し（全部開示）"} & found.keys()
-    assert desk.clerk.post(found["返戻の登録（決定通知書　8総第1号）"], {"returned_on": TODAY}).status_code == 303
+    posting = f"paper-{dispatch_of(desk.case.letters.get()).pk}"
+    assert desk.clerk.post(found["返戻の登録"], {"posting": posting, "returned_on": TODAY}).status_code == 303
     assert "未送付の決定の取消し（全部開示）" not in bends(desk.clerk, desk.case)
     address = found["請求者の氏名・住所の編集"]
     assert address in [

@@ -9,7 +9,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.models import Letter
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, name_withheld
-from tests.disclosures.test_desk import BLANKS, answered_request, office
+from tests.disclosures.test_desk import BLANKS, HANDED_OVER, answered_request, handover_url, office
 from tests.dispatches.desk import TODAY
 from tests.ending import end_transaction
 from tests.upgrade.finishing import values_of, words
@@ -47,7 +47,7 @@ def test_no_view_of_the_desk_takes_more_than_45_queries():
         press(desk.clerk)
 
     send(**BLANKS)
-    press(desk.clerk, method="copy", retention_years="5")
+    press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     receipt = next(url for _, term, url in shown(desk.clerk).context["bends"] if term.startswith("審査請求の受付"))
     press(desk.clerk, receipt, filed_on=TODAY, claim="開示を求める。", grounds="理由がない。")
     for _ in ("弁明書", "諮問書", "諮問の通知"):
@@ -57,6 +57,6 @@ def test_no_view_of_the_desk_takes_more_than_45_queries():
     press(desk.clerk)
     for _ in ("裁決書", "決定通知書"):
         send()
-    press(desk.clerk, method="copy", retention_years="5")
+    press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     assert (again(case).status, case.letters.sent().count()) == ("closed", 7)
     assert max(counts) <= MORE_QUERIES["view_disclosurerequest"][0] == 45, counts

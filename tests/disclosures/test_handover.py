@@ -7,23 +7,28 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import format_date
+from disclosures.appeals.services.course import file_appeal
+from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
+from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
 from dispatches.models import Mode
 from history.writing import SYSTEM
 from home.inbox import inbox_of
 from tests.disclosures.factories import PERSON, received, reference
-from tests.disclosures.letters import text
+from tests.disclosures.letters import drafted, text
 from tests.disclosures.standing import again
-from tests.disclosures.steps import TITLE, asked, executed, heard, notified
+from tests.disclosures.steps import ON, TITLE, asked, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_desk import BLANKS, answered_request, office, press
+from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, choose
 from tests.printing.papers import fold, text_of
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 _office, desk = shared(office)
@@ -262,6 +267,44 @@ def test_money_passes_to_the_decision_that_replaces_its_own(officer):
     revise_outcome(outcome, revision="change", revision_reason="誤り", on=TODAY, actor=SYSTEM)
     changed = notified(again(officer.case), TODAY, decided_on=TODAY)
     assert executed(changed, on=TODAY, method="sending", fee=230).paid_on == TODAY
+
+
+def test_after_a_ruling_letter_and_desk_charge_only_the_document_that_has_changed(officer):
+    choose(Mode.NONE)
+    case = officer.case = documented(received(), Found("相談票", 3, [name_withheld()]), Found("受付簿", 5))
+    outcome = notified(case, kind="partial")
+    executed(outcome, sheets=8, fee=80, paid_on=ON)
+    redecide_appeal(won(outcome), kind="full", decided_on=TODAY, notified_on=TODAY, on=TODAY, actor=SYSTEM)
+    with rolled_back():
+        letter = drafted(again(case), paper_day=TODAY, appeal=case.appeals.get())
+        assert "全3枚で30円" in text(letter, "execution")
+    officer.record("方法や日の申出があった", "申出を登録", method="sending", postage="110")
+    officer.post_paid_copies()
+    officer.take_return()
+    assert officer.home() == (["返戻された写しの受取方法を確認する"], [])
+    assert officer.figures() == [1, 8, 80 + 140]
+
+
+def test_paid_copies_stay_a_task_during_the_requesters_appeal(officer):
+    outcome = officer.notify("sending")
+    officer.record("費用が届いた", "費用の受領を登録")
+    file_appeal(outcome, filed_on=TODAY, claim="他の文書の開示を求める。", on=TODAY, actor=SYSTEM)
+    assert officer.home() == (["写しを送付する"], [])
+
+
+def test_the_two_weeks_of_a_third_party_are_a_wait_only_once_it_is_told(officer):
+    case = officer.case = received()
+    party = heard(case)
+    notified(case, TODAY, decided_on=TODAY)
+    assert officer.home()[1] == []
+    tell_third_party(party, told_on=TODAY, on=TODAY, actor=SYSTEM)
+    assert (officer.chip(), officer.home()) == ("期間の経過待ち", ([], ["期間の経過待ち"]))
+
+
+def test_a_letter_is_not_sent_by_a_way_that_nobody_chose(officer):
+    choose(Mode.NONE)
+    press(officer.desk.clerk, officer.case, kind="full", is_as_wished="yes", number="8総第1号", **BLANKS)
+    assert list(officer.press("発出", sending="now").response.context["form"].errors) == ["means"]
 
 
 def test_a_released_post_to_the_desk_still_hands_over_and_closes(officer):

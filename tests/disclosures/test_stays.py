@@ -60,7 +60,7 @@ def execution_step(w):
 def test_while_a_third_partys_appeal_is_pending_the_execution_says_so_and_asks(w):
     step, url = execution_step(w), reverse("execute_disclosure", args=[w.case.pk, w.outcome.pk])
     assert (step.optional, "審理中" in step.note, list(step.links)) == (True, True, [])
-    typed = desk_form(w.office.get(url))[1] | {"method": "reading"}
+    typed = desk_form(w.office.get(url))[1] | {"method": "reading", "identity_proof": "licence"}
     assert "実施するときは、チェック" in w.office.post(url, typed).text
     assert not w.case.executions.exists()
     assert w.office.post(url, typed | {"despite_appeal": "on"}).status_code == 303

@@ -84,7 +84,7 @@ def test_a_disclosure_that_needs_no_application_is_still_awaited_after_34_days(p
         assert lead(case, day).title == "終了"
     outcome = notified(case, particulars=Particulars(is_as_wished=True))
     assert (lead(case, day).title, lead(case, day).note) == ("開示の実施", "")
-    with refused(NotFinished, "申出は不要"):
+    with refused(NotFinished, "開示を実施していません。"):
         close_request(case, retention_years=1, on=day, actor=SYSTEM)
     executed(outcome, on=day, paid_on=day)
     assert lead(case, day).title == "終了"
@@ -124,7 +124,7 @@ def test_a_disclosure_won_on_a_closed_request_is_a_task_until_it_is_carried_out(
     issued(drafted(case, LetterKind.RULING, day))
     issued(drafted(case, LetterKind.CONSULTATION_TOLD, day))
     redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=day, notified_on=day, **BY)
-    assert groups(people[0])["requests_to_finish"].rows[0].verb == "開示を実施する"
+    assert groups(people[0])["requests_to_finish"].rows[0].verb == "申出のない請求者に連絡する"
     steps = {one.title: one for one in steps_of(again(case), RULES, LATER)}
     assert (lead(case, LATER).title, steps["終了"].button) == ("裁決に基づく開示の実施", None)
     executed(outcome, on=LATER, paid_on=LATER)
@@ -175,9 +175,9 @@ def test_no_letter_is_written_about_a_decision_whose_successor_was_notified(peop
 def test_what_is_owed_on_a_decided_part_is_on_the_home_while_the_rest_is_open(people):
     outcome = notified(part="相談票", leaves_rest=True)
     home = browser(people[0]).get("/").content.decode()
-    assert ("開示を実施する" in home, "決定を入力" in home) == (True, True)
+    assert ("申出のない請求者に連絡する" in home, "決定を入力" in home) == (True, True)
     executed(outcome)
-    assert "requests_to_finish" not in groups(people[0])
+    assert groups(people[0])["requests_to_finish"].rows[0].verb == "費用の納付を督促する"
     assert "費用の受領" in groups(people[0])["requests"].rows[0].detail
 
 

@@ -120,7 +120,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     office.paper(fill_letter)
     case = DisclosureRequest.objects.latest("pk")
     assert case.outcomes.get().notified_on is None
-    letters_until("開示の実施")
+    letters_until("請求者の申出を待っています")
     assert case.outcomes.get().notified_on == TODAY
 
     request.hand_out(page, years="")

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.disclosures.factories import PERSON as SAMPLE
 from tests.disclosures.factories import SUBJECT
 from tests.e2e.filing import field, heading
-from tests.e2e.leading import follow
+from tests.e2e.leading import Walk, follow
 
 PERSON = SAMPLE | {"name": "見本　はるか"}  # nobody of the demo ward, whom the office would be asked about
 TITLE = "健康相談票（見本）"
@@ -25,6 +25,7 @@ def press(page, label):
 
 def fill_receipt(page, residence="区民", address=PERSON["address"]):
     """A person's own 開示請求, which the form assumes."""
+    field(page, "受付の方法").select_option("窓口")
     field(page, "氏名").fill(PERSON["name"])
     field(page, "住所または居所").fill(address)
     field(page, "電話番号").fill(PERSON["phone"])
@@ -95,12 +96,22 @@ def decide_and_notify(page):
 
 def hand_out(page, years="5"):
     """The copy is fetched at the counter and paid for; with `years` the request is closed."""
-    expect(field(page, "写しの枚数")).not_to_have_value("")
-    if years:
-        field(page, "保存年限（年）").fill(years)
-    else:
-        page.get_by_label("あわせて請求を終了する").uncheck()
-    press(page, "実施を登録")
+    follow(page.get_by_role("link", name="請求者が来庁した"))
+    expect(page.locator("[name=sheets]")).not_to_have_value("")
+    method = page.get_by_label("写しの交付（窓口）")
+    label = "写しの交付を登録" if method.is_checked() else "実施を登録"
+    if not method.is_checked():
+        method.check()
+    if not page.locator("[name=fee]").input_value():  # the municipality has entered no prices
+        page.locator("[name=fee]").fill("30")
+    page.get_by_label("運転免許証").check()
+    page.get_by_label("受け取った").check()
+    for confirmation in page.locator("[name=is_early_confirmed]").all():
+        confirmation.check()
+    if page.locator("[name=retention_years]").is_hidden():
+        page.locator("summary", has_text="保存年限").click()
+    field(page, "保存年限（年）").fill(years)
+    Walk(page, start="").next(label)
     expect(page.locator(".head .chip")).to_have_text("終了" if years else "決定済")
 
 

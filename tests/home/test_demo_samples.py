@@ -81,7 +81,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     check_homes(today)
     check_report_and_public_pages(today)
     check_a_second_loading(today)
-    case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED)
+    case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED, outcomes__notified_on=None)
     letter = draft_letter(case, about=subjects_of(case)[0].key, paper_day=today, actor=SYSTEM)
     assert "03-0000-0000" in str(words_of(letter))
 

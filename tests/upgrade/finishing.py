@@ -141,7 +141,7 @@ WAITING = {
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
-    "文書番号": "見本第104号", "メール": "mihon@example.com", "保存期間|日数": "5", "費用": "110",
+    "文書番号": "見本第104号", "メール": "mihon@example.com", "保存期間|保存年限|日数": "5", "費用": "110",
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初)|初.*日": 7, "日.*(まで|最)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip
@@ -191,6 +191,7 @@ def visit(client, url, has_ended, log):
         page = html.fromstring(response.text)
         errors = "".join(words(one) for one in page.find_class("summary-errors"))
         buttons = page.xpath("//main//*[contains(concat(' ', @class, ' '), ' btn-p ')]")
+        buttons = buttons or page.find_class("btn-expected")
         log.append(f"{response.status_code} {url} {errors} {[words(one) for one in buttons]}")
         if response.status_code not in (200, 422) or log[-3:] == [log[-1]] * 3:
             break

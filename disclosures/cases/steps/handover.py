@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from disclosures.appeals.decisions import first_told_on, in_force
-from disclosures.appeals.stays import is_contested, stays_of
+from disclosures.appeals.stays import is_contested
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.cases.steps.waits import RequestWait
@@ -46,16 +46,11 @@ def execution(progress: Progress) -> Iterator[Step]:
         yield Step(_TITLE, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
     elif delivered:
         note = f"{day_text(delivered[-1].executed_on)}　{delivered[-1].get_method_display()}"
-        yield Step(_TITLE, done=True, note=note, links=_receipts(progress))
+        yield Step(_TITLE, done=True, note=note)
 
 
 def execution_after_ruling(progress: Progress) -> Iterator[Step]:
     yield from (_step(progress, f"裁決に基づく{_TITLE}", plan) for plan in progress.plans if plan.follows_ruling)
-
-
-def _receipts(progress: Progress) -> list[Link]:
-    received = [row for row in progress.rows("payments") if row.kind == PaymentKind.RECEIVED]
-    return [link for row in received for link in progress.links(f"領収書（{row.amount:,}円）", "print_receipt", row.pk)]
 
 
 def _with_query(links: list[Link], query: str) -> list[Link]:
@@ -69,13 +64,17 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     if why := why_not_executable(plan.outcome, progress.today):
         return replace(step, note=why, wait=_objection_wait(progress, plan))
     is_appealed = any(appeal.ruled_on is None for appeal in progress.appeals)  # which leads, and bars the closing
-    step = replace(step, optional=is_appealed, note=CONTESTED if is_contested(plan.outcome) else "")
+    if is_contested(plan.outcome):
+        step = replace(step, optional=True, note=CONTESTED)
+    else:
+        step = replace(step, optional=is_appealed and plan.stage not in (Stage.SENDING, Stage.RETURNED))
     events = _events(progress, plan)
     if events:
         step = replace(step, button=Button(events[0].label, events[0].url))
     if plan.stage == Stage.SENDING:
         links = [*events[1:], *progress.links("宛名など", "view_letter", plan.letter.pk)] if plan.letter else events[1:]
-        return replace(step, code=StepCode.SEND, links=[*links, *_receipts(progress)])
+        title = title.replace(_TITLE, str(Method(plan.method).label))
+        return replace(step, title=title, code=StepCode.SEND, links=links)
     until = None if plan.stage == Stage.RETURNED else plan.until
     wait = replace(_WAITS[plan.stage], until=until, facts=_facts(progress, plan), events=events[1:])
     if plan.stage == Stage.PAYMENT and plan.unpaid:
@@ -88,8 +87,8 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
 
 def _objection_wait(progress: Progress, plan: Plan) -> RequestWait | None:
     first_day = earliest(plan.outcome)
-    is_stayed = any(stay.holds_on(progress.today) for stay in stays_of(plan.outcome))
-    if first_day is None or first_day <= progress.today or is_stayed or not plan.is_offered:
+    # Only time may be lacking: a notice that is owed, or a stay, would still bar it afterwards.
+    if first_day is None or why_not_executable(plan.outcome, max(first_day, progress.today) + REVIEW_AFTER):
         return None
     events = progress.links("方法や日の申出があった", "record_application", plan.outcome.pk)
     events += progress.links("費用が届いた", "record_payment", plan.outcome.pk)

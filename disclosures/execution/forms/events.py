@@ -37,7 +37,7 @@ class ApplicationForm(CaseForm):
         self.fields["applied_on"].initial = plan.today
         if postage := plan.postage(Method.SENDING):
             self.fields["postage"].initial = postage
-            self.fields["postage"].help_text = "案内済みの額です。書留などで異なるときは改めます。"
+            self.fields["postage"].help_text = "案内済みの額です。"
 
     @property
     def first_fields(self) -> list[BoundField]:

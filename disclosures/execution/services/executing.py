@@ -93,11 +93,8 @@ def execute_disclosure(
         raise ValidationError({"way": "送付の方法と追跡番号は、写しの送付の場合のみ入力します。"})
     given = {**values, "outcome": outcome, "copy_digest": digest, "way": way}
     keys = {one.document.pk: parts_key(one.document) for one in chosen}
-    unpriced = {name: value for name, value in given.items() if name not in ("fee", "waived", "paid_on")}
-    is_same = Q(**given) | Q(**unpriced, charge=values["fee"])
-    for there in outcome.case.executions.standing().filter(is_same, returned_on=None):  # a second click
-        if dict(there.handovers.values_list("document", "parts_key")) in (keys, {}):
-            return there
+    if there := _entered_before(outcome, given, keys):  # a second click
+        return there
     again = "、".join(one.name for one in chosen if one.is_copied)
     if documents and again and not is_repeated and values["method"] != Method.READING:
         raise NotExecutable(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
@@ -136,6 +133,15 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
     settle(row.outcome, actor, "pay_fee")
     row.refresh_from_db()
     return row
+
+
+def _entered_before(outcome: Outcome, given: Mapping[str, Any], keys: dict[int, int]) -> Execution | None:
+    unpriced = {name: value for name, value in given.items() if name not in ("fee", "waived", "paid_on")}
+    is_same = Q(**given) | Q(**unpriced, charge=given["fee"])
+    for there in outcome.case.executions.standing().filter(is_same, returned_on=None):
+        if dict(there.handovers.values_list("document", "parts_key")) in (keys, {}):
+            return there
+    return None
 
 
 def _check_examined(chosen: Sequence[Disclosed], values: Mapping[str, Any], approved: int, digest: str) -> None:

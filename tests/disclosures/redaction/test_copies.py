@@ -248,12 +248,12 @@ class TestSubmitted:
         page = office.get(reverse("execute_disclosure", args=[outcome.case_id, outcome.pk]))
         with rolled_back():
             a_box(self.document, 3)
-            assert "変更されたため使用できません" in press(office, page, "保存", method="online", file="").text
+            assert "変更されたため使用できません" in press(office, page, "を登録", method="online", file="").text
         with refused(ValidationError, match="墨塗りの前の原本"):
             executed(outcome, FitCopy(digest_of(record())))
-        press(office, page, "保存", method="online", file="")
+        press(office, press(office, page, "を登録", method="online", file=""), "電子データの提供を登録", file="")
         row = Execution.objects.get()
-        assert (row.copy_digest, row.sheets, row.fee, row.copies.get()) == (copy.digest, 3, 30, copy)
+        assert (row.copy_digest, row.sheets, row.fee, row.copies.get()) == (copy.digest, 3, 0, copy)
         a_box(self.document, 3)
         handed = f"{url('download_approved_copy', self.document)}?handed="
         assert f"{handed}1" in office.get(url("view_document", self.document)).text
@@ -268,7 +268,7 @@ class TestSubmitted:
         digest = digest_of(office.post(work().result_url, {"pages": ["1"]}).content)
         address = reverse("execute_disclosure", args=[outcome.case_id, outcome.pk])
         assert digest not in browser(self.checker).get(address).text
-        press(office, office.get(address), "保存", method="online", prepared=digest, file="")
+        press(office, office.get(address), "を登録", method="online", prepared=digest, file="")
         assert Execution.objects.values_list("copy_digest", "sheets").get() == (digest, 1)
 
     def test_after_a_ruling_a_new_version_starts_from_the_old_marks(self):

@@ -38,6 +38,7 @@ from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 WHY = "架空院さんから不要との申出があったため"
+PAID = {"method": "copy", "identity_proof": "licence", "payment": "received", "file": ""}
 CLOSING = {"retention_years": 5, "on": ON, "actor": SYSTEM}
 
 
@@ -87,11 +88,11 @@ def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
         assert left(outcome) == ["文書2"]
     page = opened(office, outcome)
     assert proposed(page) == ([built.first.pk], "1", "10")
-    both = {"documents": [built.first.pk, built.second.pk], "sheets": "2", "method": "copy", "file": ""}
-    assert "文書2は交付できません。承認済みの写しがありません" in press(office, page, "保存", **both).text
-    press(office, page, "保存", method="copy", paid_on=ON, file="")
+    both = {"documents": [built.first.pk, built.second.pk], "sheets": "2", "fee": "20"} | PAID
+    assert "文書2は交付できません。承認済みの写しがありません" in press(office, page, "を登録", **both).text
+    press(office, page, "を登録", **PAID)
     (tasks,) = groups(built.maker, ON, "requests_to_finish")
-    assert [one.verb for one in tasks.rows] == ["開示を実施する"] * 2
+    assert [one.verb for one in tasks.rows] == ["写しの作成を行う", "申出のない請求者に連絡する"]
     for days in (0, 400):
         with refused(NotFinished, match="^終了できません。文書2を交付していません"):
             close_request(outcome.case, **CLOSING | {"on": ON + timedelta(days)})
@@ -108,12 +109,12 @@ def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
 
 def test_the_second_execution_takes_only_the_second_copy(built):
     outcome, office = disclosed(built.first), browser(built.maker)
-    press(office, opened(office, outcome), "保存", method="copy", paid_on=ON, file="")
+    press(office, opened(office, outcome), "を登録", **PAID)
     copy = copy_second(built)
     page = opened(office, outcome)
     assert proposed(page) == ([built.second.pk], "1", "10")
     assert "相談受付票（1枚、交付済み）" in page.text
-    press(office, page, "保存", method="copy", paid_on=ON, sheets="", file="")
+    press(office, page, "を登録", sheets="", **PAID)
     first, second = outcome.executions.all()
     assert (first.copies.get().document, second.copies.get()) == (built.first, copy)
     assert (second.sheets, second.copy_digest) == (1, copy.digest)
@@ -123,25 +124,25 @@ def test_the_second_execution_takes_only_the_second_copy(built):
 def test_sheets_and_cost_follow_the_choice_and_nothing_is_charged_twice(built):
     outcome, office = built.paper, browser(built.maker)
     keys = list(outcome.documents.values_list("pk", flat=True))
-    page, sent = opened(office, outcome), {"method": "copy", "file": ""}
+    page, sent = opened(office, outcome), PAID
     assert proposed(page) == (keys, "5", "50")
-    assert "実施する文書を選択して" in press(office, page, "保存", documents=[], **sent).text
-    recounted = press(office, page, "保存", documents=keys[:1], fee="160", **sent)
+    assert "実施する文書を選択して" in press(office, page, "を登録", documents=[], **sent).text
+    recounted = press(office, page, "を登録", documents=keys[:1], fee="160", **sent)
     assert (recounted.status_code, proposed(recounted)) == (422, (keys[:1], "3", "140"))  # with 110円 of postage
     for _click in range(2):
-        press(office, recounted, "保存", **sent)
-    assert "文書1は交付済みです" in press(office, page, "保存", **sent).text  # a page that was opened before
+        press(office, recounted, "を登録", **sent)
+    assert "文書1は交付済みです" in press(office, page, "を登録", **sent).text  # a page that was opened before
     assert proposed(opened(office, outcome)) == (keys[1:], "2", "20")
     for key in keys[1:]:  # alike in all but their document
-        press(office, opened(office, outcome), "保存", documents=[key], sheets="1", fee="10", **sent)
+        press(office, opened(office, outcome), "を登録", documents=[key], sheets="1", fee="10", **sent)
     assert [one.fee for one in outcome.executions.all()] == [140, 10, 10]
-    press(office, page, "保存", is_repeated="on", **sent)
+    press(office, page, "を登録", is_repeated="on", **sent)
     assert outcome.executions.count() == 4
 
 
 def test_a_reading_settles_a_document_and_leaves_its_copy_to_be_asked_for(built):
     outcome, office = built.paper, browser(built.maker)
-    press(office, press(office, opened(office, outcome), "保存", method="reading", file=""), "保存", file="")
+    press(office, opened(office, outcome), "を登録", method="reading", identity_proof="licence", file="")
     reading = outcome.executions.get()
     assert (reading.method, reading.sheets, reading.fee) == ("reading", None, 0)
     assert (left(outcome), proposed(opened(office, outcome))[1:]) == ([], ("5", "50"))

@@ -9,7 +9,7 @@ import disclosures.models.requests
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("disclosures", "0016_stays_and_draft_rulings"),
+        ("disclosures", "0017_appeal_waits_and_joint_approvals"),
     ]
 
     operations = [

@@ -39,7 +39,7 @@ def first_letter(ward, department):
 
 @pytest.mark.main_flow
 @pytest.mark.quick
-def test_an_ordinary_disclosure_takes_fifteen_pages_and_its_letter_one_typed_field(ward, caplog):
+def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
     choose()
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
@@ -93,14 +93,19 @@ def test_an_ordinary_disclosure_takes_fifteen_pages_and_its_letter_one_typed_fie
     head.next("決裁")
 
     visit(clerk, "発出")
+    request.say_posted(office)
     clerk.next("発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "8時30分から", "110円", "全3枚で30円", "審査請求")
     assert [words for words in said if fold(words) not in notice] == []
 
-    visit(clerk, "対応")
+    office.goto("/")
+    expect(task_row(office, number)).to_have_count(0)
+    office.locator(".awaited > summary").click()
+    clerk.start(title)
+    clerk.primary("請求者が来庁した")
     request.hand_out(office)
-    assert sum(walk.loads for walk in walks) <= 15, [walk.visited for walk in walks]
+    assert sum(walk.loads for walk in walks) == 20, [walk.visited for walk in walks]
     assert ward.window("hoiku-tanto").goto(address).status == 404
 
     ward.settle()
@@ -135,6 +140,7 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     head.goto(case.get_absolute_url())
     request.press(head, "決裁")
     office.goto(case.get_absolute_url())
+    request.say_posted(office)
     request.press(office, "発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     assert [words for words in ("部分開示", "8総第1号", WITHHELD, "8時30分から") if fold(words) not in notice] == []

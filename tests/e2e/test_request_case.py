@@ -91,7 +91,13 @@ def decide_and_notify(page):
     expect(page.get_by_label("部分開示", exact=True)).to_be_checked()
     fill_first_letter(page)
     press(page, "決定して保存")
+    say_posted(page)
     press(page, "発出")
+
+
+def say_posted(page):
+    page.get_by_label("送付した", exact=True).check()
+    field(page, "送付の方法").select_option("郵送")
 
 
 def hand_out(page, years="5"):

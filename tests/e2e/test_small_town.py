@@ -118,6 +118,7 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
     walk.next("保存")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
+    request.say_posted(page)
     walk.next("発出")
 
     letter = town.paper(page, re.compile("^PDF出力$"))

@@ -132,7 +132,7 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
                 continue
             # Between a ruling and the notice after it, the appeal's own steps lead.
             documents = disclosed_by(outcome) if is_anew or not decision.appeal else []
-            days = [one.executed_on for one in executed if one.outcome_id == outcome.pk and not one.returned_on]
+            days = [row.executed_on for row in executed if row.outcome_id == outcome.pk and not row.returned_on]
             is_begun = any(on >= day or not is_anew for on in days)
             if any(one.is_left for one in documents) if documents else not is_begun:
                 told.append((outcome, day, is_anew))

@@ -153,7 +153,8 @@ def third_parties(progress: Progress) -> Iterator[Step]:
         is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
         title, is_owed = f"第三者{number}への意見照会", progress.is_open if row.is_notice_unsent else is_awaited
         yield from _letters(progress, title, LetterKind.THIRD_PARTY, row.asked_on, is_owed, third_party=row)
-        title, button = f"第三者{number}の意見書", progress.button("意見書が届いた", "answer_third_party", row.pk)
+        title = f"第三者{number}の意見書"
+        button = progress.button("意見書が届いた", "answer_third_party", row.pk)
         if row.is_notice_unsent:
             yield Step(title, optional=not progress.is_open, note="提出を求める期間は、照会書の送付から始まります。")
         elif row.answered_on is not None:

@@ -71,7 +71,9 @@ class DocumentsMixin(PreparedCopyMixin):
         return Quantity() if key in self.in_work else self.plan.quantities[int(key)]
 
     def _label(self, key: str, row: Disclosed) -> str:
-        state = "交付済み" if row.is_copied else "閲覧済み" if row.methods else ""
+        state = "閲覧済み" if row.methods else ""
+        if row.is_copied:
+            state = "交付済み"
         notes = [str(self._quantity_of(key)) or "枚数未定", "返戻" if row.is_returned else state]
         return f"{row.name}　{row.document.opened('title')}（{'、'.join(filter(None, notes))}）"
 

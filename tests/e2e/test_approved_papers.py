@@ -72,6 +72,8 @@ class Office:
         self.head.next("決裁")
         self.follow_notice(self.clerk, "kokai-tanto")
         self.page.locator(f"[name=sending][value={'later' if sends_later else 'now'}]").check()
+        if not (sends_later or field(self.page, "送付の方法").input_value()):
+            field(self.page, "送付の方法").select_option(index=1)
         self.look(self.page, f"{number}-issue")
         self.clerk.next("発出")
         assert self.clerk.loads - before[0] in ((1, 2) if is_at_desk else (3, 4))
@@ -135,7 +137,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     office.press()
     letters_until("裁決")
     office.press()
-    letters_until("裁決に基づく開示の実施")
+    letters_until("請求者の申出を待っています")
     assert "裁決" in office.texts[-1]
     assert "相談員の氏名" in office.texts[-1]
     page.goto(reverse("dispatch_list"))

@@ -72,7 +72,7 @@ def test_d2_persons_told_at_a_visit_are_told(office):
     incident = known(cause="確認不足", **CLEAR | {"has_special_care": True})
     incident = reported_to_the_commission(answered(incident, KNOWN, rule43_1="yes"))
     url = listed(office, incident)["本人への通知"].links[0].url
-    visit = {"told_on": "R6.5.11", "means": "visit", "persons": "1", "note": "概要、項目、原因を説明"}
+    visit = {"told_on": "R6.5.11", "means": "visit", "persons": "1", "reach": "owed", "note": "概要、項目、原因を説明"}
     assert "対象となる本人は2人" in post(office, url, **visit | {"persons": "3"}).text
     form = boxes(office, url) | visit
     assert [office.post(url, form).status_code for _click in range(2)] == [303, 303]

@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
+from audits import drafting
 from audits.independence import is_own_audit
-from audits.models import Audit, AuditPaper, AuditStatus, PaperStatus
+from audits.models import Audit, AuditItem, AuditPaper, AuditStatus, PaperStatus
 from audits.services import papers as services
 from audits.sheets import CODE
 from common import municipality
-from dispatches.kinds import AUDIT, Description, Options, PaperKind, finished_page
+from dispatches.kinds import AUDIT, Description, LayoutUse, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from dispatches.services.rows import of_draft
 from history.facts import ChangedFact, Fact
@@ -17,6 +18,7 @@ from history.writing import Actor
 from organization.models import User
 from organization.municipality import organ_name
 from organization.paper_approvals import entered_on
+from printing import sheets
 
 
 class AuditPapers(PaperKind):
@@ -31,6 +33,18 @@ class AuditPapers(PaperKind):
 
     def page(self, row: Any, options: Options) -> str:
         return finished_page(CODE, row, row.paper_day)
+
+    def layout_use(self, row: AuditPaper, options: Options) -> LayoutUse | None:
+        if row.status != PaperStatus.DRAFT:
+            return None
+        items = AuditItem.objects.as_of(row.paper_day)
+
+        def render(layout: sheets.Layout) -> str:
+            texts = [getattr(row, section["key"], "") for section in layout["wording"]["sections"]]
+            return "\n".join([drafting.overview(layout["wording"], items), *texts])
+
+        layout = sheets.layout_for(sheets.get(CODE), row, today=row.paper_day).as_mapping()
+        return LayoutUse(layout, row.paper_day, lambda: [row.overview, row.results, *map(str, items)], render)
 
     def facts(self, row: AuditPaper) -> list[Fact]:
         return services.facts_of(row)

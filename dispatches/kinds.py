@@ -1,6 +1,6 @@
 """What an app tells this package about one kind of outgoing paper. It registers its kinds in `AppConfig.ready`."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -32,6 +32,20 @@ class Description:
     case: int | None = None
     key: CaseKey | None = None
     is_number_private: bool = False
+
+
+@dataclass(frozen=True)
+class LayoutUse:
+    """How a paper is made from its layout, which is that of `day`.
+
+    entered  returns what was entered, as texts in any nesting of lists and mappings
+    render   returns the paper's plain text with the given layout
+    """
+
+    layout: sheets.Layout
+    day: date
+    entered: Callable[[], object]
+    render: Callable[[sheets.Layout], str]
 
 
 class PaperKind:
@@ -128,6 +142,10 @@ class PaperKind:
     def cautions(self, row: Any) -> Iterable[str]:
         """What its approver should know, a sentence each."""
         return ()
+
+    def layout_use(self, row: Any, options: Options) -> LayoutUse | None:
+        """Return how a draft is made from its layout, so that `omissions` finds what an edited one leaves out."""
+        raise NotImplementedError
 
     def drafters(self, row: Any) -> set[int]:
         """The users who have written it."""

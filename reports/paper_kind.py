@@ -7,10 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common import fiscal_year
-from dispatches.kinds import Description, Options, PaperKind
+from dispatches.kinds import Description, LayoutUse, Options, PaperKind
 from dispatches.models import Dispatch
+from dispatches.omissions import sheet_use
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
+from incidents.publication import sheets as yearly_table
 from organization.municipality import organ_name
 from reports import sheets
 from reports.corrections import between, places
@@ -40,6 +42,18 @@ class AnnualReports(PaperKind):
     def page(self, row: Any, options: Options) -> str:
         note = options.get("remark", "").strip().replace("\r\n", "\n")
         return sheets.fragment(row, {**sheets.values(row), "note": note})
+
+    def layout_use(self, row: AnnualReport, options: Options) -> LayoutUse | None:
+        if row.printed is not None:
+            return None
+        layouts = sheets.wording_of(row)
+
+        def read_values() -> dict[str, object]:
+            values = sheets.values(row)
+            figures = [words for _, words in places(values)]
+            return {**values, "incident_layout": layouts[yearly_table.CODE], "worded_figures": figures}
+
+        return sheet_use(layouts[sheets.CODE], fiscal_year.last_day(row.fiscal_year), read_values)
 
     def facts(self, row: AnnualReport) -> list[Fact]:
         """They say what changed; the page is always that of the present registers."""

@@ -13,14 +13,16 @@ from councils.agenda import sheets as agenda_sheet
 from councils.agenda.changes import agenda_changes
 from councils.agenda.services.agenda import refresh_agenda
 from councils.meetings.services import convening
+from councils.meetings.sheets import CODE as NOTICE_SHEET
 from councils.meetings.sheets import notice_values
 from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.changes import minutes_changes
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
-from dispatches.kinds import COUNCIL, Description, Options, PaperKind
+from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
 from dispatches.models import Dispatch, Status, Way
+from dispatches.omissions import sheet_use
 from dispatches.services.rows import of_draft, save
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
@@ -58,6 +60,13 @@ class Convocations(PaperKind):
         values = notice_values(notice, row, today, convening.replacement(row))
         undated = {**values, "convened": _UNDATED, "head": {**values["head"], "day": _UNDATED}}
         return convening.render_notice(undated, today)
+
+    def layout_use(self, row: Meeting, options: Options) -> LayoutUse | None:
+        today = timezone.localdate()
+        layout = sheets.layout_on(NOTICE_SHEET, today)
+        if layout is None:
+            return None
+        return sheet_use(layout.as_mapping(), today, lambda: notice_values(Convocation(**_fields(options)), row, today))
 
     def facts(self, row: Meeting) -> list[Fact]:
         seats = Appointment.objects.as_of(row.held_on).filter(member__body=row.body_id).select_related("member")
@@ -128,6 +137,11 @@ class PublishedMinutes(PaperKind):
             notes.append({"day": "（公開日）", "note": note})
         values = {**sheet.values(row), "said": said, "corrections": notes}
         return sheets.render_fragment(sheet, values, sheets.layout_for(sheet, row, today=timezone.localdate()))
+
+    def layout_use(self, row: Minutes, options: Options) -> LayoutUse:
+        sheet = sheets.get(minutes_sheet.CODE)
+        layout = sheets.layout_for(sheet, row, today=row.meeting.held_on)
+        return sheet_use(layout.as_mapping(), row.meeting.held_on, lambda: sheet.values(row))
 
     def changes(self, row: Minutes, dispatch: Dispatch) -> list[ChangedFact]:
         return minutes_changes(row)

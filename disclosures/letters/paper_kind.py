@@ -11,7 +11,7 @@ from common.repeated_reads import read_once
 from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
-from disclosures.letters import cautions, services, sources
+from disclosures.letters import cautions, services, sources, typed_texts
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.orphans import orphans_among
 from disclosures.letters.services import decisions
@@ -32,7 +32,7 @@ from disclosures.models import (
 )
 from disclosures.models.choices import RequestStatus
 from disclosures.requesters.services.people import note_visit
-from dispatches.kinds import Description, Options, PaperKind, finished_page
+from dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
 from history.facts import ChangedFact
 from history.writing import Actor
@@ -102,6 +102,9 @@ class Letters(PaperKind):
 
     def cautions(self, row: Any) -> Iterable[str]:
         return cautions.warnings_of(row, services.words_of(row))
+
+    def layout_use(self, row: Letter, options: Options) -> LayoutUse | None:
+        return typed_texts.layout_use(row)
 
     def case_began_on(self, row: Letter) -> date:
         if row.appeal and row.kind == LetterKind.RULING and (row.appeal.draft_ruling or row.appeal.follows_approval):

@@ -4,12 +4,13 @@ import re
 from typing import Any
 
 from django import template
+from django.db.models import Model
 from django.template.loader import render_to_string
 from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
 
 from common.templatetags.ui import chip, note
-from dispatches import kinds
+from dispatches import kinds, omissions
 from dispatches.models import LAPSED, UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, present_stage
@@ -91,6 +92,16 @@ def number_warning(context: Any, code: str, row: Any) -> dict[str, Any]:
     kind = kinds.get(code)
     is_asked = row.status == Status.DRAFT and rules.may(context["user"], kind.action)
     return {"twin": with_same_number(kind, row, {}) if is_asked else None, "user": context["user"]}
+
+
+@register.inclusion_tag("dispatches/_omissions.html", takes_context=True)
+def omitted_texts(
+    context: template.Context, code: str, row: Model, options: kinds.Options | None = None
+) -> dict[str, object]:
+    """`{% omitted_texts "letter" letter %}` warns a draft's writer of what its edited layout leaves out."""
+    kind = kinds.get(code)
+    is_writer = rules.may(context["user"], kind.action)
+    return {"warnings": omissions.warnings_of(kind, row, options or {}) if is_writer else []}
 
 
 @register.filter

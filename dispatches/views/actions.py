@@ -15,6 +15,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
 from common.repeated_reads import shares_reads
+from dispatches import omissions
 from dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
@@ -80,7 +81,7 @@ class ApproveDispatchView(DispatchFormView):
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
             "changes": kind.changes(row, dispatch) if is_draft else [],
             "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # a desk does not show it
-            "cautions": list(kind.cautions(row)) if is_draft else [],
+            "cautions": [*kind.cautions(row), *omissions.warnings_of(kind, row, dispatch.options)] if is_draft else [],
             "twin": with_same_number(kind, row, dispatch.options) if is_draft else None,
         }
 

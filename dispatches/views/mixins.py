@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 
 from common.explicit_answers import ask
 from common.views import go_to
-from dispatches import kinds
+from dispatches import kinds, omissions
 from dispatches.forms import SENT, approval_fields, sending_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import Approval, Dispatch, Mode, approval_mode
@@ -34,6 +34,7 @@ def ask_approval(request: Any, kind: str, row: Any, options: Options | None = No
     with refusals_as_message(request):
         submit_paper(kind, row, options=options, on=timezone.localdate(), actor=request.user)
         messages.success(request, _SUBMITTED)
+        omissions.warn_sender(request, kinds.get(kind), row, options or {})
         return True
     return False
 
@@ -130,6 +131,7 @@ class IssueMixin(ServiceFormView):
         if SUBMIT not in self.request.POST:
             return super().finish(result)
         messages.success(self.request, _SUBMITTED)
+        omissions.warn_sender(self.request, self.standing.kind, self.object, self.standing.options)
         return self.get_back_url()
 
     def _question_number(self, form: Any) -> bool:

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from common.repeated_reads import read_once
 from common.wareki import BLANK, PartialDate
-from dispatches.kinds import Description, Options, PaperKind
+from dispatches.kinds import Description, LayoutUse, Options, PaperKind
 from dispatches.models import Dispatch, Way
 from dispatches.papers import PaperStatus
 from history.facts import ChangedFact, Fact
@@ -18,7 +18,7 @@ from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, 
 from incidents.models.tellings import Audience, Means, Reach, Telling
 from incidents.publication.services.publishing import publish_announced
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
-from incidents.statements import form_items, services
+from incidents.statements import form_items, services, typed_texts
 from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
 from incidents.statements.checks import finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
@@ -97,6 +97,9 @@ class Statements(PaperKind):
 
     def case_began_on(self, row: Statement) -> date:
         return known_day(row.incident).start or date.min
+
+    def layout_use(self, row: Statement, options: Options) -> LayoutUse | None:
+        return typed_texts.layout_use(row)
 
     def may_go_first(self, row: Any) -> bool:
         return bool(row.kind == StatementKind.PROMPT)

@@ -49,5 +49,11 @@ def marker(bound_field: BoundField) -> SafeString:
     return format_html('<input type="hidden" name="{}" value="1">', _marker_name(bound_field.html_name))
 
 
+def served_values(form: forms.BaseForm) -> dict[str, object]:
+    """Return what the form's page would post untouched, with its markers."""
+    values = {field.html_name: field.value() for field in form}
+    return values | {_marker_name(field.html_name): "1" for field in form if marker(field)}
+
+
 def _marker_name(html_name: str) -> str:
     return f"{html_name}-asked"

@@ -15,7 +15,8 @@ from disclosures.redaction.marks import quoted
 from disclosures.redaction.parts import part_key
 
 Paged = Callable[[Document | None, str, Ground | None], str]
-_QUOTING = ("documents", "withheld", "reason", "purpose")  # the sections in which the office describes the records
+# The sections in which the office describes the records.
+_QUOTING = ("documents", "withheld", "reason", "purpose", "remarks", "absent_part", "absent_reason")
 _SHORTEST_RANGE = 3
 
 

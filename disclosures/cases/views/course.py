@@ -41,6 +41,8 @@ class ShownOutcome:
     revision_reason: str
     former_documents: list[ShownDocument]  # as a replaced decision had them
     remaining: str
+    absent_part: str
+    absent_reason: str
 
     @property
     def is_told(self) -> bool:
@@ -138,6 +140,8 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
             part=opened(row, "part", reads=reads),
             reason=opened(row, "reason", reads=reads),
             remaining=opened(row, "remaining", reads=reads),
+            absent_part=opened(row, "absent_part", reads=reads),
+            absent_reason=opened(row, "absent_reason", reads=reads),
             days=(row.decided_on - case.received_on).days,
             is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
             documents=numbers.get(row.pk, []),

@@ -53,6 +53,8 @@ OUTCOMES: Mapping[Regime, Mapping[RequestKind, Words]] = {
 
 # Something is shown, at once or as a copy: third parties are told, and the execution follows.
 SHOWING = frozenset({OutcomeKind.FULL, OutcomeKind.PARTIAL})
+# Something that is held is withheld; these may also say that another part is not held.
+WITHHOLDING = frozenset({OutcomeKind.PARTIAL, OutcomeKind.REFUSED})
 # Data is corrected or no longer used, in whole or in part.
 ACCEPTING = frozenset({OutcomeKind.ACCEPTED, OutcomeKind.PARTLY_ACCEPTED})
 # What is not there, or may not even be said to be there: its letter names no documents.

@@ -11,11 +11,13 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
+from common.explicit_answers import question, was_asked
 from common.rows import Column, RowsFormField
+from disclosures.cases import related_rows
 from disclosures.cases.forms.conditional import ConditionalForm
-from disclosures.decisions.forms.deciding import DecideRequestForm
+from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
 from disclosures.decisions.forms.documents import DocumentsForm
-from disclosures.decisions.outcomes import DECIDED_APART, draft_of, outcomes_of
+from disclosures.decisions.outcomes import DECIDED_APART, WITHHOLDING, draft_of, outcomes_of, under_revision
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.decisions.services.documents import undecided_rows
 from disclosures.desk import senders
@@ -26,13 +28,14 @@ from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.services import words_of
-from disclosures.models import DisclosureRequest, Letter, Outcome, OutcomeKind
+from disclosures.models import DisclosureRequest, Letter, Method, Outcome, OutcomeKind
 from printing.prose.filling import TO_FILL
 from web.obstacles import Obstacle
 
 ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_")
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
-_UNUSUAL = ("decided_on", "is_as_wished", *(name for _, names in DecideRequestForm.SECTIONS for name in names))
+_UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
+_ADOPTED = "adopted"
 _LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
 
 
@@ -54,9 +57,17 @@ class NumberForm(ConditionalForm):
 
 
 class DecisionForm(NumberForm, DecideRequestForm):
-    """The decision that the departments' answers suggest; all that is unusual is folded away."""
+    """The decision, asked beside the departments' answers with nothing chosen; all that is unusual is folded away."""
 
-    GROUPS = (("reason", "理由", ("phrase", "reason")),)  # type: ignore[assignment]
+    parts_verdict = question(
+        "開示しない部分、条文および理由", [(_ADOPTED, "上記の意見を採用する"), ("amended", "修正する")], required=False
+    )
+    needed = NumberForm.needed | {"parts_verdict"}
+    GROUPS = (
+        ("parts", "開示しない部分", ("parts_verdict",)),
+        ("reason", "理由", ("phrase", "reason")),
+        ("titles", "開示しない文書", ("names_titles",)),
+    )
 
     def __init__(
         self, data: object, *, initial: dict[str, object], case: DisclosureRequest, on: date, asks_day: bool
@@ -69,12 +80,13 @@ class DecisionForm(NumberForm, DecideRequestForm):
         kind.widget.barred -= {OutcomeKind.PARTIAL}  # type: ignore[attr-defined]  # its parts are typed on this page
         unasked = ("transferred_to", "conferred_on", *(() if asks_day else ("decided_on",)))
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
-        self.SECTIONS = ((f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL),)  # type: ignore[assignment]
-        if case.kind == RequestKind.DISCLOSURE and self.documents:
-            kind.initial = OutcomeKind.FULL if self.partial_needs else OutcomeKind.PARTIAL
-        elif case.kind == RequestKind.DISCLOSURE and is_held_by_nobody(case):
-            kind.initial = OutcomeKind.ABSENT
-        self.opens_all = case.wished_on is not None  # a wished day is for the clerk to grant
+        unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
+        self.SECTIONS = (ABSENT_SECTION, unusual)  # type: ignore[assignment]
+        is_proposed = any(self.documents[str(part.document_id)].referral_id for part in self.parts)
+        if not is_proposed or (draft and draft.kind in WITHHOLDING) or under_revision(case):
+            del self.fields["parts_verdict"]
+        # Every letter offers the other methods, so only a day or electronic data is for the clerk to grant.
+        self.opens_all = case.wished_on is not None or case.wished_method == Method.ONLINE
         if "is_as_wished" in self.fields and not self.opens_all:
             self.fields["is_as_wished"].initial = "yes"
         self.opens_all |= bool(draft and (draft.part or draft.draft_scope["documents"] or draft.organ or draft.basis))
@@ -82,10 +94,42 @@ class DecisionForm(NumberForm, DecideRequestForm):
             self.fields["reason"].required = True
             self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
 
+    @property
+    def suggested_kind(self) -> OutcomeKind | None:
+        """Return the result that the documents and their parts amount to."""
+        if self.case.kind != RequestKind.DISCLOSURE:
+            return None
+        if self.documents:
+            return OutcomeKind.PARTIAL if self.parts else OutcomeKind.FULL
+        return OutcomeKind.ABSENT if is_held_by_nobody(self.case) else None
+
+    def opinions(self) -> list[tuple[str, str]]:
+        """Return what stands beside the questions: each department's answer, and the parts to withhold."""
+        lines = []
+        for referral in related_rows.standing(self.case, "referrals"):
+            if referral.answered_on:
+                held = "保有あり" if referral.is_held else "保有なし"
+                lines.append((referral.department.name, f"{held}　{referral.opened('opinion')}"))
+        for part in self.parts if "parts_verdict" in self.fields else ():
+            title = self.documents[str(part.document_id)].opened("title")
+            article = part.ground.article if part.ground else ""
+            lines.append(("不開示の意見", f"{title}の「{part.opened('part')}」　{article}\n{part.opened('reason')}"))
+        return lines
+
+    def require_parts_verdict(self, *, is_amended: bool) -> None:
+        """Add an error unless the office has adopted or amended the parts. A preview does not wait for that."""
+        is_asked = "parts_verdict" in self.fields and was_asked(self, "parts_verdict")
+        if not is_asked or is_amended or self["kind"].data not in WITHHOLDING:
+            return
+        if self["parts_verdict"].data != _ADOPTED:
+            message = "意見を採用するか、「対象文書と開示しない部分の編集」で修正してください。"
+            self.add_error("parts_verdict", message)
+
 
 def _values_of(draft: Outcome) -> dict[str, object]:
     values = {name: getattr(draft, name) for name in ("kind", "decided_on", "basis", "unheard")}
-    values |= {name: draft.opened(name) for name in ("part", "reason")} | {"organ": draft.organ_id}
+    values |= {name: draft.opened(name) for name in ("part", "reason", *ABSENT_FIELDS)} | {"organ": draft.organ_id}
+    values["names_titles"] = draft.kind == OutcomeKind.REFUSED and not draft.hides_titles
     if draft.is_as_wished is not None:
         values["is_as_wished"] = "yes" if draft.is_as_wished else "no"
     return {**values, **draft.draft_scope, "documents": [str(pk) for pk in draft.draft_scope["documents"]]}
@@ -137,6 +181,11 @@ class Row(NamedTuple):
     source: str
     fields: list[BoundField]
     is_open: bool
+
+    @property
+    def is_asked(self) -> bool:
+        """Return whether it has no value yet, so that its fields stand in view under their own labels."""
+        return not self.value
 
 
 class RowsForm(LetterForm):

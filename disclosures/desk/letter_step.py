@@ -13,8 +13,10 @@ from django.forms import BaseForm
 from django.http import QueryDict
 
 from common import sent_texts
+from common.explicit_answers import served_values
 from disclosures.cases.related_rows import UNSAVED
 from disclosures.decisions import cautions as decision_cautions
+from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.documents import edit_documents, preview_documents
 from disclosures.decisions.services.drafts import compose_decision, draft_decision
 from disclosures.desk import senders
@@ -28,6 +30,7 @@ from disclosures.letters.services.drafts import apply_edits, preview_letter
 from disclosures.letters.views import gaps_to_mend
 from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind
 from disclosures.requesters.services.people import note_visit, person_of
+from dispatches import omissions
 from dispatches.models import Mode, approval_mode
 from dispatches.register import with_same_number
 from dispatches.services.rows import of_draft
@@ -55,7 +58,7 @@ class LetterStep(FormStep):
         self.case, self.sent, self.mode = self.object, self.request.POST, approval_mode()
         self.sender_fields = {} if self.stored else senders.fields_for(self.user)
         self.opened = self._form(None, {"kind": kind} if (kind := self.request.GET.get(KIND)) else None)
-        self.form = self._form(self.sent or {one.name: one.value() for one in self.opened})
+        self.form = self._form(self.sent or served_values(self.opened))
         self.found = FoundForm(self.sent, case=self.case) if self.decides else None
         self.lock = str(self.stored.lock) if self.stored else ""
         # Another user has saved the letter since this page was opened.
@@ -82,8 +85,16 @@ class LetterStep(FormStep):
         form.fields |= self.sender_fields
         return form
 
+    @cached_property
+    def previewed(self) -> NumberForm:
+        """Until a result is chosen, the preview shows the disclosure that the answers amount to. It is never saved."""
+        form = self.form
+        if not isinstance(form, DecisionForm) or form["kind"].data or form.suggested_kind not in SHOWING:
+            return form
+        return self._form(served_values(form) | {"kind": form.suggested_kind})
+
     def _forms(self) -> list[NumberForm | FoundForm]:
-        return [self.form, self.found] if self.found and self.found.is_bound else [self.form]
+        return [self.previewed, self.found] if self.found and self.found.is_bound else [self.previewed]
 
     def _rows(self, letter: Letter, sent: QueryDict) -> RowsForm:
         return RowsForm(sent, letter, stored=self.stored, is_overtaken=self.is_overtaken)
@@ -92,14 +103,17 @@ class LetterStep(FormStep):
     def letter(self) -> Letter | None:
         """As it would be saved, but for its own fields; None where the decision is incomplete or refused."""
         if all([form.is_valid() for form in self._forms()]):  # noqa: C419  each shows its errors
-            with refusals_in(self.form), senders.previewed(self.form.cleaned_data):
+            with refusals_in(self.previewed), senders.previewed(self.previewed.cleaned_data):
                 letter = self._unsaved_letter()
-                senders.preview_signer(letter, self.form.cleaned_data)
+                senders.preview_signer(letter, self.previewed.cleaned_data)
                 return letter
         return None
 
     def validate(self, form: BaseForm) -> bool:
-        return self.letter is not None and self._rows(self.letter, self.sent).is_valid()
+        is_complete = self.letter is not None and self._rows(self.letter, self.sent).is_valid()
+        if isinstance(form, DecisionForm):
+            form.require_parts_verdict(is_amended=bool(self.found and self.found.is_bound))
+        return form.is_valid() and is_complete
 
     @transaction.atomic
     def perform(self, form: BaseForm) -> None:
@@ -137,7 +151,7 @@ class LetterStep(FormStep):
         if not self.found:
             return copy(self.stored) or preview_letter(self.case, self.about, person_of(self.case), self.paper_day)
         case = preview_documents(self.case, self.found.cleaned_data["found"]) if self.found.is_bound else self.case
-        draft = compose_decision(case, on=self.today, **self.form.arguments())
+        draft = compose_decision(case, on=self.today, **self.previewed.arguments())
         draft.pk = draft.pk or UNSAVED
         return compose_notice(draft, person_of(self.case), self.today)
 
@@ -165,6 +179,7 @@ class LetterStep(FormStep):
                 apply_edits(letter, **{name: one for name, one in rows.arguments().items() if name != "lock"})
         words = services.words_of(letter)
         left, warnings = gaps_to_mend(letter, words), list(cautions.warnings_of(letter, words))
+        warnings += omissions.warnings_of(LETTERS, letter, {})
         if self.decides and (draft := letter.outcome):
             warnings += decision_cautions.warnings_of(letter.case, draft.kind, draft.decided_on)
         return {
@@ -172,6 +187,7 @@ class LetterStep(FormStep):
             "appeal": letter.appeal and appellants_case(letter.appeal),
             "title": letter.get_kind_display(),
             "rows_form": rows,
+            "is_assumed": self.previewed is not self.form,
             "twin": with_same_number(LETTERS, letter, {}),
             "rows": rows.rows([*gaps, *left], has_all=letter.kind != LetterKind.DECISION),
             "gaps": [one for one in left if one.code != BLANK],

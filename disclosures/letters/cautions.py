@@ -9,11 +9,13 @@ from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import offer, reasons, sources
-from disclosures.letters.drafting import CONTACT, Words, tells_disclosure
+from disclosures.letters import offer, reasons, sources, typed_texts
+from disclosures.letters.drafting import CONTACT, Words, has_address, tells_disclosure
+from disclosures.letters.naming import house_of, key_of
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
+from disclosures.requesters.services.people import person_of
 from organization.municipality import organ_name
 
 
@@ -22,6 +24,8 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     yield from reasons.doubts(letter, words)
     yield from sources.rewordings(words)
     yield from _shortened_period(letter)
+    yield from _principal_address(letter, words)
+    yield from typed_texts.undrafted(letter, words)
     yield from papers.doubts(letter, words)
     yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
@@ -47,6 +51,18 @@ def _shortened_period(letter: Letter) -> Iterator[str]:
     if row and row.is_notice_unsent and row.due_on and row.asked_on < today:
         left = max((row.due_on - today).days, 0)
         yield f"本日送付すると、回答の期間は{left}日です。足りないときは、「期限・送付日を登録」で定め直してください。"
+
+
+def _principal_address(letter: Letter, words: Words) -> Iterator[str]:
+    """Where the person lives may be the very thing that a representative who lives apart must not learn."""
+    if not (reasons.is_to_representative(words) and has_address(letter)):
+        return
+    person = person_of(letter.case)
+    house = house_of(person["principal_address"])
+    if house and house != house_of(person["address"]):
+        for section in words["sections"]:
+            if section["key"] != CONTACT and house in key_of(section["text"]):
+                yield f"「{section['heading']}」に、本人の住所があります。代理人に知らせてよいか確認してください。"
 
 
 def _absent_items(letter: Letter, words: Words) -> list[str]:

@@ -20,6 +20,7 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import revisions, waiting
+from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.places import PLACES
@@ -116,16 +117,17 @@ def _is_partly_accepted(letter: Letter) -> bool:
     return letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED
 
 
-def draft(letter: Letter, person: Mapping[str, str]) -> Words:
+def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = None) -> Words:
     """The words of a letter; `person`: PERSON of whoever asks. Raises NoLayout, BrokenLayout.
 
     form_label, title, seal, to_postcode, to_address, to_name, issuer, lead, and `sections` [{key, heading, text,
     columns (of a table), is_numbered, is_required}]. A paper dated under the Act has the letterhead and `receipt` too.
     """
-    layout = layout_of(letter).as_mapping()
+    layout = layout or layout_of(letter).as_mapping()
     shared = _layout_for(letter, SHARED).wording["texts"]
     facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
     facts["purpose"] = earlier_purpose(letter) if tells_disclosure(letter) else ""
+    facts["documents"] = "" if hides_titles(letter) else facts["documents"]
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
     facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)
@@ -239,7 +241,7 @@ def _cite_the_assembly(words: Words, rule: str) -> None:
     """Put the assembly's own rule wherever the Act is cited; what the requester wrote stays."""
     words["lead"] = ACT_CITATION.sub(lambda _: rule, words["lead"])
     for section in words["sections"]:
-        if section["key"] not in ("subject", "claim", "grounds"):
+        if section["key"] not in ("subject", "disclosed_information", "claim", "grounds"):
             section["text"] = ACT_CITATION.sub(lambda _: rule, section["text"])
         if section["key"] == APPEAL:
             section["text"] = _REPRESENTATIVE.sub(TO_FILL, section["text"])
@@ -253,6 +255,8 @@ def _with_address(contact: str, facts: Facts) -> str:
 
 def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
     is_required = spec.get("required", False)
+    if spec["key"] == "withheld" and facts["absent_part"] and not facts["withheld"]:  # all that is held is disclosed
+        is_required = False
     return {
         "key": spec["key"],
         "heading": fill(spec["heading"], facts),

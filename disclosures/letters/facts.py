@@ -26,6 +26,7 @@ from disclosures.execution.remedies import remedied_on
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
 from disclosures.letters.days import section_of
+from disclosures.letters.decision_texts import absent_line, decision_facts, hides_titles, without_repeats
 from disclosures.letters.places import PLACES
 from disclosures.letters.revisions import citation
 from disclosures.letters.waiting import execution_day, first_day, waits_since
@@ -131,6 +132,7 @@ def _request(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fac
         "act": case.get_kind_display().removesuffix("請求"),
         "data": _DATA[case.regime],
         "subject": present_subject(case, (letter.outcome and letter.outcome.notified_on) or date.max),
+        "disclosed_information": case.opened("information"),
         "request_article": _suspension_article(letter, holders) if case.kind == RequestKind.SUSPENSION else "",
         "transferred_from": case.transferred_from,
         "transferred_on": _day(case.transferred_on),
@@ -203,6 +205,7 @@ def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
         **cost_facts(letter, sheets),
         "documents": _table((numbers[row.pk], *_document_cells(row, count)) for row, count in sheets.items()),
         "withheld": _table(rows),
+        **decision_facts(letter, outcome),
         "special": outcome.get_basis_display(),
         "special_reason": outcome.opened("reason") if outcome.basis else "",
         "transferred_to": outcome.transferred_to,
@@ -242,7 +245,10 @@ def _reason(letter: Letter, kind: str, own: str, rows: Iterable[tuple[int, str, 
     names_parts = letter.appeal is not None and not (letter.follows_ruling or letter.is_to_third_party)
     said = (f"{f'「{part}」　' if names_parts else ''}{article}　{reason}".strip() for _, part, article, reason in rows)
     of_parts = "\n".join(dict.fromkeys(said))
-    return "\n".join(filter(None, [own, of_parts])) if names_parts or kind == OutcomeKind.REFUSED else own or of_parts
+    if not (names_parts or kind == OutcomeKind.REFUSED):
+        return own or of_parts
+    lines = [own, of_parts, absent_line(letter) if names_parts else ""]
+    return without_repeats("\n".join(filter(None, lines)), own)
 
 
 def _after_ruling(letter: Letter, paged: Paged) -> Facts:
@@ -333,6 +339,8 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
     parties = parties_of(appeal)
     named = {role: "\n".join(_named(one, person) for one in parties if one.role == role) for role in PartyRole}
     documents = holders.documents_held(letter.outcome, letter.organ) if letter.outcome else []
+    if hides_titles(letter):
+        documents = []
     asked_for = present_subject(case)
     if letter.is_to_third_party:  # who learns only of the document that they were heard about
         heard = letter.party.third_party

@@ -30,6 +30,7 @@ AFTER_LAPSE |= {LetterKind.CONSULTATION_DROPPED}
 BLANK, IN_CASE = "blank", "in_case"
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
+_FROM_PHRASES = ("reason", "special_reason", "remarks", "withheld")
 _ASKS_READER = ("correction", "order")
 _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
@@ -71,7 +72,7 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """The blank of a 文例, while the decision can still take it: the redaction pages read the same reason."""
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items() if letter.outcome and letter.outcome.is_draft else ():
-        lines = words[FACTS][name][1].splitlines() if name in ("reason", "special_reason", "withheld") else []
+        lines = words[FACTS][name][1].splitlines() if name in _FROM_PHRASES else []
         if any(is_unfilled(line.rpartition(BAR)[2]) for line in lines):
             problem = "文例に未記入の箇所があります。請求のページの「理由」に入力してください"
             yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], problem, IN_CASE)

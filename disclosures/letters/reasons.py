@@ -6,8 +6,10 @@ from collections.abc import Iterator
 
 from common.regime import Regime
 from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.letters.carrying import FACTS
+from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.drafting import Words, code_of, decision_code
-from disclosures.models import Letter, LetterKind, OutcomeKind
+from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from printing.prose.cleaning import BAR
 from printing.prose.filling import TO_FILL, is_unfilled, letters
 
@@ -36,6 +38,12 @@ _STATUTE_WORD = re.compile("|".join(sorted(_STATUTE.split(), key=len, reverse=Tr
 _OTHER_WORD = re.compile(r"[一-龥々ァ-ヶーA-Za-z0-9]{2,}")
 _IN_THE_CASE = "請求のページの「理由」に記載してください。"
 _ASK_FOR_FACTS = f"条文や結論の繰り返しになっています。どの情報が、なぜ該当するのかを、{_IN_THE_CASE}"
+_REQUESTER = "開示請求者"
+
+
+def phrase_for(case: DisclosureRequest, phrase: str) -> str:
+    """In 法第78条第1項, 開示請求者 is the person whose data it is. A representative would read it as themselves."""
+    return phrase.replace(_REQUESTER, "本人") if case.requester_kind.is_representative else phrase
 
 
 def worded(phrase: str, facts: str, article: str = "") -> list[str]:
@@ -62,6 +70,7 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
     rows = [line.split(BAR) for line in texts.get("withheld", "").splitlines()]
     if parts := "」「".join(cells[1] for cells in rows if len(cells) > 2 and says_nothing(cells[-1])):
         yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}"
+    yield from _wording_doubts(words, texts)
     result = next((kind for kind in _REFUSING if code_of(letter) == decision_code(kind)), None)
     if not letter.follows_ruling and letter.outcome and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED:
         result = OutcomeKind.PARTLY_ACCEPTED
@@ -76,6 +85,20 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         yield f"理由が、{_ASK_FOR_FACTS}"
     if result == OutcomeKind.EXISTENCE_REFUSED and _names_a_document(letter, texts):
         yield "対象文書の件名が記載されています。文書があることが分かるため、削除してください（法第81条）。"
+    if result == OutcomeKind.REFUSED and hides_titles(letter) and _names_a_document(letter, texts):
+        yield "記載しないこととした対象文書の件名が、本文にあります。不開示情報が分からないか確認してください。"
+
+
+def _wording_doubts(words: Words, texts: dict[str, str]) -> Iterator[str]:
+    if _REQUESTER in texts.get("withheld", "") + texts.get("reason", "") and is_to_representative(words):
+        yield f"代理人の請求です。理由の「{_REQUESTER}」が本人を指すときは、「本人」に改めてください。"
+    if says_nothing(texts.get("absent_reason", "")):
+        yield "保有していない理由に、廃棄した、作成していないなどの事実を記載してください。"
+
+
+def is_to_representative(words: Words) -> bool:
+    _, principal = words.get(FACTS, {}).get("principal", ("", ""))
+    return bool(principal)
 
 
 def _names_a_document(letter: Letter, texts: dict[str, str]) -> bool:

@@ -16,9 +16,10 @@ _REQUEST = "name requester receipt received_on kind act data subject ward hall i
 _REQUEST_MAYBE = (
     "postcode address requester_address requester_phone principal request_article transferred_from transferred_on "
     "ward_address ward_telephone due first_due extension_days extension_article extension_reason mass_article "
-    "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online"
+    "mass_reason part_by rest_by whole_by apply_by change_days apply_article wish_open online disclosed_information"
 )
 _DECISION = "decided_on part rest reason"
+_ABSENT = "absent_part absent_reason"
 _WISHES = "wish_granted wish_refused wish_again"
 _SHOWING = f"{_DECISION} documents purpose special special_reason {_WISHES} disc_method copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
@@ -29,12 +30,12 @@ _APPEAL_MAYBE = (
     "data_subject order order_by rebut_by inaction_plan defence appeal_end change"
 )
 _RECITALS = "appeal_course submissions later_decisions consultation_name report_name decided_again upheld_decision"
-_TRANSFER = ("decided_on", "part rest reason transferred_to conferred_on")
+_TRANSFER = ("decided_on", "part rest reason documents transferred_to conferred_on")
 # By layout, what it fills besides those of the request: always, and where the case has it.
 _SCOPES = {
-    "decision-full": ("", _SHOWING),
-    "decision-partial": ("", f"{_SHOWING} withheld"),
-    "decision-refused": ("", f"{_DECISION} documents withheld"),
+    "decision-full": ("", f"{_SHOWING} remarks {_ABSENT}"),
+    "decision-partial": ("", f"{_SHOWING} withheld remarks {_ABSENT}"),
+    "decision-refused": ("", f"{_DECISION} documents withheld {_ABSENT}"),
     "decision-absent": ("decided_on", _DECISION),
     "decision-existence_refused": ("decided_on", _DECISION),
     "decision-dismissed": ("decided_on", _DECISION),

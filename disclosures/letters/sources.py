@@ -15,6 +15,7 @@ from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.notices import TERMS
 from disclosures.decisions.services.drafts import why_undecidable
 from disclosures.letters import carrying, drafting
+from disclosures.letters.decision_texts import without_repeats
 from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
 from disclosures.letters.facts import apply_by, facts_of, senders
 from disclosures.letters.places import PLACES
@@ -39,7 +40,7 @@ _FIXED = (
     "due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost",
     "apply_by", "special", "transferred_to",
 )  # fmt: skip
-_REASONS = ("reason", "special_reason", "extension_reason", "mass_reason")
+_REASONS = ("reason", "special_reason", "extension_reason", "mass_reason", "remarks", "absent_part", "absent_reason")
 _VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
 _DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
 _SLIP_SHARE, _SLIP_LENGTH = 0.25, 5  # a text that differs in no more characters is the same one, mistyped
@@ -101,6 +102,7 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     person = person_of(letter.case)
     if carrying.FACTS in words:
         found = changes(words[carrying.FACTS], present_facts(letter, words, person))
+        found = [change for change in found if not _only_drops_repeats(letter, change)]
     else:
         found = [ChangedFact(label) for label in _proven_changes(letter, words, person)]
     if (draft := letter.outcome) and draft.is_draft:
@@ -108,6 +110,14 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
         if why := why_undecidable(draft, timezone.localdate()):
             found.append(ChangedFact("決定の前提", after=why))
     return found + [ChangedFact("墨塗りのあるページ")] * redaction.has_wrong_pages(letter, words)
+
+
+def _only_drops_repeats(letter: Letter, change: ChangedFact) -> bool:
+    """A draft of an earlier release may give a reason twice. It is still true, and keeps its approval."""
+    reasons = [letter.outcome.opened("reason")] if letter.outcome else []
+    if letter.appeal:
+        reasons.append(letter.appeal.opened("new_reason"))
+    return any(without_repeats(change.before, reason) == change.after for reason in reasons)
 
 
 def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
@@ -183,7 +193,7 @@ def rewordings(words: Words) -> Iterator[str]:
 def _says(letter: Letter, name: str, known: str, text: str) -> bool:
     """A table has the same rows; a title or a reason may be mended, or cleared of blacked-out words."""
     if name in _REASONS:  # only a refusal's takes no further sentence, which would be a further ground
-        is_added_to = name != "reason" and letters(known) in letters(text)
+        is_added_to = name not in ("reason", "absent_part") and letters(known) in letters(text)
         return is_added_to or _is_same_reason(letter, letters(known), letters(text))
     if name in _FIXED:
         return letters(known) in letters(text)

@@ -133,6 +133,11 @@ class Outcome(AboutRequest, TrackedModel):
     # Which part of the request it is about, where there are several; and why, in the words of the notice.
     part = SealedField("対象", blank=True, longest=MAX_REASON)
     reason = SealedField("理由", blank=True, longest=MAX_REASON)
+    # What a 部分開示 or 不開示 cannot disclose because it is not held (一部不存在).
+    absent_part = SealedField("保有していない部分", blank=True, default="", longest=MAX_REASON)
+    absent_reason = SealedField("保有していない理由", blank=True, default="", longest=MAX_REASON)
+    # Of a 不開示: a title or a number of sheets can give away what is withheld.
+    hides_titles = models.BooleanField("文書の件名と枚数を通知しない", default=False)
     # Of a partial withdrawal (disclosures.cases.wording).
     remaining = SealedField("取下げ後の請求の内容", blank=True, default="", longest=MAX_REASON)
     # Who decides where no department's answer tells it (disclosures.holders).

@@ -24,3 +24,16 @@ def desk_form(response):
     for name, value in form.form_values():
         sent.setdefault(name, []).append(value)
     return form.action, {name: values[0] if len(values) == 1 else values for name, values in sent.items()}
+
+
+def usual_answers(response):
+    """Return the answers of an officer who follows the departments' opinion, and has posted the letter."""
+    _, served = desk_form(response)
+    answers = {}
+    if "parts_verdict-asked" in served:
+        answers["parts_verdict"] = "adopted"
+    if "sending-asked" in served:
+        answers |= {"sending": "now", "means": "letter"}
+    if "found-seen" in served and (kind := response.context["form"].suggested_kind):
+        answers["kind"] = kind
+    return {name: answer for name, answer in answers.items() if not served.get(name)}

@@ -28,7 +28,7 @@ from organization.reorganizing import NewDepartment, reorganize
 from printing.models import SheetLayout
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import edited, on_the_way, text, ward
-from tests.disclosures.pages import desk_form
+from tests.disclosures.pages import desk_form, usual_answers
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified, remedied
 from tests.dispatches import desk as papers
@@ -79,9 +79,10 @@ _office, desk = shared(office)
 
 
 def press(client, page, **typed):
-    """Send the form of `page`, a response or a request's desk."""
-    action, values = desk_form(client.get(page.get_absolute_url()) if isinstance(page, DisclosureRequest) else page)
-    return client.post(action, values | typed)
+    """Send the form of `page`, a response or a request's desk, with the usual answers to its open questions."""
+    page = client.get(page.get_absolute_url()) if isinstance(page, DisclosureRequest) else page
+    action, values = desk_form(page)
+    return client.post(action, values | usual_answers(page) | typed)
 
 
 def named(page, start):
@@ -273,7 +274,7 @@ def test_a_changed_decision_keeps_the_purpose_and_warns_of_a_used_number_before_
 
 def test_the_head_reads_the_documents_that_the_decision_is_about(desk):
     case = answered_request(Found(TITLE, 4, [name_withheld()]))
-    summary = desk.head.get(case.get_absolute_url()).context["steps"][0].body
+    summary = desk.head.get(case.get_absolute_url()).context["summary"]
     assert (TITLE in summary, "開示しない部分：　" in summary) == (True, False)
     assert case.documents.get().get_absolute_url() not in summary  # which the head may not open
     assert TITLE not in browser(person(Role.AUDITOR)).get(case.get_absolute_url()).text

@@ -46,7 +46,7 @@ def test_no_view_of_the_desk_takes_more_than_45_queries():
         press(desk.head)
         press(desk.clerk)
 
-    send(**BLANKS)
+    send(kind="partial", parts_verdict="adopted", **BLANKS)
     press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     receipt = next(url for _, term, url in shown(desk.clerk).context["bends"] if term.startswith("審査請求の受付"))
     press(desk.clerk, receipt, filed_on=TODAY, claim="開示を求める。", grounds="理由がない。")

@@ -149,7 +149,7 @@ def test_a_third_party_learns_nothing_of_who_asks(papers):
 def test_no_last_line_of_the_application_or_of_the_contact_goes_to_the_next_page_alone(letters):
     objected = edited(drafted(settled(on_the_way(LetterKind.THIRD_PARTY_TOLD))))
     old = edited(letters[11], contact="練馬区　情報公開課\n見本町1-1\n電話　000-000-0000")
-    for letter, heading in ((objected, "6開示の実施の申出"), (old, "問合せ")):
+    for letter, heading in ((objected, "7開示の実施の申出"), (old, "問合せ")):
         assert heading in fold(pages_of(printed(letter))[-1])
 
 

@@ -31,6 +31,7 @@ def first_letter(ward, department):
     answered(referral, Found(TITLE, 2, [name_withheld(WITHHELD)]), on=TODAY)
     page = ward.window("kokai-tanto", java_script_enabled=False)
     page.goto(case.get_absolute_url())
+    request.adopt_partial_disclosure(page)
     request.fill_first_letter(page)
     request.press(page, "決裁依頼")
     expect(page.locator("#paper")).to_contain_text(WITHHELD)
@@ -80,6 +81,7 @@ def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_fi
 
     office.goto("/")
     clerk.start(title)
+    request.choose_result(office)
     field(office, "文書番号").fill("8総第2号")
     office.keyboard.press("Tab")
     expect(office.locator("#paper")).to_contain_text("8総第2号")
@@ -122,6 +124,7 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     answered(*asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY), on=TODAY)
     office, head = ward.window("kokai-tanto"), ward.window("kokai-kacho")
     office.goto(case.get_absolute_url())
+    request.choose_result(office)
     request.fill_first_letter(office)
     request.press(office, "決裁依頼")
     head.goto(case.get_absolute_url())

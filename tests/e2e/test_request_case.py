@@ -86,9 +86,22 @@ def fill_first_letter(page, number="8総第1号"):
             box.fill(str(value))
 
 
+def choose_result(page, result="全部開示"):
+    """Choose the result, and wait for the letter's fields, which the choice replaces."""
+    expect(page.locator("[name=kind]:checked")).to_have_count(0)
+    page.get_by_label(result, exact=True).check()
+    expect(page.locator(".htmx-request")).to_have_count(0)
+
+
+def adopt_partial_disclosure(page):
+    choose_result(page, "部分開示")
+    page.get_by_label("上記の意見を採用する").check()
+    expect(page.locator(".htmx-request")).to_have_count(0)
+
+
 def decide_and_notify(page):
     """部分開示 of what the departments found; its letter is filled in, read on the screen and issued."""
-    expect(page.get_by_label("部分開示", exact=True)).to_be_checked()
+    adopt_partial_disclosure(page)
     fill_first_letter(page)
     press(page, "決定して保存")
     say_posted(page)

@@ -111,11 +111,12 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
     page.get_by_role("textbox", name="枚数").first.fill("3")
     walk.next("回答")
 
+    request.choose_result(page)
     fill(page, {"庁舎の所在地": "見本町1番地", "担当課の電話番号": "000-0000", "町長の氏名": "見本 太郎"})
     request.fill_first_letter(page)
     expect(field(page, "開始時刻")).to_have_value("9")
     assert "○○" not in page.locator("#rows").inner_text()
-    walk.next("保存")
+    walk.next("下書きを保存")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
     request.say_posted(page)

@@ -1,13 +1,15 @@
 """決定と取下げの入力らん."""
 
-from dataclasses import fields
+from dataclasses import fields, replace
 from datetime import date
 from typing import Any
 
 from django import forms
 
+from common.explicit_answers import ask, was_asked
 from common.regime import Regime
 from common.wareki import format_date
+from disclosures.cases import related_rows
 from disclosures.cases.forms.conditional import AskingRadios, ConditionalForm
 from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
@@ -15,7 +17,7 @@ from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of, under
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, parts_of, undecided_rows
 from disclosures.kinds import RequestKind
-from disclosures.letters.reasons import worded
+from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import (
     DisclosureRequest,
     LetterKind,
@@ -27,9 +29,11 @@ from disclosures.models import (
     Unheard,
 )
 from organization.models import Department, DepartmentKind
-from web.forms import CaseForm, day_box, text_box
+from web.forms import CaseForm, Section, day_box, text_box
 
 _PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
+ABSENT_FIELDS = ("absent_part", "absent_reason")
+ABSENT_SECTION = ("一部を保有していないとき（廃棄済み、未作成など）", ABSENT_FIELDS)
 
 
 class ScopeForm(CaseForm):
@@ -63,6 +67,18 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     reason = text_box(
         "理由", required=False, help_text="この請求の具体的な事実を入力します。文例に続けて通知書に記載されます。"
     )
+    absent_part = text_box("保有していない部分", 2, required=False, help_text="例：令和3年度以前の申請書")
+    absent_reason = text_box(
+        "保有していない理由", 2, required=False, help_text="部分開示または不開示の通知書に、不存在として記載されます。"
+    )
+    names_titles = ask(
+        forms.BooleanField(
+            label="対象文書の件名と枚数を通知書に記載する",
+            required=False,
+            help_text="件名や枚数から不開示情報が分からないことを確認して、選択します。",
+        ),
+        required=False,
+    )
     decided_on = day_box("決定した日")
     leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
     is_as_wished = forms.TypedChoiceField(
@@ -94,10 +110,12 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
 
     GROUPS = (
+        ("titles", "開示しない文書", ("names_titles",)),
         ("wishes", "開示の実施", ("is_as_wished",)),
         ("transfer", "移送", ("transferred_to", "conferred_on")),
     )
     SECTIONS = (
+        ABSENT_SECTION,
         ("請求の一部のみを決定するとき", ("documents", "part", "leaves_rest")),
         ("実施機関を指定するとき", ("organ",)),
         ("裁量的開示などのとき", ("basis", "unheard")),
@@ -108,14 +126,17 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         words = {kind: label for kind, label in outcomes_of(case).items() if kind != OutcomeKind.WITHDRAWN}
         self.fields["kind"].choices = list(words.items())
         barred = {kind for kind in words if is_barred(case, kind)}
-        if OutcomeKind.PARTIAL in words and not parts_of(case, self.documents.values()):
+        self.case = case
+        self.parts = parts_of(case, self.documents.values())
+        if OutcomeKind.PARTIAL in words and not self.documents:
             barred.add(OutcomeKind.PARTIAL)
-        self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in barred else ""
+        self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in words and not self.parts else ""
         self.fields["kind"].widget.barred = frozenset(barred)
         self.fields["kind"].widget.asks = dict.fromkeys(SHOWING, "wishes") | {OutcomeKind.TRANSFERRED: "transfer"}
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
         self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
+        self.optional_notes |= dict.fromkeys(ABSENT_FIELDS, "一部を保有していないときは必須")
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
         worded_grounds = {phrase.ground_id for phrase in self.phrases.values()}
         for ground in (one for one in grounds_of(case) if one.pk not in worded_grounds):
@@ -140,12 +161,27 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             del self.fields["basis"], self.fields["unheard"]
         if OutcomeKind.TRANSFERRED not in words:
             del self.fields["transferred_to"], self.fields["conferred_on"]
+        if case.kind != RequestKind.DISCLOSURE:
+            for name in (*ABSENT_FIELDS, "names_titles"):
+                del self.fields[name]
+
+    @property
+    def sections(self) -> list[Section]:
+        """The part that is not held is in view once it is typed, or when only some departments hold anything."""
+        answers = {referral.is_held for referral in related_rows.standing(self.case, "referrals")}
+        sections = super().sections
+        for place, section in enumerate(sections):
+            if section.fields[0].name in ABSENT_FIELDS:
+                is_used = any(field.value() or field.errors for field in section.fields)
+                sections[place] = replace(section, is_open=is_used or answers >= {True, False})
+        return sections
 
     def _start_from(self, earlier: Outcome) -> None:
         """A decision that replaces another is about the same."""
         if earlier.is_replaced:
             own = [str(pk) for pk in earlier.documents.exclude(current=None).values_list("current", flat=True)]
             given = {"documents": own if earlier.leaves_rest else [], "part": earlier.opened("part")}
+            given |= {name: earlier.opened(name) for name in ABSENT_FIELDS}
             self.initial = given | {"leaves_rest": earlier.leaves_rest, "organ": earlier.organ_id} | self.initial
 
     def clean(self) -> dict[str, Any]:
@@ -162,14 +198,19 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         """The service's arguments; a phrase stands before what was typed."""
         given = self.cleaned_data
         phrase = self.phrases.get(given.get("phrase", ""))
-        reasons = worded(phrase.text, given["reason"], phrase.ground.article) if phrase else [given["reason"]]
+        reasons = [given["reason"]]
+        if phrase:
+            reasons = worded(phrase_for(self.case, phrase.text), given["reason"], phrase.ground.article)
+        absent = {name: given.get(name, "") for name in ABSENT_FIELDS}
+        is_unticked = was_asked(self, "names_titles") and not given.get("names_titles")
         return {
             "kind": OutcomeKind(given["kind"]),
             "decided_on": given.get("decided_on"),
-            "scope": Scope(self.chosen, given["part"], given["leaves_rest"]),
+            "scope": Scope(self.chosen, given["part"], given["leaves_rest"], **absent),
             "reason": "\n".join(reasons),
             "particulars": Particulars(
-                **{one.name: given[one.name] for one in fields(Particulars) if one.name in given}
+                hides_titles=given["kind"] == OutcomeKind.REFUSED and is_unticked,
+                **{one.name: given[one.name] for one in fields(Particulars) if one.name in given},
             ),
         }
 

@@ -14,7 +14,7 @@ from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import Holders
 from disclosures.decisions.services.documents import Found, Held, grounds_of, parts_of, undecided_rows
 from disclosures.kinds import RequestKind
-from disclosures.letters.reasons import worded
+from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
 from printing.prose.filling import TO_FILL
 from web.forms import CaseForm, text_box
@@ -22,6 +22,7 @@ from web.forms import CaseForm, text_box
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
 _MEDIA = (Column("colour_pages", "うちカラー", is_short=True), Column("discs", "光ディスク", is_short=True))
+_TITLE_HELP = "件名は、請求者への通知書に使用します。開示しない情報は含めないでください。"
 Row = Mapping[str, str]
 
 
@@ -34,6 +35,7 @@ class DocumentsForm(CaseForm):
 
     def __init__(self, *args: Any, case: DisclosureRequest, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.case = case
         self.has_assembly = Body.ASSEMBLY in Holders(case).bodies()
         self.grounds = {str(ground.pk): ground for ground in grounds_of(case)}
         self.phrases = {f"{phrase.ground_id}-{phrase.pk}": phrase for phrase in phrases_of(case)}
@@ -43,7 +45,7 @@ class DocumentsForm(CaseForm):
         )
         media = _MEDIA if case.kind == RequestKind.DISCLOSURE else ()
         self.fields["documents"] = RowsFormField(
-            label="対象文書", columns=(*_DOCUMENTS, *media), blank_rows=self.blank_rows, most=documents
+            label="対象文書", columns=(*_DOCUMENTS, *media), blank_rows=self.blank_rows, most=documents, help_text=_TITLE_HELP
         )
         if case.kind == RequestKind.DISCLOSURE:  # of what is to be corrected or stopped nothing is withheld
             self.fields["withheld"] = RowsFormField(
@@ -112,7 +114,7 @@ class DocumentsForm(CaseForm):
         ground = phrase.ground if phrase else self.grounds.get(chosen)
         reason = row["reason"]
         if phrase and (TO_FILL in phrase.text or not reason):
-            reason = "".join(worded(phrase.text, reason))
+            reason = "".join(worded(phrase_for(self.case, phrase.text), reason))
         if not reason:
             raise ValidationError("「理由」を入力するか、文例を選択してください。")
         return Held(row["part"], reason, ground)
@@ -140,7 +142,11 @@ class AnswerReferralForm(DocumentsForm):
         coerce=lambda value: value == "yes",
         widget=forms.RadioSelect,
     )
-    opinion = text_box("意見", required=False, help_text="請求に応じることの可否、留意事項などを入力します。")
+    opinion = text_box(
+        "意見",
+        required=False,
+        help_text="請求に応じることの可否、廃棄などで保有していない部分、留意事項を入力します。通知書には記載されません。",
+    )
     field_order = ("is_held", "documents", "withheld", "opinion")
     optional_notes = DocumentsForm.optional_notes | {"documents": "保有しているときは必須"}
 
@@ -150,16 +156,11 @@ class AnswerReferralForm(DocumentsForm):
 
     @classmethod
     def of(cls, referral: Referral) -> dict[str, Any]:
-        """What the boxes show: after a return what was answered before."""
+        """What the boxes show: after a return what was typed before. 保有の有無 is asked anew."""
         documents = list(referral.documents.standing())
         for document in documents:
             document.case = referral.case
-        is_held = {"is_held": "yes"} if documents else {}
-        return (
-            cls.rows_of(referral.case, documents)
-            | is_held
-            | {"opinion": referral.opened("opinion"), "lock": referral.lock}
-        )
+        return cls.rows_of(referral.case, documents) | {"opinion": referral.opened("opinion"), "lock": referral.lock}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

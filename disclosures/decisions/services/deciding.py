@@ -23,6 +23,7 @@ from disclosures.decisions.outcomes import (
     ACCEPTING,
     REASONED,
     SHOWING,
+    WITHHOLDING,
     outcomes_of,
     require_no_revision,
     under_revision,
@@ -83,11 +84,19 @@ class Scope:
     """決定の対象: some documents, a part in words, or, without either, all that is left of the request.
 
     `leaves_rest`: more of the request is decided later (法第84条).
+    `absent_part`: what of it is not held, beside the documents that are.
     """
 
     documents: Sequence[Document] = ()
     part: str = ""
     leaves_rest: bool = False
+    absent_part: str = ""
+    absent_reason: str = ""
+
+    @property
+    def texts(self) -> dict[str, str]:
+        """Return its texts by the names of the `Outcome` fields."""
+        return {"part": self.part, "absent_part": self.absent_part, "absent_reason": self.absent_reason}
 
 
 @dataclass(frozen=True)
@@ -100,6 +109,7 @@ class Particulars:
     unheard: str = ""
     transferred_to: str = ""
     conferred_on: date | None = None
+    hides_titles: bool = False
 
 
 def waits(case: DisclosureRequest, on: date) -> list[str]:
@@ -168,7 +178,8 @@ def check_decision(
     if earlier := under_revision(case):
         require_after(earlier, decided_on)
         _check_further_scope(case, earlier, scope, documents)
-    _check_documents(case, kind, documents)
+    _check_absent_part(kind, scope)
+    _check_documents(case, kind, documents, scope)
     if kind != OutcomeKind.EXISTENCE_REFUSED:  # which is the same whoever holds something
         _check_holder(case, documents, given.organ)
     _check_basis(case, kind, documents, reason, given)
@@ -330,7 +341,8 @@ def record(
     action: str,
 ) -> Outcome:
     """Write the result, tie its documents to it, and let the state of the locked request follow."""
-    case, texts = outcome.case, {"part": scope.part, "reason": reason}
+    case = outcome.case
+    texts = scope.texts | {"reason": reason}
     if earlier := under_revision(case):
         values = {**values, "earlier": earlier, "revision": earlier.awaits}
         texts["revision_reason"] = earlier.opened("awaits_reason")
@@ -456,15 +468,36 @@ def _check_further_scope(
         raise ValidationError("見直しは、未決定の文書の全部について、1件の決定で行います。一部の指定を外してください。")
 
 
-def _check_documents(case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document]) -> None:
+def _check_absent_part(kind: OutcomeKind, scope: Scope) -> None:
+    part = scope.absent_part.strip()
+    reason = scope.absent_reason.strip()
+    if (part or reason) and kind not in WITHHOLDING:
+        message = (
+            "保有していない部分は、部分開示または不開示のときに入力します。"
+            "保有する文書を全て開示するときも、「部分開示」を選択してください。その他の決定では、空欄にしてください。"
+        )
+        raise ValidationError({"absent_part": message})
+    if reason and not part:
+        raise ValidationError({"absent_part": "請求のどの部分を保有していないかを入力してください。"})
+    if part and not reason:
+        raise ValidationError(
+            {"absent_reason": "保有していない理由（廃棄した、作成していないなど）を入力してください。"}
+        )
+
+
+def _check_documents(case: DisclosureRequest, kind: OutcomeKind, documents: Sequence[Document], scope: Scope) -> None:
     """What is withheld has to fit the result. Raises ValidationError."""
     withheld = parts_of(case, documents)
     if kind == OutcomeKind.ABSENT and documents:
-        raise ValidationError({"kind": "対象の文書があります。対象の部分を入力するか、対象文書を削除してください。"})
+        message = (
+            "対象の文書があります。一部のみ保有していないときは、「部分開示」を選択して「保有していない部分」を入力します。"
+            "文書が誤りのときは、対象文書を削除してください。"
+        )
+        raise ValidationError({"kind": message})
     if kind == OutcomeKind.FULL and withheld:
         words = "開示しない部分のある文書は、全部開示にできません。先に、対象文書からその部分を削除します。"
         raise ValidationError({"kind": words})
-    if kind == OutcomeKind.PARTIAL and not withheld:
+    if kind == OutcomeKind.PARTIAL and not (withheld or (documents and scope.absent_part.strip())):
         raise ValidationError({"kind": PARTIAL_NEEDS_PARTS})
 
 

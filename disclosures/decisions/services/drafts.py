@@ -40,7 +40,7 @@ def compose_decision(
     draft.draft_scope = {"documents": [one.pk for one in scope.documents], "leaves_rest": scope.leaves_rest}
     for one in fields(particulars):
         setattr(draft, one.name, getattr(particulars, one.name))
-    draft.seal(part=scope.part, reason=reason)
+    draft.seal(reason=reason, **scope.texts)
     if earlier := under_revision(case):
         draft.earlier, draft.revision = earlier, earlier.awaits
         draft.seal(revision_reason=earlier.opened("awaits_reason"))
@@ -109,7 +109,8 @@ def return_to_draft(outcome: Outcome, actor: Actor, reason: str) -> Outcome:
 def _scope_of(draft: Outcome) -> Scope:
     stored = draft.draft_scope
     documents = [one for one in related_rows.every(draft.case, "documents") if one.pk in stored["documents"]]
-    return Scope(documents, draft.opened("part"), stored["leaves_rest"])
+    texts = {name: draft.opened(name) for name in Scope().texts}
+    return Scope(documents, leaves_rest=stored["leaves_rest"], **texts)
 
 
 def _check(draft: Outcome, day: date, on: date) -> list[Document]:

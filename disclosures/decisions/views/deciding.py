@@ -70,7 +70,7 @@ class ReportAuthorityLossView(DayFormView):
     explanation = (
         "開示を受ける前に書面で届出があると、開示請求は取り下げられたものとみなされます（令第22条第4項、第5項）。"
     )
-    submit_label = "登録"
+    submit_label = "資格喪失の届出を登録"
     day_field = ("reported_on", "届出のあった日")
 
 
@@ -84,6 +84,7 @@ class RevokeAuthorityLossView(RequestFormView):
 class NotifyOutcomeView(DayFormView, RowFormView):
     service = services.notify_outcome
     heading = "決定の通知"
+    submit_label = "決定を通知した"
     rows = "outcomes"
     day_field = ("notified_on", "通知した日")
 

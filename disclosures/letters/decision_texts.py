@@ -1,0 +1,64 @@
+"""What a letter tells of a decision beside its tables: the typed reason, and the part that is not held."""
+
+import re
+
+from disclosures.appeals import verdicts
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind, Ruling
+from printing.prose.filling import letters
+
+# A withheld part as a line of a reason: 「部分」　条文　理由.
+_PART_LINE = re.compile(r"((?:「.*?」　)?)((?:[^\s。]*第\d+条[^\s。]*　)?)(.*)")
+_SENTENCE = re.compile(r"[^。]+。?")
+
+
+def decision_facts(letter: Letter, outcome: Outcome) -> dict[str, str]:
+    """Return `remarks`, `absent_part` and `absent_reason`, as far as this letter's reader gets them."""
+    if letter.is_to_third_party or _withholds_nothing_itself(letter, outcome) or _is_revoked_whole(letter):
+        return {}
+    has_remarks = outcome.kind in SHOWING and not outcome.basis and letter.appeal is None
+    return {
+        "remarks": outcome.opened("reason") if has_remarks else "",
+        "absent_part": outcome.opened("absent_part"),
+        "absent_reason": outcome.opened("absent_reason"),
+    }
+
+
+def absent_line(letter: Letter) -> str:
+    """Return the part that is not held as a line of the reason, for the papers of an appeal."""
+    if letter.outcome is None or not letter.outcome.absent_part:
+        return ""
+    return f"「{letter.outcome.opened('absent_part')}」　不存在　{letter.outcome.opened('absent_reason')}"
+
+
+def hides_titles(letter: Letter) -> bool:
+    """Return whether the reader must not learn the titles. The 審査会 gets them, and so does who has won."""
+    is_exempt = letter.kind == LetterKind.CONSULTATION or letter.follows_ruling
+    return bool(letter.outcome and letter.outcome.hides_titles) and not is_exempt
+
+
+def without_repeats(reason: str, own: str) -> str:
+    """Drop from the parts' lines in `reason` the sentences of `own`, the decision's own reason, which begins it."""
+    if not own or not reason.startswith(f"{own}\n"):
+        return reason
+    lines = [own]
+    for line in reason.removeprefix(f"{own}\n").split("\n"):
+        part, article, text = _PART_LINE.findall(line)[0]
+        rest = "".join(sentence for sentence in _SENTENCE.findall(text) if letters(sentence) not in letters(own))
+        if part or rest or letters(article) not in letters(own):
+            lines.append(f"{part}{article}{rest or '上記の理由による。'}")
+    return "\n".join(lines)
+
+
+def _withholds_nothing_itself(letter: Letter, outcome: Outcome) -> bool:
+    """Of two 実施機関 in a 部分開示, the one that withholds something gives the reasons."""
+    is_first_notice = letter.kind == LetterKind.DECISION and letter.appeal is None
+    return is_first_notice and outcome.kind == OutcomeKind.PARTIAL and letter.layout_code.endswith(OutcomeKind.FULL)
+
+
+def _is_revoked_whole(letter: Letter) -> bool:
+    """A ruling that opens named parts, or is won by a third party, leaves standing that another part is not held."""
+    appeal = letter.appeal
+    if appeal is None or not letter.follows_ruling or appeal.is_by_third_party:
+        return False
+    return appeal.ruling == Ruling.UPHELD and not verdicts.opened_in(appeal, verdicts.RULED)

@@ -14,14 +14,16 @@ _SENTENCE = re.compile(r"[^。]+。?")
 
 def decision_facts(letter: Letter, outcome: Outcome) -> dict[str, str]:
     """Return `remarks`, `absent_part` and `absent_reason`, as far as this letter's reader gets them."""
-    if letter.is_to_third_party or _withholds_nothing_itself(letter, outcome) or _is_revoked_whole(letter):
+    if letter.is_to_third_party or _withholds_nothing_itself(letter, outcome):
         return {}
-    has_remarks = outcome.kind in SHOWING and not outcome.basis and letter.appeal is None
-    return {
-        "remarks": outcome.opened("reason") if has_remarks else "",
-        "absent_part": outcome.opened("absent_part"),
-        "absent_reason": outcome.opened("absent_reason"),
-    }
+    facts = {}
+    if letter.appeal and letter.follows_ruling:
+        facts["remarks"] = letter.appeal.opened("new_reason")
+    elif outcome.kind in SHOWING and not outcome.basis:
+        facts["remarks"] = outcome.opened("reason")
+    if outcome.absent_part and not _is_revoked_whole(letter):
+        facts |= {name: outcome.opened(name) for name in ("absent_part", "absent_reason")}
+    return facts
 
 
 def absent_line(letter: Letter) -> str:

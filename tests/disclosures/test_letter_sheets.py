@@ -217,7 +217,7 @@ def test_a_long_table_goes_on_over_the_page_under_its_headings():
     outcome = decided(titles=[f"見本の記録その{number}" for number in range(1, 31)], held=40)
     pages = [fold(page) for page in pages_of(printed(drafted(outcome.case)))]
     assert len(pages) == 6
-    assert all("番号開示しない部分根拠条文理由" in page for page in pages[1:4])
+    assert all("文書開示しない部分根拠条文理由" in page for page in pages[1:4])
     assert sum(page.count("相談員以外の者の氏名") for page in pages) == 40
 
 

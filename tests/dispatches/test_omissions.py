@@ -14,6 +14,7 @@ from dispatches.models import Dispatch
 from dispatches.omissions import left_out
 from history.writing import SYSTEM
 from incidents.models import StatementKind
+from incidents.publication.wording import public_title
 from organization.models import Role
 from printing.models import SheetLayout
 from reports.models import AnnualReport
@@ -64,10 +65,10 @@ def test_a_line_that_drops_out_with_an_empty_placeholder_counts_until_it_is_writ
     assert WARNING not in desk.clerk.get(letter.get_absolute_url()).text
 
 
-def test_an_incidents_paper_warns_of_a_section_that_its_layout_has_lost(desk):
-    edit_layout("incident-notice", '"key": "cause"', '"key": "greeting"')
+def test_an_incidents_paper_warns_of_the_title_that_its_layout_has_lost(desk):
+    edit_layout("incident-notice", "{title}")
     notice = statements.complete(statements.drafted(kind=StatementKind.NOTICE))
-    assert left_out(kinds.get("statement"), notice, {}) == [notice.incident.cause]
+    assert left_out(kinds.get("statement"), notice, {}) == [public_title(notice.incident)]
     assert WARNING in desk.clerk.get(reverse("complete_statement", args=[notice.incident_id, notice.pk])).text
     assert WARNING in desk.head.get(reverse("approve_dispatch", args=[submitted(notice, desk.people).pk])).text
 
@@ -99,8 +100,7 @@ def test_minutes_warn_of_the_officials_who_attended(desk):
     assert left_out(kinds.get("minutes"), minutes, {}) == [minutes_sheet.values(minutes)["ward_side"]]
 
 
-def test_the_annual_report_warns_of_a_sentence_that_has_lost_its_place(desk):
+def test_the_annual_report_warns_of_a_figure_that_has_lost_its_place(desk):
     received()
-    edit_layout("annual-report", "{審査請求の文}")
-    (sentence,) = left_out(kinds.get("annual-report"), AnnualReport.objects.of_year(2024), {})
-    assert "審査請求" in sentence
+    edit_layout("annual-report", "{請求者数}")
+    assert left_out(kinds.get("annual-report"), AnnualReport.objects.of_year(2024), {}) == ["1人"]

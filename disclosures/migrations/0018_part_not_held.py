@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('disclosures', '0016_stays_and_draft_rulings'),
+        ('disclosures', '0017_appeal_waits_and_joint_approvals'),
     ]
 
     operations = [

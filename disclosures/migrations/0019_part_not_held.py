@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('disclosures', '0017_appeal_waits_and_joint_approvals'),
+        ('disclosures', '0018_applications_and_payments'),
     ]
 
     operations = [

@@ -110,7 +110,9 @@ class DecisionForm(NumberForm, DecideRequestForm):
             if referral.answered_on:
                 held = "保有あり" if referral.is_held else "保有なし"
                 lines.append((referral.department.name, f"{held}　{referral.opened('opinion')}"))
-        for part in self.parts if "parts_verdict" in self.fields else ():
+        if "parts_verdict" not in self.fields:
+            return lines
+        for part in self.parts:
             title = self.documents[str(part.document_id)].opened("title")
             article = part.ground.article if part.ground else ""
             lines.append(("不開示の意見", f"{title}の「{part.opened('part')}」　{article}\n{part.opened('reason')}"))
@@ -211,7 +213,7 @@ class RowsForm(LetterForm):
         about = self.drafted.get("text_subject", "") + self.drafted.get("text_documents", "")
         for department, found in self.purposes.items():
             self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
-                label=f"{department.name}の業務またはファイル",
+                label=f"利用目的を転記する{department.name}の業務またはファイル",
                 required=False,
                 choices=[("", "選択してください"), *((name, name) for name in found)],
                 initial=defaults.likely_purpose(found, about),

@@ -53,7 +53,7 @@ def without_repeats(reason: str, own: str) -> str:
 
 
 def _withholds_nothing_itself(letter: Letter, outcome: Outcome) -> bool:
-    """Of two 実施機関 in a 部分開示, the one that withholds something gives the reasons."""
+    """The reasons of a shared 部分開示 are given by the 実施機関 that withholds something."""
     is_first_notice = letter.kind == LetterKind.DECISION and letter.appeal is None
     return is_first_notice and outcome.kind == OutcomeKind.PARTIAL and letter.layout_code.endswith(OutcomeKind.FULL)
 

@@ -71,7 +71,8 @@ def test_after_a_cancelled_full_disclosure_the_desk_prints_the_decision_that_was
             partial = edited(drafted(in_state(again(case), "decided")), number="6総第2号")
             approved(partial, desk, partial.paper_day)
             action, values = desk_form(clerk.get(case.get_absolute_url(), {"letter": partial.pk}))
-            page = clerk.get(clerk.post(action, values | {"sent_on": partial.paper_day})["Location"])
+            sending = {"sending": "now", "means": "letter", "sent_on": partial.paper_day}
+            page = clerk.get(clerk.post(action, values | sending)["Location"])
             assert "PDFを印刷して送付" in page.text
             for shown in (page.text, clerk.get(case.get_absolute_url()).text):
                 offered = [reverse("print_letter", args=[case.pk, one.pk]) in shown for one in (partial, full)]

@@ -60,8 +60,14 @@ OUTCOME = Fields(
         "it is a state of the procedure": "awaits leaves_rest is_replaced is_draft draft_scope follows_approval",
     },
 )
-DOCUMENT = Fields(shown="title", says={"pages": "47枚"}, steers={CHOOSES: "current"})
-UNNAMED_DOCUMENT = DOCUMENT.but(left_out={SECRET: "title pages"})
+DOCUMENT = Fields(
+    shown="title",
+    says={"pages": "47枚", "discs": "光ディスク2枚"},
+    left_out={"it counts in the cost only": "colour_pages"},
+    steers={CHOOSES: "current"},
+)
+UNNAMED_DOCUMENT = DOCUMENT.but(left_out={SECRET: "title pages discs"})
+TITLE_ONLY = DOCUMENT.but(left_out={OTHER_PAPER: "pages discs"})
 WITHHELD = Fields(shown="part reason", says={"ground": "法第78条第1項第2号"})
 UNNAMED_PART = Fields(left_out={SECRET: "part reason ground"})
 
@@ -92,7 +98,16 @@ def decision_rows(result, kind="disclosure", day=RECEIVED_ON, **values):
     rows = request_rows(kind, day, status="decided", wished_method="copy", wished_on=day + timedelta(days=37))
     case = rows["case"]
     outcome = row(Outcome, case, kind=result, decided_on=day + timedelta(days=21), **values)
-    document = row(Document, case, {"title": "相談票"}, pages=47, outcome=outcome, referral=rows["referral"])
+    document = row(
+        Document,
+        case,
+        {"title": "相談票"},
+        pages=47,
+        colour_pages=5,
+        discs=2,
+        outcome=outcome,
+        referral=rows["referral"],
+    )
     withheld = row(Withholding, case, {"part": "氏名", "reason": "理由"}, document=document, ground=ground())
     return rows | {"outcome": outcome, "document": document, "withheld": withheld}
 

@@ -21,6 +21,7 @@ from tests.papers.request_letters import (
     OTHER_PAPER,
     OUTCOME,
     SECRET,
+    TITLE_ONLY,
     UNNAMED,
     UNNAMED_DOCUMENT,
     UNNAMED_PART,
@@ -74,7 +75,6 @@ EVENT = Fields(shown="note happened_on", left_out={NOT_ASKED: "due_on party"}, s
 DEADLINE = EVENT.but(shown="due_on", left_out={"the letter's own date stands for it": "happened_on"})
 CITED = OUTCOME.but(says={"decided_on": "6月24日"}, left_out={OTHER_PAPER: "part reason absent_part absent_reason"})
 ARGUED = CITED.but(shown="reason absent_part absent_reason")
-TITLE_ONLY = DOCUMENT.but(left_out={OTHER_PAPER: "pages"})
 RULING = APPEAL.but(
     shown="claim grounds consultation_number report_number ruling_reason departure_reason",
     says={"consulted_on": "9月9日", "reported_on": "10月7日", "ruled_on": "11月11日", "report_conclusion": "「棄却」"},

@@ -28,6 +28,7 @@ from tests.papers.request_letters import (
     OTHER_PAPER,
     OUTCOME,
     SECRET,
+    TITLE_ONLY,
     UNNAMED,
     UNNAMED_DOCUMENT,
     UNNAMED_PART,
@@ -208,7 +209,6 @@ THIRD_PARTY = Fields(
     left_out={INTERNAL: "asked_on is_notice_unsent", LATER: "answered_on opposes opinion told_on"},
 )
 UNTOLD_OUTCOME = OUTCOME.but(left_out={SECRET: "part reason absent_part absent_reason"})
-TITLE_ONLY = DOCUMENT.but(left_out={OTHER_PAPER: "pages"})
 UNDATED_CASE = BARE_CASE.but(left_out={OTHER_PAPER: "received_on"})
 HEARD = {"identity": UNNAMED, "outcome": UNTOLD_OUTCOME, "document": TITLE_ONLY, "withheld": UNNAMED_PART}
 BY_HAND = "the sender writes it by hand"
@@ -281,14 +281,18 @@ LETTERS = [
     Variant(
         "costs",
         covers="layout:letter-texts",
-        build=lambda _: decision_rows("full") | {"fees": reference(FeeSchedule, sheet_cost=10, payment="窓口")},
+        build=lambda _: (
+            decision_rows("full")
+            | {"fees": reference(FeeSchedule, sheet_cost=10, colour_cost=50, disc_cost=100, payment="窓口")}
+        ),
         render=letter_of("decision"),
         fields={
+            "document": DOCUMENT.but(says={"colour_pages": "カラー5枚"}, steers={CHOOSES: "case referral outcome"}),
             "fees": Fields(
-                shown="sheet_cost other_costs payment reduction",
+                shown="sheet_cost colour_cost disc_cost other_costs payment reduction",
                 left_out={"it is paid with the request": "request_fee"},
                 steers={"it selects the schedule": "valid_from valid_to"},
-            )
+            ),
         },
     ),
 ]
@@ -329,7 +333,7 @@ FORMS = [
             UNDATED_CASE,
             ADDRESSEE.but(left_out={BY_HAND: " ".join(ADDRESSEE.names())}),
             outcome=OUTCOME.but(left_out={OTHER_PAPER: "part reason"}, steers={CHOOSES: "is_as_wished"}),
-            document=TITLE_ONLY,
+            document=TITLE_ONLY.but(shown="discs"),
         ),
     ),
     Variant(

@@ -210,7 +210,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             "reason": "\n".join(reasons),
             "particulars": Particulars(
                 hides_titles=given["kind"] == OutcomeKind.REFUSED and is_unticked,
-                **{one.name: given[one.name] for one in fields(Particulars) if one.name in given},
+                **{field.name: given[field.name] for field in fields(Particulars) if field.name in given},
             ),
         }
 

@@ -45,7 +45,11 @@ class DocumentsForm(CaseForm):
         )
         media = _MEDIA if case.kind == RequestKind.DISCLOSURE else ()
         self.fields["documents"] = RowsFormField(
-            label="対象文書", columns=(*_DOCUMENTS, *media), blank_rows=self.blank_rows, most=documents, help_text=_TITLE_HELP
+            label="対象文書",
+            columns=(*_DOCUMENTS, *media),
+            blank_rows=self.blank_rows,
+            most=documents,
+            help_text=_TITLE_HELP,
         )
         if case.kind == RequestKind.DISCLOSURE:  # of what is to be corrected or stopped nothing is withheld
             self.fields["withheld"] = RowsFormField(

@@ -17,7 +17,9 @@ from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind,
 from history.errors import DomainError
 from history.writing import Actor
 
-PARTIAL_NEEDS_PARTS = "部分開示には、対象文書と、その開示しない部分または保有していない部分の入力が必要です。"
+PARTIAL_NEEDS_PARTS = (
+    "部分開示には、対象文書と、その開示しない部分および理由（または保有していない部分）の入力が必要です。"
+)
 
 
 class NoSuchGround(DomainError):

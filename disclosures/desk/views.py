@@ -36,7 +36,7 @@ from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
-from dispatches.desk import CHANGE, Desk, leading
+from dispatches.desk import CHANGE, EVENT, Desk, leading
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing
 from organization import rules
@@ -107,7 +107,8 @@ class RequestDesk(Desk[Letter]):
         steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
         self.is_appealed = awaited(one for one in steps if one.code == StepCode.APPEAL) is not None
         self.wait = present_wait(steps)
-        if self.request.method == "POST" and (named := _named_execution(steps, self.query.get("step", ""))):
+        skips_wait = self.request.method == "POST" and EVENT not in self.query
+        if skips_wait and (named := _named_execution(steps, self.query.get("step", ""))):
             return named
         is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
@@ -195,7 +196,7 @@ def _named_execution(steps: list[Step], url: str) -> list[Step] | None:
     for step in steps:
         if step.code == StepCode.EXECUTE and step.wait and step.button:
             for event in (step.button, *step.wait.events):
-                if event.url.startswith(f"{url}?method="):
+                if event.url.partition("?")[0] == url and Route.of(url).name == "execute_disclosure":
                     return leading(steps, step, Button(event.label, url))
     return None
 

@@ -259,6 +259,8 @@ def won_after_the_closing(w):
     appeal = rule_appeal(requests.file_appeal(w), ruled_on=DAY, ruling=Ruling.UPHELD, **by)
     notify_party(appeal.parties.get(), days={"ruling_told_on": DAY}, **by)
     redecide_appeal(appeal, kind="full", decided_on=DAY, notified_on=DAY, **by)
+    requests.apply(w)
+    requests.pay(w)
 
 
 REQUESTS = [

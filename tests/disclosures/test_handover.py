@@ -18,6 +18,7 @@ from disclosures.statistics.breakdowns import breakdowns
 from dispatches.models import Mode
 from history.writing import SYSTEM
 from home.inbox import inbox_of
+from organization.models import Role
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, text
 from tests.disclosures.standing import again
@@ -25,6 +26,7 @@ from tests.disclosures.steps import ON, TITLE, asked, documented, executed, hear
 from tests.disclosures.test_desk import BLANKS, answered_request, office, press
 from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, choose
+from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
@@ -319,6 +321,11 @@ def awaits_correction(case):
     ask_request_correction(case, text="年度", asked_on=TODAY, due_on=None, sends_later=False, on=TODAY, actor=SYSTEM)
 
 
+def awaits_answer(case):
+    (referral,) = asked(case, on=TODAY, due_on=TODAY + timedelta(7))
+    person(Role.CLERK, referral.department)  # without an account there, the answer is the office's task
+
+
 def awaits_opinion(case):
     heard(case, answers=False, on=TODAY).store_as(SYSTEM, action="edit_request", is_notice_unsent=False)
 
@@ -327,7 +334,7 @@ def awaits_opinion(case):
     ("state", "begin"),
     [
         ("補正待ち", awaits_correction),
-        ("回答待ち", lambda case: asked(case, on=TODAY, due_on=TODAY + timedelta(7))),
+        ("回答待ち", awaits_answer),
         ("意見書待ち", awaits_opinion),
         ("申出待ち", lambda case: notified(case, TODAY, decided_on=TODAY)),
     ],

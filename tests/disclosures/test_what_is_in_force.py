@@ -68,7 +68,7 @@ def test_a_narrowed_request_is_fully_granted_in_its_new_wording_and_keeps_the_fi
         withdraw_request(case, withdrawn_on=ON, documents=[dropped], **BY)
         assert text(drafted(decided(case).case), "subject") == f"{SUBJECT}\n（令和6年6月13日に取り下げた一部を除く。）"
     assert office.post(url, typed | {"documents": dropped.pk}).status_code == 303
-    summary = office.get(case.get_absolute_url()).context["steps"][0].body
+    summary = office.get(case.get_absolute_url()).context["summary"]
     kept, _, withdrawn = summary.partition("受付票")
     assert (narrowed in kept, "請求の対象外" in kept, "請求の対象外" in withdrawn) == (True, False, True)
     letter = drafted(decided(case).case)
@@ -95,7 +95,7 @@ def test_the_department_hears_of_the_appeal_and_both_pages_list_the_parts_in_for
     case, referral = outcome.case, outcome.case.referrals.get()
 
     def listed():
-        summary = browser(people[0]).get(case.get_absolute_url()).context["steps"][0].body
+        summary = browser(people[0]).get(case.get_absolute_url()).context["summary"]
         pages = summary, browser(people[1]).get(referral.get_absolute_url()).text
         (same,) = {
             tuple(one for one in ("同席者の氏名", "同席者の姓", "作成しないで") if one in page) for page in pages

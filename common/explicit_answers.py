@@ -28,6 +28,21 @@ def question(label: str, choices: object, *, required: bool = True, help_text: s
     return ask(forms.ChoiceField(required=False, widget=widget, **options), required=required)
 
 
+class YesOrNoField(forms.Field):
+    """Two radio buttons stand in place of a tick box, whose released values keep their meaning."""
+
+    def clean(self, value: object) -> bool:
+        if self.required and value in self.empty_values:
+            raise forms.ValidationError(f"{self.label}を選択してください。", code="required")
+        return bool(forms.BooleanField().to_python(value))
+
+
+def yes_or_no(label: str, *, yes: str, no: str) -> YesOrNoField:
+    """Return a question for a verdict that an unticked box would give silently."""
+    widget = forms.RadioSelect(attrs={"class": "boxes choice-cards"}, choices=[("False", no), ("True", yes)])
+    return ask(YesOrNoField(label=label, required=False, widget=widget))
+
+
 def was_asked(form: forms.BaseForm, name: str) -> bool:
     """Return whether the POST comes from a page that showed this question."""
     return _marker_name(form.add_prefix(name)) in form.data

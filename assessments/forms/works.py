@@ -12,6 +12,7 @@ from assessments.models import AssessedWork, Exemption
 from assessments.models.choices import NetworkUse
 from assessments.services.works import END_FIELDS, PLAN_FIELDS, WORK_FIELDS
 from common.business_number import with_example_lazy
+from common.explicit_answers import yes_or_no
 from common.validators import reason_text
 from common.values import listed
 from file_register.models import PersonalFile
@@ -193,5 +194,5 @@ class LookForm(CaseForm):
     """年1回の見直し."""
 
     looked_on = day_box("見直した日")
-    needs_correction = forms.BooleanField(label="評価書の修正が必要", required=False)
+    needs_correction = yes_or_no("見直しの結果", yes="評価書の修正が必要", no="修正は不要")
     note = text_box("変更点", required=False, help_text="修正が必要な場合は、必ず入力します。")

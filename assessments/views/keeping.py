@@ -33,7 +33,7 @@ class LookAtAssessmentView(WorkFormView):
     form_class = LookForm
     service = services.look_at_assessment
     heading = "評価書の見直し"
-    submit_label = "登録"
+    submit_label = "見直しを登録"
 
     def get_initial(self) -> dict[str, Any]:
         return {"looked_on": self.today}

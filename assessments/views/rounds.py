@@ -61,6 +61,7 @@ class HearAssessmentView(AssessmentFormView):
     form_class = HearingForm
     service = services.hear_assessment
     heading = "公示と住民等の意見聴取"
+    submit_label = "公示を登録"
 
     def get_explanation(self) -> str:
         if self.object.heard_until:
@@ -76,6 +77,7 @@ class ReviewAssessmentView(AssessmentFormView):
     form_class = ReviewForm
     service = services.review_assessment
     heading = "第三者点検"
+    submit_label = "点検の結果を登録"
 
     def get_explanation(self) -> str:
         running = standings(AssessedWork.objects.filter(pk=self.subject.pk), self.today)[0].running
@@ -91,6 +93,7 @@ class SubmitAssessmentView(AssessmentFormView):
     form_class = SubmissionForm
     service = services.submit_assessment
     heading = "評価書の提出"
+    submit_label = "提出した日を登録"
     explanation = "個人情報保護委員会へ評価書を提出した後に、その日を登録します。この画面からは送信されません。"
 
     def form_options(self) -> dict[str, Any]:
@@ -130,6 +133,7 @@ class PublishAssessmentView(PublicationView):
     form_class = PublicationForm
     service = services.publish_assessment
     heading = "評価書の公表"
+    submit_label = "公表した日を登録"
     explanation = "公表した日を登録すると、評価が終了します。公表ページへの掲載も、ここで選択できます。"
 
     def get_initial(self) -> dict[str, Any]:

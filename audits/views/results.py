@@ -81,9 +81,8 @@ class AnswerAuditView(AuditFormView):
         return {"checked": checked, "found": {one.text for one in audit.found}}
 
     def get_initial(self) -> dict[str, Any]:
-        planned_on = self.object.planned_on
-        day = self.object.held_on or (planned_on if planned_on and planned_on <= self.today else None)
-        return super().get_initial() | {"held_on": day}
+        """The planned day is not offered: saving the first answers would record the audit as held on it."""
+        return super().get_initial() | {"held_on": self.object.held_on}
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:

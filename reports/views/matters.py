@@ -85,6 +85,7 @@ class AnswerMatterView(MatterFormView):
     form_class = AnswerMatterForm
     service = services.answer_matter
     heading = "回答・提出の登録"
+    submit_label = "回答・提出を登録"
 
     def get_initial(self) -> dict[str, Any]:
         answered_on, answer = (

@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 
+from common.explicit_answers import was_asked, yes_or_no
 from organization import modules
 from safeguards.board.rows import Row
 from safeguards.forms.base import RowForm, lock_field
@@ -57,6 +58,28 @@ class RecordReviewForm(ReviewForm):
     """A new one."""
 
     token = token_field()
+    has_anomalies = yes_or_no("点検の結果", yes="異常あり", no="異常なし")
+    optional_notes = ReviewForm.optional_notes | {"anomalies": "異常があった場合は必須"}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        names = [name for name in self.fields if name != "has_anomalies"]
+        names.insert(names.index("anomalies"), "has_anomalies")
+        self.order_fields(names)
+
+    def clean(self) -> None:
+        """An empty 異常の内容 is stored as 異常なし, so it must agree with the answer."""
+        super().clean()
+        has_anomalies = self.cleaned_data.pop("has_anomalies", None)
+        anomalies = self.cleaned_data.get("anomalies")
+        if not was_asked(self, "has_anomalies") or has_anomalies is None or anomalies is None:
+            return
+        if has_anomalies and not anomalies:
+            self.add_error("anomalies", "異常の内容を入力してください。")
+        elif anomalies and not has_anomalies:
+            self.add_error(
+                "anomalies", "点検の結果が「異常なし」です。「異常あり」を選択するか、この欄を空にしてください。"
+            )
 
 
 class EditReviewForm(ReviewForm):

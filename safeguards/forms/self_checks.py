@@ -16,7 +16,7 @@ from web.forms import StepForm, day_box, text_box
 
 
 class AnswerForm(StepForm):
-    """Three fields an item. Until the first save they hold last year's answers, `earlier` by the items' keys."""
+    """Three fields an item. Until the first save they hold the adopted answers, `earlier` by the items' keys."""
 
     lock = lock_field()
 

@@ -258,7 +258,8 @@ class ImportAttendanceView(CourseFormView):
 class RecordAttendanceView(YearMixin, SafeguardFormView):
     form_class = forms.TickAttendanceForm
     service = courses.record_attendance
-    submit_label, success_message = "登録", "{result:,}件を登録しました。"
+    submit_label = "受講を登録"
+    success_message = "{result:,}件を登録しました。"
     template_name = "safeguards/wide_form.html"
 
     @property

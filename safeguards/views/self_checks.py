@@ -68,7 +68,7 @@ class AnswerView(SafeguardFormView):
 
     queryset = _SHEETS
     form_class = AnswerForm
-    form_takes = {"answers": "answers", "earlier": "earlier"}
+    form_takes = {"answers": "answers", "earlier": "adopted"}
     service = services.answer_self_check
     heading = "自己点検の回答"
     template_name = "safeguards/answer.html"
@@ -84,6 +84,11 @@ class AnswerView(SafeguardFormView):
         sheets = SelfCheck.objects.filter(department__in=line, plan__fiscal_year=self.object.plan.fiscal_year - 1)
         rows = SelfCheckAnswer.objects.filter(sheet__in=sheets.filter(status=CheckStatus.SUBMITTED))
         return {row.item_id: row for row in sorted(rows, key=lambda row: row.reply == "unmet")}
+
+    @property
+    def adopted(self) -> dict[int, SelfCheckAnswer]:
+        """Last year's answers are filled in only once the user has asked for them."""
+        return self.earlier if "adopt" in self.request.GET else {}
 
     def get_initial(self) -> dict[str, Any]:
         return {"lock": self.object.lock}
@@ -110,7 +115,8 @@ class AnswerView(SafeguardFormView):
             (*form.fields_of(one.item_id), self.earlier.get(one.item_id), known.get(one.item.register, ()))
             for one in self.answers
         ]
-        return {"lines": lines, "is_prefilled": bool(self.earlier) and not any(one.pk for one in self.answers)}
+        may_adopt = bool(self.earlier) and not any(answer.pk for answer in self.answers)
+        return {"lines": lines, "may_adopt": may_adopt, "is_prefilled": may_adopt and bool(self.adopted)}
 
 
 class SubmitView(ActionView):

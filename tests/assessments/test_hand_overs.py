@@ -159,7 +159,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     assert "この手順の目安は令和9年3月20日、公表の期限は令和9年5月31日" in walk.press("評価を開始").response.text
     walk.press("評価書を添付*")
     walk.press("添付", file=SimpleUploadedFile("全項目.pdf", pdf()), basic_file=SimpleUploadedFile("基礎.pdf", pdf()))
-    walk.press("保存", heard_from="R8.12.31", heard_until="R9.1.30")
+    walk.press("公示を登録", heard_from="R8.12.31", heard_until="R9.1.30")
 
     walk.home(office)
     walk.press("会議の次第に追加*")
@@ -180,8 +180,8 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
 
     walk.home(office)
     walk.press("提出日を登録*")
-    walk.press("保存", heard_opinions="意見なし")
-    walk.press("保存", is_shown=True)
+    walk.press("提出した日を登録", heard_opinions="意見なし")
+    walk.press("公表した日を登録", is_shown=True)
     public = Visitor()
     page = public.open(reverse("public_assessments"))
     files = [one.get("href") for one in page.buttons() if "評価書" in one.text_content()]

@@ -43,7 +43,7 @@ def test_from_the_plan_to_the_confirmed_improvement_in_24_page_loads():
     walk.press("指名", user=office.pk)
     page = walk.press("結果を入力*")
     assert "研修の記録がありません" in page.response.text
-    replies = {f"reply_{one.pk}": "met" for one in items if one != training}
+    replies = {f"reply_{one.pk}": "met" for one in items if one != training} | {"held_on": f"{today:%Y.%m.%d}"}
     refused = walk.visitor.press(page, page.primary()[0], replies)
     assert list(refused.response.context["form"].errors) == ["evidence"]
     due_on = today + timedelta(days=30)

@@ -49,12 +49,14 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     walk.next("開催通知の決裁依頼" if is_asked else "開催通知を作成")
     heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
+    page.get_by_label("送付した", exact=True).check()
     walk.next("この内容で発出")
     walk.next("資料一式を作成")
     ward.work()
 
     walk.next("全員出席で開会")
     page.get_by_label(f"選択：{WINDOW}").check()
+    page.locator("select[name=result]").select_option("reported")
     page.get_by_label("結果の文言").fill("了承")
     ward.picture(page, "council-run")
     walk.next("結果を記録")

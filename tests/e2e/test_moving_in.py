@@ -346,6 +346,7 @@ def hold_a_meeting(city, page):
     section(page, "手順")
     press(page, "button", "全員出席で開会")
     expect(page.locator(".messages")).to_contain_text("3人を出席としました。")
+    page.locator("select[name=result]").select_option("reported")
     press(page, "button", "結果を記録")
     expect(page.get_by_text("結果を記録しました。")).to_be_visible()
     page.get_by_label("閉会の時刻").fill("11:00")

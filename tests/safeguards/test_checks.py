@@ -34,6 +34,9 @@ def test_a_department_starts_from_last_year_beside_the_registers_and_a_no_needs_
     url, first = reverse("answer_self_check", args=[sheet.pk]), SelfCheckItem.objects.first().pk
     page = client.get(url)
     assert all(words in page.text for words in ("前年度：否（改善待ち）", "未受講 2人", "外部委託の台帳に"))
+    assert " checked" not in page.text
+    assert 'href="?adopt=1"' in page.text
+    page = client.get(f"{url}?adopt=1")
     sent = {name: value for name, value in page.context["form"].initial.items() if value is not None}
     sent["requests_approval"] = "1"
     with nothing_written():
@@ -109,6 +112,9 @@ def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
     sent |= {"method": "突合", "token": uuid.uuid4()}
     for wrong in ({"anomalies": "異常なし"}, {"anomalies": "深夜の照会"}, {"last_day": "12/20"}, {"first_day": "11/5"}):
         assert client.post(url, sent | wrong).status_code == 422, wrong
+    found = {"anomalies": "深夜の照会", "action_taken": "調査中"}
+    for answer in ({}, {"has_anomalies": "True"}, {"has_anomalies": "False"} | found):
+        assert client.post(url, sent | {"has_anomalies-asked": "1"} | answer).status_code == 422, answer
     review = page_after(client, url, sent | {"anomalies": "深夜の照会", "action_taken": "調査中"}).context["review"]
     assert periods(ward)[0] == ("10月分", "done")
     assert "深夜の照会" in client.get(reverse("report_log_incident", args=[review.pk])).text

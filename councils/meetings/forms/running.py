@@ -15,6 +15,7 @@ from councils.models.votes import FITTING
 from web.forms import text_box
 
 _CONTINUED = "継続審議（持越し）"
+_WITHOUT_VOTE = (Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN)
 
 
 class ItemsForm(WardForm):
@@ -65,7 +66,7 @@ class SettleForm(ItemsForm):
     """採決と結果."""
 
     method = forms.ChoiceField(
-        label="採決の方法", choices=[(Method.NONE, "採決なし"), (Method.HANDS, "挙手")], initial=Method.NONE
+        label="採決の方法", choices=[("", "未選択"), (Method.NONE, "採決なし"), (Method.HANDS, "挙手")], required=False
     )
     extent = forms.ChoiceField(label="賛成の程度", choices=[("", "未選択"), *Extent.choices], required=False)
     in_favour = count_field("賛成")
@@ -81,6 +82,7 @@ class SettleForm(ItemsForm):
     conditions = text_box("付された条件", rows=2, required=False)
     dissent = text_box("反対の意見", rows=2, required=False)
     optional_notes = {
+        "method": "答申のときは必須",
         "conditions": "条件付承認のときは必須",
         "phrase": "空欄のときは結果の名称",
         "taken_at": "開催中は、空欄のときは現在の時刻",
@@ -106,6 +108,14 @@ class SettleForm(ItemsForm):
 
     def clean_taken_at(self) -> time | None:
         return self.past_time("taken_at")
+
+    def clean_method(self) -> str:
+        method = self.cleaned_data["method"]
+        result = self.data.get("result")
+        is_decided = result and result not in _WITHOUT_VOTE
+        if not method and (is_decided or self._has_typed_vote()):
+            raise forms.ValidationError("採決の方法を選択してください。採決をしなかったときは「採決なし」です。")
+        return method or Method.NONE
 
     def _has_typed_vote(self) -> bool:
         """A refused form keeps every field that was filled in."""

@@ -21,7 +21,7 @@ from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.meetings import can_open_on
 from councils.meetings.views.steps import MeetingFormView, find_meeting
-from councils.models import BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
+from councils.models import Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
 from organization import rules
 from web.forms import ReasonForm
@@ -197,8 +197,7 @@ def _settle_form(request: HttpRequest, meeting: Meeting, *, bound: bool = True) 
     parts = agenda.read(meeting) if data is not None else _open_parts(meeting)
     waiting = [line.item for part in parts for line in part.lines if line.outcome is None]
     current = [item for item in waiting if item.begun_at] or waiting[:1]
-    is_report = bool(current) and all(item.block.kind == BlockKind.REPORT for item in current)
-    initial = {"items": [item.pk for item in current], "result": Result.REPORTED if is_report else ""}
+    initial = {"items": [item.pk for item in current]}
     return SettleForm(data, parts=parts, meeting=meeting, initial=initial)
 
 

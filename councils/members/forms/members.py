@@ -137,7 +137,7 @@ class TermForm(WardForm):
 class OfficeForm(WardForm):
     """役職の就任."""
 
-    office = forms.ChoiceField(label="役職", choices=Office)
+    office = forms.ChoiceField(label="役職", choices=[("", "選択してください"), *Office.choices])
     starts_on = day_box("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
     ends_on = day_box("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
 

@@ -98,7 +98,18 @@ class WardBoundField(BoundField):
             attrs["data-date-echo"] = f"{widget.attrs['data-date-echo']}?side={self.field.side}"
         if self.echo_id and "aria-describedby" not in widget.attrs:
             attrs["aria-describedby"] = f"{attrs.get('aria-describedby', '')} {self.echo_id}".strip()
+        if self.describes_inputs and self.aria_describedby:
+            attrs["aria-describedby"] = self.aria_describedby
         return attrs
+
+    @property
+    def describes_inputs(self) -> bool:
+        """Whether a group's help and error are tied to its inputs, since Orca does not read a fieldset's description.
+
+        Tab stops at every tick box, so those repeat the description only when the group was refused.
+        """
+        is_radio_group = getattr(self.field.widget, "input_type", "") == "radio"
+        return bool(self.use_fieldset and (is_radio_group or self.errors))
 
 
 class JapaneseRenderer(EngineMixin, BaseRenderer):

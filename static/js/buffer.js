@@ -152,7 +152,7 @@ const watch = (form, seen) => {
   });
   form.addEventListener("unsent", () => buffer.save());
   // A form that came back with mistakes, or after a conflict, holds the newest text itself.
-  const isRefused = form.matches(".outdated ~ form") || form.querySelector(".is-error, [role=alert]");
+  const isRefused = form.matches(".outdated ~ form") || form.querySelector(".is-error, .summary-errors, [role=alert]");
   if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
   else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);

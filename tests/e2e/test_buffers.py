@@ -36,7 +36,7 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     form.get_by_role("button", name="一時保存を復元").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
     form.get_by_role("button", name="報告", exact=True).click()
-    expect(form.get_by_role("alert")).to_be_visible()  # the day is missing
+    expect(form.get_by_role("group", name="入力の誤り")).to_be_visible()  # the day is missing
     form.context.add_cookies([{"name": "csrftoken", "value": "a" * 32, "url": ward.address}])  # as a new sign-in does
     field(form, "発生日").fill(day(1))
     field(form, "発覚日").fill(day(1))

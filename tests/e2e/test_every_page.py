@@ -112,7 +112,7 @@ def test_axe_finds_nothing_on_a_refused_form_and_on_a_page_that_does_not_exist(w
     page.goto("/proposals/new/")
     assert any(url.endswith(".js") for url in page.evaluate(MEASURES)[0])  # what is weighed above are all files
     page.get_by_role("button", name="作成して次へ").click()
-    page.get_by_role("alert").wait_for()
+    page.get_by_role("group", name="入力の誤り").wait_for()
     assert axe_findings(page) + too_wide(page) == []
     assert page.goto("/proposals/999999/").status == 404
     assert axe_findings(page) + too_wide(page) == []

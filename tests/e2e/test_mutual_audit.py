@@ -36,7 +36,7 @@ def plan(page):
     page.get_by_role("link", name="監査員を指名").click()
     field(page, "利用者から選択").select_option("収納課 担当")
     press(page, "指名")
-    expect(page.get_by_role("alert")).to_contain_text("この監査を行えません")
+    expect(page.get_by_role("group", name="入力の誤り")).to_contain_text("この監査を行えません")
     field(page, "利用者から選択").select_option("税務課 担当")
     with page.expect_navigation():  # the form itself names the department
         press(page, "指名")
@@ -82,6 +82,7 @@ def tell_the_council(page):
     overview.fill(overview.input_value().replace("（記入してください）", "区の手引"))
     press(page, "保存")
     page.get_by_role("link", name="発出", exact=True).click()
+    page.get_by_label("送付した", exact=True).check()
     press(page, "発出")
     expect(page.locator(".chip", has_text="発出済").first).to_be_visible()
 

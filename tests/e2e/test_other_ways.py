@@ -75,5 +75,5 @@ def test_the_sheet_stands_beside_the_fields_without_scripts(ward):
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(PURPOSE)
     field(page, "結合年月日").fill("令和4年2月30日")
     page.get_by_role("button", name="保存", exact=True).click()
-    expect(page.get_by_role("alert")).to_contain_text("令和4年2月30日")
+    expect(page.get_by_role("group", name="入力の誤り")).to_contain_text("令和4年2月30日")
     expect(page.locator('.sheet [data-field="linked_on"]').first).to_contain_text("令和4年2月30日")

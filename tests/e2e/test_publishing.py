@@ -30,7 +30,7 @@ def test_a_small_file_is_published_only_when_somebody_confirms_it(office):
     expect(office.get_by_role("region", name="掲載の要否")).to_contain_text("本人の数が1,000人に満たない")
     field(office, "公表日").fill("R8.4.1")
     office.get_by_role("button", name="公表を記録").click()
-    expect(office.get_by_role("alert")).to_contain_text("確認欄を選択し、理由を入力してください")
+    expect(office.get_by_role("group", name="入力の誤り")).to_contain_text("確認欄を選択し、理由を入力してください")
     assert axe_findings(office) == []
     office.get_by_label(re.compile("掲載の要否と異なることを確認の上、公表した")).check()
     office.get_by_label(re.compile("^掲載の要否と異なる公表の理由")).fill("区の判断により掲載した")

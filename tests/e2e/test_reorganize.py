@@ -52,7 +52,7 @@ def test_a_split_is_refused_until_everything_has_its_successor(admin):
     field(admin, "理由").fill("組織規則の改正による")
     admin.get_by_role("button", name="確認へ").click()
     admin.get_by_role("button", name="この内容で改正").click()
-    expect(admin.get_by_role("alert")).to_contain_text("承継先が未選択の記録が")
+    expect(admin.get_by_role("group", name="入力の誤り")).to_contain_text("承継先が未選択の記録が")
     for choice in admin.get_by_role("combobox").all():
         choice.select_option("区民部 収納第一課")
     assert axe_findings(admin) == []

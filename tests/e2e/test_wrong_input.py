@@ -27,8 +27,8 @@ DESCRIPTION = """() => {
 
 def expect_refusal(page, label, message):
     """The summary says it and its link moves the cursor to the field, with which it is read out."""
-    expect(page.get_by_role("alert")).to_contain_text(message)
-    page.get_by_role("alert").get_by_role("link", name=label).first.click()
+    expect(page.get_by_role("group", name="入力の誤り")).to_contain_text(message)
+    page.get_by_role("group", name="入力の誤り").get_by_role("link", name=label).first.click()
     expect(page.locator(":focus")).to_have_attribute("aria-invalid", "true")
     expect(page.locator(".field.is-error", has=page.locator(":focus")).locator(".err")).to_contain_text(message)
     assert message in page.evaluate(DESCRIPTION)

@@ -114,7 +114,7 @@ class Nonsense:
 def lost(answer, form, sent):
     """What a refused form does not say: that it was refused, or what was typed."""
     page = html.fromstring(answer.content)
-    if not page.xpath("//*[@role='alert' or @aria-invalid='true']"):
+    if not page.xpath("//*[@role='alert' or contains(@class, 'summary-errors') or @aria-invalid='true']"):
         yield "no message"
     boxes = page.xpath("//input[@name] | //textarea[@name]")
     # A browser takes off the line break with which a textarea begins.

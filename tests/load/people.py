@@ -209,7 +209,9 @@ class Official(FastHttpUser):
     def page_of(self, response: Any) -> Any:
         """What stands on it, as a tree; when it failed, which is counted, the person begins something else."""
         if response.status_code == 422:
-            refusals = html.fromstring(response.text).xpath("//*[@class='err' or @role='alert']")
+            refusals = html.fromstring(response.text).xpath(
+                "//*[@class='err' or @role='alert' or contains(@class, 'summary-errors')]"
+            )
             raise AssertionError(" ".join(word for one in refusals for word in one.text_content().split()))
         if response.status_code != 200:
             raise RescheduleTask(f"{response.status_code} {response.url}")

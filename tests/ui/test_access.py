@@ -55,14 +55,14 @@ def test_a_narrow_window_begins_with_the_page_and_opens_the_menu_by_its_button(u
 def test_axe_finds_nothing_after_a_wrong_sign_in(ui, watched):
     watched.goto(ui + "/login/")
     watched.get_by_role("button", name="ログイン").click()
-    assert watched.get_by_role("alert").inner_text().startswith("2か所に誤りがあります。")
+    assert watched.get_by_role("group", name="入力の誤り").inner_text().startswith("2か所に誤りがあります。")
     assert axe_findings(watched) == []
 
 
 def test_the_error_summary_takes_the_focus_and_leads_to_the_field(ui, watched):
     watched.goto(ui + "/")
-    assert watched.evaluate("document.activeElement.getAttribute('role')") == "alert"
-    watched.get_by_role("alert").get_by_role("link", name="記録の種別").click()
+    assert watched.evaluate("document.activeElement.matches('.summary-errors')")
+    watched.get_by_role("group", name="入力の誤り").get_by_role("link", name="記録の種別").click()
     assert watched.evaluate("document.activeElement.id") == "id_kinds_0"
 
 

@@ -30,7 +30,7 @@ def test_the_summary_counts_the_places_and_leads_to_each():
     assert "2か所に誤りがあります。" in html  # two messages about the date stand at one place
     assert '<a href="#id_linked_on">結合年月日</a>　平成32年5月1日は令和2年5月1日です。' in html
     assert '<a href="#id_kinds_0">記録の種別</a>' in html
-    assert 'role="alert"' in html
+    assert 'role="alert"' not in html  # it would be spoken again for the focus
 
 
 def test_the_summary_shows_general_errors_and_those_of_hidden_fields_without_a_link():

@@ -105,7 +105,8 @@ def test_an_optional_field_says_so_or_when_it_is_used():
 
 def test_a_group_of_boxes_is_a_fieldset_with_its_question_as_legend():
     html = drawn(RecordForm({}), "kinds")
-    assert '<fieldset aria-describedby="id_kinds_error"> <legend>記録の種別' in html
+    assert "<fieldset> <legend>記録の種別" in html
+    assert html.count('aria-describedby="id_kinds_error"') == html.count("<input")
     assert html.count('type="checkbox"') == 3
 
 

@@ -19,9 +19,9 @@ def reason(ui: str, page: Page) -> Page:
 def test_an_answer_of_422_takes_the_form_s_place_and_the_focus(ui, reason):
     reason.evaluate("document.querySelector('h1').dataset.same = 'page'")
     reason.get_by_role("button", name="差し戻す").click()
-    reason.get_by_role("alert").get_by_text("理由を入力してください。").wait_for()
+    reason.get_by_role("group", name="入力の誤り").get_by_text("理由を入力してください。").wait_for()
     assert reason.locator("h1").get_attribute("data-same") == "page"  # only the form was exchanged
-    reason.wait_for_function("document.activeElement.getAttribute('role') === 'alert'")
+    reason.wait_for_function("document.activeElement.matches('.summary-errors')")
     assert reason.url == ui + "/reason/"
 
 
@@ -45,7 +45,7 @@ def test_two_clicks_on_a_fragment_s_button_send_once(ui, reason):
 
 def test_a_form_with_a_mistake_can_be_sent_again(ui, reason):
     reason.get_by_role("button", name="差し戻す").click()
-    reason.get_by_role("alert").wait_for()
+    reason.get_by_role("group", name="入力の誤り").wait_for()
     reason.get_by_label("理由").fill("期間")
     reason.get_by_role("button", name="差し戻す").click()
     reason.wait_for_url("**/list/")
@@ -56,3 +56,15 @@ def test_htmx_writes_no_style_into_the_page_and_keeps_no_copy_of_it(ui, watched)
     assert watched.evaluate("document.querySelectorAll('style').length") == 0
     config = watched.evaluate("(({allowEval, historyCacheSize}) => ({allowEval, historyCacheSize}))(htmx.config)")
     assert config == {"allowEval": False, "historyCacheSize": 0}
+
+
+def test_the_second_click_of_a_double_click_does_not_press_a_button_that_the_first_has_brought(reason):
+    button = reason.get_by_role("button", name="差し戻す")
+    button.click()
+    reason.get_by_role("group", name="入力の誤り").wait_for()
+    reason.evaluate("window.sent = 0; addEventListener('submit', () => window.sent++, true)")
+    button.hover()
+    for click_count, sent in ((2, 0), (1, 1)):
+        reason.mouse.down(click_count=click_count)
+        reason.mouse.up(click_count=click_count)
+        assert reason.evaluate("window.sent") == sent

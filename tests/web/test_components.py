@@ -49,10 +49,11 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
         Step("公表", button=Button("公表文を作成", "/publish/")),
     ]
     page = drawn('{% steps listed "手順" %}', listed=listed)
-    assert re.findall(r'<li class="is-(\w+)"', page) == ["done", "open", "later", "later", "now", "open"]
+    assert re.findall(r'<li class="is-(\w+)"', page) == ["done", "later", "now", "open", "later", "open"]
+    assert re.findall(r"<h3><strong>(\w+)", page.partition("</details>")[0]) == ["受付", "延長"]
     assert re.findall(r"btn-p[^>]*>([^<]*)", page) == ["確定"]
     assert page.count("<b>1</b>日超過") == 1
-    for part in ("6件中1件完了（不要1件）", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
+    for part in ("完了した手順 1件（ほかに不要1件）", "&lt;原因&gt;", '<a href="/cause/">', 'name="lock" value="1200"'):
         assert part in page
 
 

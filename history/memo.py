@@ -18,6 +18,7 @@ from django.db.models.expressions import RawSQL
 from history import chain
 from history.dependencies import Position, by_trail, changed_by, named_in
 from history.links import Link
+from history.past import IS_READING_PAST
 
 T = TypeVar("T")
 _MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
@@ -54,6 +55,8 @@ class Memo(Generic[T]):
         """
         if connection.unlinked:  # type: ignore[attr-defined]  # this transaction's writes have no links yet
             return compute()
+        if IS_READING_PAST.get():
+            return compute()
         token = _READ.set(set())
         try:
             kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
@@ -76,7 +79,7 @@ class Probes(Memo[bool]):
 
     def with_rows(self, probes: Collection[QuerySet], trail: dict[int, Any]) -> set[QuerySet]:
         """An answer is found again by its queryset object, so callers keep those."""
-        if connection.unlinked:  # type: ignore[attr-defined]
+        if connection.unlinked or IS_READING_PAST.get():  # type: ignore[attr-defined]
             return _with_rows(probes)
         token = _READ.set(set())
         try:

@@ -11,6 +11,7 @@ from typing import Any
 from common.wareki import format_date
 from councils.agenda import agenda
 from councils.agenda.agenda import Line, fullwidth
+from councils.meetings.own_day import as_held
 from councils.models import Meeting
 from printing.sheets import Sheet, register
 
@@ -38,6 +39,12 @@ def values(meeting: Meeting) -> Mapping[str, Any]:
     }
 
 
+def printed_values(meeting: Meeting) -> Mapping[str, Any]:
+    """Return `values` as of the meeting's own day, and whether the whole meeting is closed to the public."""
+    with as_held(meeting) as held:
+        return {**values(held), "is_closed": not held.is_public}
+
+
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
     """The template's context (keys of `values`: see above); nothing is marked, an agenda has no earlier version."""
     wording = layout["wording"]
@@ -50,6 +57,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "agenda_label": labels["agenda"],
         "parts": printed_parts(values.get("parts", ()), phrases),
         "closed": phrases["closed"],
+        "closed_meeting": phrases.get("closed_meeting", "") if values.get("is_closed") else "",
     }
 
 
@@ -95,7 +103,7 @@ def register_agenda() -> None:
             title="次第",
             template=TEMPLATE,
             queryset=Meeting.objects.select_related("body", "term").order_by("pk").all,
-            values=values,
+            values=printed_values,
             context=context,
             form_date=lambda meeting: meeting.held_on,
             label=str,

@@ -54,6 +54,7 @@ def notice_values(
         "day": format_date(meeting.held_on, "weekday"),
         "starts": agenda.clock(meeting.starts_at),
         "place": meeting.place,
+        "is_closed": not meeting.is_public,
         "reply_by": format_date(notice.reply_by, "weekday") if notice.reply_by else "",
         "text": "\n".join(filter(None, [replacement, notice.text])),
         "parts": agenda.values(meeting)["parts"],
@@ -94,6 +95,8 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "agenda_label": labels["agenda"],
         "parts": [part for part in values.get("parts", ()) if part["items"]],
         "text": values.get("text", ""),
+        "closed": phrases.get("closed", ""),
+        "closed_meeting": phrases.get("closed_meeting", "") if values.get("is_closed") else "",
         "end": phrases["end"],
         "slip": {
             "title": labels["slip"],

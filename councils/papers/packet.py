@@ -11,6 +11,7 @@ from django.template.loader import render_to_string
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import fullwidth
 from councils.amendments import sheets as amendment
+from councils.meetings.own_day import as_held
 from councils.members.naming import names_of
 from councils.models import Attendance, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers import sheets as meeting_paper
@@ -77,24 +78,33 @@ def print_packet(
     UnprintablePaper.
     """
     run = _Run(today, allow_missing, press.render if press else render)
-    sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
-    papers = papers_of(meeting)
-    run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
-    remaining = remaining_records(meeting, papers, today)
-    sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
-    for name, line, records in remaining.alone:
-        parts = record_parts(records, today, allow_missing, render=run.render)
-        sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
+    with as_held(meeting) as held:
+        sections = _sections(held, run)
     for done, section in enumerate(sections):
         _wait_for(section)
         step(done, len(sections) - 1)
-    return bind(sections, title=f"{meeting}資料", name=f"{_name(member)}委員" if member else "")
+    return bind(sections, title=f"{held}資料", name=f"{_name(member)}委員" if member else "")
+
+
+def _sections(meeting: Meeting, run: _Run) -> list[Section]:
+    sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
+    papers = papers_of(meeting)
+    run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
+    remaining = remaining_records(meeting, papers, run.today)
+    sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
+    for name, line, records in remaining.alone:
+        parts = record_parts(records, run.today, run.allow_missing, render=run.render)
+        sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
+    return sections
 
 
 def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:
     """一つの資料の印刷, with what is attached. Raises as `print_packet`."""
-    remaining = remaining_records(paper.meeting, papers_of(paper.meeting), today)
-    section = _section(paper, _Run(today, allow_missing), remaining.after_paper.get(paper.pk, []))
+    with as_held(paper.meeting) as held:
+        papers = papers_of(held)
+        paper = next((row for row in papers if row == paper), paper)  # with the relations of the meeting's day
+        remaining = remaining_records(held, papers, today)
+        section = _section(paper, _Run(today, allow_missing), remaining.after_paper.get(paper.pk, []))
     return bind([section], title=str(paper))
 
 

@@ -14,7 +14,7 @@ from councils.papers.uploads import present_uploads, with_uploads
 from files.gate.queries import flagged
 from printing import sheets
 from records.models import PaperAttachment
-from records.sheets.kinds import KINDS
+from records.sheets.kinds import KINDS, LINKAGE
 from records.states import Status
 
 OUTDATED = "作成後に次第、資料または記録票が変更されたため、資料一式が最新ではありません。"
@@ -23,6 +23,8 @@ _RESULT = {
     "council_date", "consultation_number", "has_council",
     "change_council_date", "change_consultation_number", "has_change_council",
 }  # fmt: skip
+# The digests of stored packets lack these, and `first_start`.
+_LINKAGE_TERM = ("linked_until", "continuing_clause")
 
 
 def contents_digest(meeting: Meeting) -> str:
@@ -78,7 +80,7 @@ def _records(meeting: Meeting) -> Iterator[dict[str, object]]:
     for kind in KINDS.values():
         rows = kind.model.objects.filter(proposal__in=proposals).exclude(status=Status.WITHDRAWN)
         rows = rows.select_related("proposal__department__parent__parent", "replaces")
+        ignored = {*_RESULT, "first_start", *(_LINKAGE_TERM if kind is LINKAGE else ())}
         for record in rows.order_by("position", "pk"):
             values = sheets.get(kind.sheet_code).values(record)
-            # The digests of stored packets lack `first_start`.
-            yield {name: value for name, value in values.items() if name not in {*_RESULT, "first_start"}}
+            yield {name: value for name, value in values.items() if name not in ignored}

@@ -26,6 +26,7 @@ class Filing:
     number: str
     head: list[str]
     parts: list[tuple[str, list[str]]]
+    is_as_accepted: bool = False
 
     @property
     def text(self) -> str:
@@ -61,6 +62,8 @@ def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -
     """The 起案 of a file with these sheets, as the file stands; `day`: whose rules a draft follows."""
     records = list(records)
     reason = proposal.filing_reason.strip().splitlines() or [EMPTY]
+    if proposal.late_reason.strip():
+        reason.append(f"事後届出の理由：{' '.join(proposal.late_reason.split())}")
     parts = [
         ("理由", reason),
         ("根拠", list(_grounds(records)) or ["（記録票に根拠の記載はありません）"]),

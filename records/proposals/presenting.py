@@ -98,6 +98,7 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
         lines = [("結合年月日", f"{written(record.linked_on)}{bracket}")]
         if record.is_change or (record.is_migrated and record.changed_on):
             lines.append(("結合変更年月日", f"{written(record.changed_on)}{change}"))
+        lines += [("結合の末日", written(record.linked_until)), ("継続の条件", record.continuing_clause)]
     else:
         lines = [("期間", _period(record)), ("審議会事項", bracket.strip("（）"))]
     if isinstance(record, OutOfPurposeUseVersion):
@@ -113,9 +114,9 @@ def _bracket(day: PartialDate, number: str) -> str:
 
 
 def _period(record: RecordVersion) -> str:
-    if not record.continues_from.is_blank:
-        return f"{written(record.continues_from).removesuffix('以降継続')}以降継続"
     clause = f"（{record.continuing_clause}）" if getattr(record, "continuing_clause", "") else ""
+    if not record.continues_from.is_blank:
+        return f"{written(record.continues_from).removesuffix('以降継続')}以降継続{clause}"
     if record.period_from.is_blank:
         return ""
     return f"{written(record.period_from)}から{written(record.period_to)}まで{clause}"

@@ -7,7 +7,8 @@ from django.utils import timezone
 from common.views import download
 from organization import rules
 from records.models import Proposal
-from records.proposals.filing import Filing, filing
+from records.proposals.accepted_filing import filing_of
+from records.proposals.filing import Filing
 from records.proposals.forms.proposals import NumberForm
 from records.proposals.services.documents import number_proposal as number
 from records.proposals.views.base import PROPOSALS, ProposalFormView
@@ -47,4 +48,4 @@ def export_filing_word(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _filing(proposal: Proposal) -> Filing:
-    return filing(proposal, proposal.records(), day=timezone.localdate())
+    return filing_of(proposal, timezone.localdate())

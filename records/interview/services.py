@@ -22,6 +22,7 @@ from records.proposals.services.locks import lock_proposal
 from records.review.checks.procedures import REASONS, called_for, chosen_for, is_missing
 from records.sheets import sharing
 from records.sheets.carrying import carried_values, said_on
+from records.sheets.contract_titles import contract_title
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import RecordKind, kind_of
 from registry.kind_proposals import with_kinds_for
@@ -48,7 +49,7 @@ def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, acto
     (record,) = drafting.add_records(proposal, kind=kind, activities=[], token=token, actor=actor)
     if not (source := next((one for one in records if kind in called_for(one)), None)):
         return record
-    values = {"subject": proposal.title} | carried_values(record, source)
+    values = {"subject": contract_title(proposal.title)} | carried_values(record, source)
     values |= {name: getattr(source, name) for name in ("activity", "department_name", "responsible", *CATEGORIES)}
     answers = {}
     for question in questions_of(record):

@@ -241,7 +241,7 @@ def test_the_answers_take_a_corrected_activity_in_place_also_in_the_offered_titl
         assert client.get(client.post(panel.xpath(".//form/@action")[0])["Location"])["Location"] == url
     proposal.refresh_from_db()
     outsourcing, linkage = proposal.records()
-    assert {proposal.title, outsourcing.subject} == {"徴収の業務に係る外部委託・電算結合"}
+    assert (proposal.title, outsourcing.subject) == ("徴収の業務に係る外部委託・電算結合", "徴収の業務に係る外部委託")
     assert (linkage.activity_name, client.get(url).context["obstacle"]) == ("徴収の業務", None)
 
 

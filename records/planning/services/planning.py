@@ -16,6 +16,7 @@ from records.models import OutsourcingVersion, Proposal
 from records.models.grounds import NumberData
 from records.planning.procedures import UNKNOWN, Plan, further_procedures
 from records.proposals.services import drafting
+from records.sheets.contract_titles import contract_title
 from records.sheets.kinds import RecordKind
 from records.sheets.kinds.base import partner_named
 from records.states import Status
@@ -65,7 +66,7 @@ def start_proposal(plan: Plan, *, title: str, token: UUID, actor: Actor, registe
         proposal.save_as(actor, action="create_proposal")
     if registers_partner and has_new_partner(plan):
         create_partner(values={"name": plan.partner_name}, token=uuid5(token, "partner"), actor=actor)
-    known = _known(plan) | {"subject": title}
+    known = _known(plan) | {"subject": contract_title(title)}
     for kind in plan.kinds:
         values = _of_kind(kind, known) | {"answers": _answers(plan, kind)}
         drafting.begin_record(proposal, kind, plan.activity, uuid5(token, kind.code), actor, values)

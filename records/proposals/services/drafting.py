@@ -21,6 +21,7 @@ from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import lock_proposal, locked_record
 from records.sheets import sharing
+from records.sheets.contract_titles import contract_title
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
 from registry.coming import timeline_of
@@ -222,7 +223,8 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     proposal = lock_proposal(record.proposal)
     suffix = CHANGE_SUFFIX if proposal.title.endswith(CHANGE_SUFFIX) and proposal.title != old else ""
     room = 200 - len(suffix)
-    if proposal.title == old[:room] + suffix and all(one.position > record.position for one in siblings_of(record)):
+    is_named_alike = old[:room] + suffix in (proposal.title, contract_title(proposal.title))
+    if is_named_alike and all(one.position > record.position for one in siblings_of(record)):
         title = new[:room] + suffix
         record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
         side_effects.report(f"案件の件名（「{title}」）")

@@ -17,7 +17,7 @@ from printing.prose.cleaning import clean
 from printing.prose.setting import pieces
 from records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from records.papers.figures import for_print
-from records.papers.sheets import PAPER
+from records.papers.sheets import CHECKLIST, PAPER
 from records.sheets.kinds import KINDS, kind_of
 from records.states import Status
 
@@ -119,10 +119,20 @@ def _parts(paper: Paper, today: date, printed: dict[str, str], words: str) -> It
     layout = sheets.layout_for(sheet, paper, today=today)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout)
     yield _Own(str(paper), fragment, output.pictures_of(sheet, paper))
+    if layout.wording.get("binds_checklists"):
+        yield from _checklists(paper, today)
     yield from _attached(paper, printed, words)
     records = records_of(paper, layout.wording)
     for number, record in enumerate(records, start=1):
         yield _record(record, today, f"記録票{number}-" if len(records) > 1 else "記録票-")
+
+
+def _checklists(paper: Paper, today: date) -> Iterator[_Own]:
+    """The paper says only 「別紙チェックリストのとおり」, so its reader needs them."""
+    sheet = sheets.get(CHECKLIST)
+    for number, checklist in enumerate(sheet.queryset().filter(paper=paper).order_by("pk"), start=1):
+        layout = sheets.layout_for(sheet, checklist, today=today)
+        yield _Own(layout.title, sheets.render_fragment(sheet, sheet.values(checklist), layout), {}, f"別紙{number}-")
 
 
 def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Own | Part]:

@@ -45,8 +45,19 @@ def with_boxes(layout: Mapping[str, Any], values: Values) -> Mapping[str, Any]:
     boxes = [*of_the_act, *(box for box in of_the_ordinance if box["code"] in ticked)]
     if not codes:
         boxes = [*of_the_ordinance, *of_the_act]
+    if wording.get("prints_all_ground_texts"):
+        boxes = _with_unplaced_texts(boxes, ticked, values)
     options = wording["options"] | {"grounds": boxes}
     return layout | {"wording": wording | {"options": options, "blanks": _BLANKS | wording["blanks"]}}
+
+
+def _with_unplaced_texts(boxes: list[dict[str, str]], ticked: set[str], values: Values) -> list[dict[str, str]]:
+    """A law or a reason that was entered although no ticked ground asks for it follows the last ticked box."""
+    printed = "".join(box["text"] for box in boxes)
+    places = {"ground_law": _LAW_PLACE, "ground_reason": _REASON_PLACE}
+    unplaced = "".join(place for name, place in places.items() if values.get(name) and f"{{{name}}}" not in printed)
+    last_ticked = next((box for box in reversed(boxes) if box["code"] in ticked), None)
+    return [box | {"text": box["text"] + unplaced} if box is last_ticked else box for box in boxes]
 
 
 def _box(ground: TextChoices, is_ticked: bool) -> dict[str, str]:

@@ -8,6 +8,7 @@ from records.sheets.brackets import shows_bracket
 
 CODE = "linkage-record"
 TEMPLATE = "records/_sheet_linkage_record.html"
+_TERM = {"linked_until": "linked_until", "clause": "continuing_clause"}  # a phrase, and the value that it prints
 
 
 def context(values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> dict[str, Any]:
@@ -22,6 +23,9 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     def lines(day: str, bracket: str) -> list[str]:
         return [day, bracket] if shows_bracket(values, layout, bracket) else [day]
 
+    # The wording of a sheet that was submitted earlier has no phrase for how long the linkage lasts.
+    term = {phrase: name for phrase, name in _TERM.items() if phrase in form.wording["phrases"]}
+    term_lines = [phrase for phrase, name in term.items() if values.get(name)]
     return {
         "sheet": form.heading(),
         "end": values.get("end", ""),
@@ -30,7 +34,9 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "activity_name": form.text_row("activity_name"),
         "purpose": form.text_row("purpose"),
         "linked_on": form.phrase_row(
-            "linked_on", lines("linked_on", "council"), ["linked_on", "council_date", "consultation_number"]
+            "linked_on",
+            [*lines("linked_on", "council"), *term_lines],
+            ["linked_on", "council_date", "consultation_number", *term.values()],
         ),
         "changed_on": form.phrase_row(
             "changed_on",

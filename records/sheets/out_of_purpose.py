@@ -35,6 +35,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     }
     return rows | {
         "sheet": form.heading(),
+        "is_compact": layout["wording"].get("is_compact", False),
         "end": line_above(form),
         "using_number": form.number_row("using_number"),
         "providing_number": form.number_row("providing_number"),

@@ -39,6 +39,8 @@ def linkage_values(record: LinkageVersion) -> Mapping[str, Any]:
         "department": record.department_name,
         "activity_name": record.activity_name,
         "linked_on": on_paper(record.linked_on),
+        "linked_until": written(record.linked_until).removesuffix("まで"),
+        "continuing_clause": record.continuing_clause,
         "changed_on": on_paper(record.changed_on),
         "change_council_date": on_paper(record.change_council_date),
         "change_consultation_number": record.change_consultation_number,

@@ -16,8 +16,8 @@ class LinkageForm(RecordForm):
     boxes = PARTNER_BOXES | {
         "department_name": "department",
         "onward_partners": "",
-        "linked_until": "",
-        "continuing_clause": "",
+        "linked_until": "linked_on",
+        "continuing_clause": "linked_on",
         "linkage_form": "",
         "over_outsourcing": "",
         "volume": "",

@@ -92,7 +92,7 @@ ASSESSMENT_FIELDS = (
 REPORT_KEYS = (
     "year", "label", "at_end", "ward", "review_body", "texts", "figures", "appeals", "tables", "remark", "reviews",
     "incidents", "note", "carried_over", "carried_over_source", "provisional", "omitted", "counts_unknown",
-    "is_plain",
+    "is_plain", "survey_coverage",
 )  # fmt: skip
 ACTIVITY_CHOICES = [(field.key, field.page_label or field.label) for field in ACTIVITY_FIELDS]
 

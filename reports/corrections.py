@@ -9,6 +9,7 @@ from typing import Any
 from common.municipality import localize
 from history.conflicts import Difference
 from incidents.publication import sheets as yearly_table
+from reports import survey_coverage
 from reports.facts import facts_of
 from reports.models import AnnualReport
 from reports.provenance import CARRIED_OVER, Declarations
@@ -23,8 +24,11 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
     """正誤 of an issued report, in the order of its sheet; none for one that was not issued."""
     if report.printed is None:
         return []
-    now = as_it_stands(report, facts_of(report.fiscal_year, as_recorded=True, declarations=declarations))
+    facts = facts_of(report.fiscal_year, as_recorded=True, declarations=declarations)
+    now = as_it_stands(report, facts)
     issued = report.printed["sheet"]
+    # Only a report that named a gap in the survey has such a note to correct.
+    now[survey_coverage.KEY] = survey_coverage.coverage(facts) if survey_coverage.KEY in issued else None
     # One that marked its carried-over figures is compared in the same words.
     now["is_plain"] = issued.get("is_plain", "carried_over" not in issued)
     return between(dict(places(issued)), dict(places(now)))
@@ -45,6 +49,8 @@ def places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for code, number in values["figures"].items():
         name, unit = _UNITS[code]
         yield name, figure_words(number, unit, mark if code in carried else "")
+    if coverage := values.get(survey_coverage.KEY):
+        yield "延べ人数を回答した課", coverage["share"]
     yield "審査請求", values["appeals"]
     for table in values["tables"]:
         for part in [*table["parts"], {"heading": "", "lines": [table["total"]]}]:

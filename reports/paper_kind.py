@@ -14,7 +14,7 @@ from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.publication import sheets as yearly_table
 from organization.municipality import organ_name
-from reports import sheets
+from reports import sheets, survey_coverage
 from reports.corrections import between, places
 from reports.models import AnnualReport
 from reports.services import annual
@@ -63,6 +63,9 @@ class AnnualReports(PaperKind):
         """Also a row of a table that has come or gone."""
         found = between(dict(old.values()), dict(places(sheets.values(row)))) if (old := dispatch.made_from) else []
         return [ChangedFact(one.label, one.before, one.after) for one in found]
+
+    def cautions(self, row: AnnualReport) -> list[str]:
+        return survey_coverage.cautions(row.fiscal_year)
 
     def case_began_on(self, row: AnnualReport) -> date:
         last = fiscal_year.last_day(row.fiscal_year)

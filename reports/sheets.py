@@ -27,6 +27,7 @@ from incidents.publication import sheets as yearly_table
 from organization import modules
 from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
+from reports import survey_coverage
 from reports.facts import Facts, facts_of
 from reports.models import AnnualReport
 from reports.provenance import CARRIED_OVER, PROVISIONAL, detail_mark, mark_in, marked, printed_mark
@@ -77,6 +78,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         # What was issued without this key keeps its sentences.
         **({"counts_unknown": True} if None in figures.values() else {}),
         **({"is_plain": True} if provenance.carried or None in figures.values() else {}),
+        **survey_coverage.gap_values(facts),
         **provenance.as_data(),
     }
 
@@ -167,6 +169,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         ],
         "remark": marked(values.get("remark", ""), detail_mark(values, "requests")),
         "sections": [(key, heads[key], say(texts[key])) for key in PLAIN if key in heads],
+        "survey_note": survey_coverage.note(values.get(survey_coverage.KEY)),
         "reviewed": say(texts["reviews"] if values.get("reviews") else _no_reviews(values, phrases)),
         "reviews": [
             {

@@ -6,7 +6,7 @@ from django.http import HttpResponse
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
-from audits.models import Audit, AuditFinding, AuditStatus
+from audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
 from audits.views.base import audits_with_parts
 from audits.views.results import items_of
 from common.wareki import format_date
@@ -15,6 +15,7 @@ from organization.http import SignedInRequest
 from printing import output, pdf
 from printing.answering import answer_pdf
 
+IMPROVEMENT = "改善報告"
 Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns (label, is narrow), rows
 
 
@@ -22,23 +23,36 @@ Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns 
 def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
     """監査結果."""
     audit = rules.find(audits_with_parts(), request.user, "print_audit", pk=pk)
-    answers = {row.item_id: [row.get_reply_display(), row.evidence] for row in audit.answers.all()}
-    items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
-    findings = [[one.text, _day(one.due_on), one.get_status_display()] for one in audit.findings.standing()]
-    tables = [
-        ("指摘事項", [("内容", False), ("改善の期限", True), ("状態", True)], findings),
-        ("監査項目", [("項目", False), ("結果", True), ("確認資料", False)], items),
-        _text("所見", audit.remarks),
-    ]
-    title = "監査結果" if audit.status == AuditStatus.SETTLED else f"監査結果（未確定・{audit.shown_state.label}）"
-    team = "、".join(map(str, audit.auditors.in_use()))
-    return _printed(request, audit, title, [*_facts(audit), ("監査員", team)], tables)
+    return _printed(request, audit, _result_title(audit), result_fragment(audit))
 
 
 @require_GET
 def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
     """改善報告."""
     row = rules.find(AuditFinding.objects.select_related("audit", "item"), request.user, "print_improvement", pk=pk)
+    return _printed(request, row, IMPROVEMENT, improvement_fragment(row))
+
+
+def result_fragment(audit: Audit) -> str:
+    """Return the 監査結果 as HTML."""
+    answers = {row.item_id: [row.get_reply_display(), _evidence(row)] for row in audit.answers.select_related("file")}
+    items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
+    findings = [
+        [str(row.item or ""), row.text, _day(row.due_on), row.get_status_display()]
+        for row in audit.findings.standing().select_related("item")
+    ]
+    tables = [
+        ("指摘事項", [("監査項目", False), ("内容", False), ("改善の期限", True), ("状態", True)], findings),
+        ("監査項目", [("項目", False), ("結果", True), ("確認資料", False)], items),
+        _text("所見", audit.remarks),
+    ]
+    method = str(audit.get_kind_display()) + ("（セキュリティ監査と併せて実施）" if audit.with_security else "")
+    team = "、".join(map(str, audit.auditors.in_use()))
+    return _fragment(_result_title(audit), [*_facts(audit), ("方法", method), ("監査員", team)], tables)
+
+
+def improvement_fragment(row: AuditFinding) -> str:
+    """Return the 改善報告 as HTML."""
     facts = [
         ("監査項目", str(row.item or "")),
         ("改善の期限", _day(row.due_on)),
@@ -47,7 +61,15 @@ def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
         ("状態", row.shown_state.label),
     ]
     tables = [_text("指摘事項", row.text), _text("改善の内容", row.improvement)]
-    return _printed(request, row, "改善報告", [*_facts(row.audit), *facts], tables)
+    return _fragment(IMPROVEMENT, [*_facts(row.audit), *facts], tables)
+
+
+def _result_title(audit: Audit) -> str:
+    return "監査結果" if audit.status == AuditStatus.SETTLED else f"監査結果（未確定・{audit.shown_state.label}）"
+
+
+def _evidence(answer: AuditAnswer) -> str:
+    return f"{answer.evidence}\n添付：{answer.file.name}".strip() if answer.file else answer.evidence
 
 
 def _day(day: date | None) -> str:
@@ -63,11 +85,11 @@ def _text(heading: str, text: str) -> Table:
     return heading, [("内容", False)], [[line] for line in text.splitlines() if line.strip()]
 
 
-def _printed(
-    request: SignedInRequest, row: Audit | AuditFinding, title: str, facts: list[tuple[str, str]], tables: list[Table]
-) -> HttpResponse:
-    fragment = render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
+def _fragment(title: str, facts: list[tuple[str, str]], tables: list[Table]) -> str:
+    return render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
 
+
+def _printed(request: SignedInRequest, row: Audit | AuditFinding, title: str, fragment: str) -> HttpResponse:
     def printed(allow_missing: bool) -> bytes:
         return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
 

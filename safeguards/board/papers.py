@@ -23,9 +23,18 @@ from safeguards.board.report import draft
 from safeguards.board.rows import Board
 from safeguards.board.scopes import Scope
 from safeguards.board.tables import FURTHER, Table, day_cell
-from safeguards.models import WARD_POSTS, CourseAttendance, Designation, DesignationKind, Duty, SelfCheckAnswer
+from safeguards.models import (
+    WARD_POSTS,
+    CourseAttendance,
+    Designation,
+    DesignationKind,
+    Duty,
+    LogReview,
+    SelfCheckAnswer,
+)
 from web.figures import DONE, NOT_APPLICABLE, STATE_LABELS
 
+_DESIGNATION = "事務取扱担当者指定書"
 _NAMES_A_ROW = 40  # a row of a table is not broken across pages
 
 
@@ -60,8 +69,14 @@ def _rosters(scope: Scope) -> dict[Department, list[Designation]]:
 
 
 def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:
-    """A 指定書 for each 課 with handlers; an empty one where none has any."""
-    title, fragments, rosters = "事務取扱担当者指定書", [], _rosters(scope)
+    """Print `designation_fragments`."""
+    return pdf.render(output.checked(designation_fragments(scope), allow_missing=allow_missing), title=_DESIGNATION)
+
+
+def designation_fragments(scope: Scope) -> list[str]:
+    """Return a 指定書 for each 課 with handlers, or an empty one where none has any."""
+    fragments = []
+    rosters = _rosters(scope)
     staffed = [one for one, rows in rosters.items() if any(row.kind == DesignationKind.HANDLER for row in rows)]
     for section in staffed or list(rosters)[:1]:
         handlers = [row for row in rosters[section] if row.kind == DesignationKind.HANDLER]
@@ -72,13 +87,23 @@ def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:
         ]
         rows = ([row.work_name, row.number, row.name, row.post, day_cell(row.valid_from)] for row in handlers)
         table = Table("事務取扱担当者", ["事務", "職員番号*", "氏名*", "職名*", "指定日*"], rows)
-        fragments.append(_fragment(title, facts, [table], "つぎの職員を、事務取扱担当者に指定する。"))
-    return pdf.render(output.checked(fragments, allow_missing=allow_missing), title=title)
+        fragments.append(_fragment(_DESIGNATION, facts, [table], "つぎの職員を、事務取扱担当者に指定する。"))
+    return fragments
 
 
 def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
-    """Of the 課 of `scope`; the draft's answers only where these are all."""
-    rows, title = [row for row in board.rows if row.department in scope.lines], f"{scope.plan}の実施記録"
+    """Print `evidence_fragment`."""
+    fragments = output.checked([evidence_fragment(board, scope)], allow_missing=allow_missing)
+    return pdf.render(fragments, title=_evidence_title(scope))
+
+
+def _evidence_title(scope: Scope) -> str:
+    return f"{scope.plan}の実施記録"
+
+
+def evidence_fragment(board: Board, scope: Scope) -> str:
+    """Return the evidence of the 課 of `scope`, with the draft's answers only where these are all."""
+    rows = [row for row in board.rows if row.department in scope.lines]
     is_whole, duties = len(rows) == len(board.rows), [duty for duty in Duty if duty in board.totals]
     answers = ([one.question, one.answer, "、".join(map(str, one.facts)), one.note] for one in draft(board) * is_whole)
     states = ([row.department.full_name, *(_cell(row.cells[duty]) for duty in duties)] for row in rows)
@@ -96,11 +121,14 @@ def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
     ]
     if off := [str(duty.label) for duty in Duty if duty not in duties]:
         facts.append(("管理の対象外", "、".join(off)))
-    return pdf.render(output.checked([_fragment(title, facts, tables)], allow_missing=allow_missing), title=title)
+    return _fragment(_evidence_title(scope), facts, tables)
 
 
 def _cell(cell: Any) -> str:
-    return cell.words if cell.state in (DONE, NOT_APPLICABLE) else f"【{STATE_LABELS[cell.state]}】{cell.words}"
+    if cell.state in (DONE, NOT_APPLICABLE):
+        return str(cell.words)
+    label = STATE_LABELS[cell.state]
+    return f"【{label}】{cell.words.removeprefix(label).lstrip()}"
 
 
 def _in_groups(people: Iterable[tuple[tuple[str, ...], str]]) -> Iterator[list[str]]:
@@ -189,11 +217,22 @@ def _logs(scope: Scope) -> Iterator[Table]:
             one.period,
             f"{day_cell(one.reviewed_on)}\n{one.reviewer}",
             one.method,
-            f"{one.anomalies}\n対応：{one.action_taken}" if one.anomalies else "異常なし",
+            _log_result(one),
         ]
         for one in reviews.order_by("system", "first_day")
     )
     yield Table("ログの点検の記録", ["システム", "対象期間*", "点検日・点検者*", "方法", "結果"], rows)
+
+
+def _log_result(review: LogReview) -> str:
+    lines = [review.anomalies or "異常なし"]
+    if review.action_taken:
+        lines.append(f"対応：{review.action_taken}")
+    if review.incident_id:
+        lines.append("事故として登録済み")
+    elif review.dismissal_reason:
+        lines.append(f"報告不要の理由：{review.dismissal_reason}")
+    return "\n".join(lines)
 
 
 def _inspections(scope: Scope) -> Iterator[Table]:
@@ -223,7 +262,10 @@ def _inspections(scope: Scope) -> Iterator[Table]:
 
 
 def _result(entry: SupervisionEntry) -> str:
-    return "\n".join([entry.text, *(line for line in entry.check_lines if line.startswith(CHECK_RESULTS[UNMET]))])
+    lines = [entry.text, *(line for line in entry.check_lines if line.startswith(CHECK_RESULTS[UNMET]))]
+    if entry.replaces_visit:
+        lines.append("（実地検査に代える）")
+    return "\n".join(lines)
 
 
 def _audits(scope: Scope) -> Iterator[Table]:
@@ -235,8 +277,8 @@ def _audits(scope: Scope) -> Iterator[Table]:
     )
     yield Table("結果が確定した監査", ["監査対象", "実施日*"], ([one.name, day_cell(one.held_on)] for one in held))
     found = AuditFinding.objects.standing().filter(audit__in=held)
-    findings = ([one.audit.name, one.text, _remedy(one)] for one in found.select_related("audit"))
-    yield Table("監査の指摘事項と改善", ["監査対象*", "指摘事項", "改善の状況"], findings)
+    findings = ([row.audit.name, row.text, day_cell(row.due_on), _remedy(row)] for row in found.select_related("audit"))
+    yield Table("監査の指摘事項と改善", ["監査対象*", "指摘事項", "期限*", "改善の状況"], findings)
 
 
 _TABLES = {

@@ -1,11 +1,11 @@
-"""What an editor asks for is printed on the sheet, exported and imported, but for the exceptions named here.
+"""What an editor asks for is exported and imported, but for the exceptions named here.
 
 Each form is filled with a distinct value in every field that it has, so a new field is tried without a line here.
+What the sheets print is declared in tests/papers.
 """
 
 import unicodedata
 from collections.abc import Callable
-from copy import copy
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import partial
@@ -13,7 +13,6 @@ from functools import partial
 import pytest
 from django import forms
 from django.db import transaction
-from django.utils.html import strip_tags
 
 from common.fields import PartialDateFormField
 from common.rows import RowsFormField
@@ -26,7 +25,6 @@ from file_register import services as file_services
 from file_register.forms import EditPersonalFileForm
 from history.writing import SYSTEM
 from organization.models import Role
-from printing import sheets
 from records.proposals.services import drafting
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import KINDS, OUTSOURCING
@@ -40,46 +38,23 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 
 TODAY = date(2024, 6, 3)
-SHEET, EXPORT, IMPORT = "sheet", "export", "import"
-
-
-def off_the_sheet(reason, *names):
-    return {(name, SHEET): reason for name in names}
+EXPORT, IMPORT = "export", "import"
 
 
 def off_the_table(reason, *names):
     return {(name, place): reason for name in names for place in (EXPORT, IMPORT)}
 
 
-ON_THE_PAGE = "the sheet has no box for it; the record's page shows it"
 DEPARTMENT = "the table names the department itself, and an import words its name anew"
-APPLIED_ON = "the sheet has no box for it; it sets the day from which the record is in force"
 EXCEPTIONS = {
-    "linkage": off_the_sheet(
-        "第5号様式 has no box for it (domain §1.7); the record's page shows it",
-        "continuing_clause", "onward_partners", "over_outsourcing", "linkage_form", "volume",
-        "flow_steps", "ground_documents",
-    )
-    | off_the_sheet("第5号様式 has no box for it; it sets the last day on which the record is in force", "linked_until")
-    | off_the_sheet(ON_THE_PAGE, "sensitive_data", "number_data")
-    | off_the_table(DEPARTMENT, "department_name")
+    "linkage": off_the_table(DEPARTMENT, "department_name")
     | off_the_table("a link to another record, set on the page (docs/import-records.md)", "over_outsourcing"),
-    "out-of-purpose": off_the_sheet(ON_THE_PAGE, "ground_documents", "sensitive_data")
-    | off_the_sheet(APPLIED_ON, "applied_on")
-    | off_the_sheet("it says who must confirm; the sheet prints providing_department_name", "providing_department")
-    | off_the_table(DEPARTMENT, "department_name", "providing_department_name"),
-    "outsourcing": off_the_sheet(ON_THE_PAGE, "flow_steps", "ground_documents", "sensitive_data", "number_data")
-    | off_the_table(DEPARTMENT, "department_name"),
-    "provision": off_the_sheet(ON_THE_PAGE, "volume", "flow_steps", "ground_documents", "sensitive_data")
-    | off_the_sheet(APPLIED_ON, "applied_on")
-    | off_the_table(DEPARTMENT, "department_name"),
+    "out-of-purpose": off_the_table(DEPARTMENT, "department_name", "providing_department_name"),
+    "outsourcing": off_the_table(DEPARTMENT, "department_name"),
+    "provision": off_the_table(DEPARTMENT, "department_name"),
     "activity": {},
-    "file": off_the_sheet("the standard 単票 has no box for it (domain §3.2)", "activities", "held_from")
-    | off_the_sheet(
-        "it decides whether the 単票 is published, and is not public itself",
-        "exclusions", "is_withheld", "withholding_reason",
-    ),
-}  # fmt: skip
+    "file": {},
+}
 
 # For the fields that do not take any text or any day.
 SAMPLES = {
@@ -101,7 +76,6 @@ EITHER = [{"continues_from", "withheld_parts"}, {"period_from", "period_to"}]
 @dataclass(frozen=True)
 class Editor:
     form: type[forms.ModelForm]
-    sheet: str
     register: registers.Register
     draft: Callable
     save: Callable
@@ -134,11 +108,11 @@ def save_file(draft, form):
 
 TABLES = {register.list_url: register for register in registers.every()}
 EDITORS = {
-    code: Editor(FORMS[code], kind.sheet_code, TABLES[kind.list_page], partial(record_draft, kind), save_record)
+    code: Editor(FORMS[code], TABLES[kind.list_page], partial(record_draft, kind), save_record)
     for code, kind in KINDS.items()
 } | {
-    "activity": Editor(EditActivityForm, "activity", registers.get("registry"), activity_draft, save_activity),
-    "file": Editor(EditPersonalFileForm, "file-entry", registers.get("files"), file_draft, save_file),
+    "activity": Editor(EditActivityForm, registers.get("registry"), activity_draft, save_activity),
+    "file": Editor(EditPersonalFileForm, registers.get("files"), file_draft, save_file),
 }
 
 
@@ -181,22 +155,9 @@ def sample(name, field, place):
 
 
 def holds(page, texts):
-    """By letters and digits alone, in any width: a sheet sets a number digit by digit."""
+    """By letters and digits alone, in any width."""
     page, *texts = ("".join(filter(str.isalnum, unicodedata.normalize("NFKC", text))) for text in (page, *texts))
     return all(text in page for text in texts)
-
-
-def printed(sheet, row):
-    return sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=TODAY))
-
-
-def without(row, form, name):
-    """The row as it would be had the field been left alone."""
-    other = copy(row)
-    for column in row._meta.concrete_fields:
-        if getattr(form, "asked_as", {}).get(column.name, column.name) == name:
-            setattr(other, column.attname, column.get_default())
-    return other
 
 
 def imported(editor, header, cells):
@@ -211,7 +172,8 @@ def imported(editor, header, cells):
 
 def reached(editor, department, left_out):
     """The form's fields, and each (field, place) at which the typed value arrives."""
-    sheet, model = sheets.get(editor.sheet), editor.form._meta.model
+    model = editor.form._meta.model
+    found = set()
     with transaction.atomic():
         draft = editor.draft(department)
         fields = {field.name: field.field for field in editor.form(instance=draft).visible_fields()}
@@ -219,14 +181,7 @@ def reached(editor, department, left_out):
         typed = {name: value for name, (value, _) in samples.items()}
         form = editor.form(typed | {"lock": draft.lock}, instance=model.objects.get(pk=draft.pk))
         assert form.errors == {}
-        row = sheet.queryset().get(pk=editor.save(draft, form).pk)
-        html = printed(sheet, row)
-        page = strip_tags(html)
-        found = {
-            (name, SHEET)
-            for name, (_, texts) in samples.items()
-            if (holds(page, texts) if texts else printed(sheet, without(row, form, name)) != html)
-        }
+        row = editor.save(draft, form)
         header, (cells,) = whole(editor.register.resource, model.objects.filter(pk=row.pk))
         transaction.set_rollback(True)
     with transaction.atomic():
@@ -248,11 +203,11 @@ def same(stored, typed):
 
 
 @pytest.mark.parametrize("code", EDITORS)
-def test_every_field_reaches_the_sheet_the_export_and_the_import(code, department):
+def test_every_field_reaches_the_export_and_the_import(code, department):
     fields, found = reached(EDITORS[code], department, EITHER[0])
     if fields & EITHER[0]:
         found |= reached(EDITORS[code], department, EITHER[1])[1]
-    lost = {(name, place) for name in fields for place in (SHEET, EXPORT, IMPORT)} - found
+    lost = {(name, place) for name in fields for place in (EXPORT, IMPORT)} - found
     excepted = set(EXCEPTIONS[code])
     assert lost - excepted == set(), "carry the field there, or name it in EXCEPTIONS with the reason"
     assert excepted - lost == set(), "no longer an exception"

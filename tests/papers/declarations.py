@@ -63,7 +63,8 @@ class Fields:
 class Variant:
     """One paper or page in one of its shapes.
 
-    covers  What it stands for, separated by spaces: `layout:CODE`, `kind:CODE` (a PaperKind), `page:ROUTE`.
+    covers  What it stands for, separated by spaces: `layout:CODE`, `kind:CODE` (a PaperKind), `page:ROUTE`, and
+            for a paper without a layout `sheet:CODE` or `template:PATH`.
     build   Takes the module's shared rows, and returns {name: row}. By default the shared rows are that mapping.
     render  Takes that mapping, its rows freshly read, and returns the HTML. It may draft or issue: that is rolled back.
     fields  {name: Fields} for the rows that the paper is made from.

@@ -3,6 +3,8 @@
 from importlib import import_module
 from pathlib import Path
 
+from django.conf import settings
+
 from dispatches import kinds
 from printing import sheets
 from printing.layouts import read_seeds
@@ -19,12 +21,19 @@ def declared():
     return names
 
 
+def templates_without_sheet():
+    folder = settings.BASE_DIR / "templates"
+    papers = [path for path in folder.rglob("*.html") if '<article class="sheet' in path.read_text()]
+    return {str(path.relative_to(folder)) for path in papers} - {sheet.template for sheet in sheets.all_sheets()}
+
+
 def existing():
     layouts = {seed["code"] for seed in read_seeds()}
     sheets_with_layout = {sheets.for_layout(code).code for code in layouts}
     return {
         *(f"layout:{code}" for code in layouts),
         *(f"sheet:{sheet.code}" for sheet in sheets.all_sheets() if sheet.code not in sheets_with_layout),
+        *(f"template:{name}" for name in templates_without_sheet()),
         *(f"kind:{kind.code}" for kind in kinds.every()),
         *(f"page:{pattern.name}" for pattern in urlpatterns),
     }

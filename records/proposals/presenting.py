@@ -98,7 +98,7 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
         lines = [("結合年月日", f"{written(record.linked_on)}{bracket}")]
         if record.is_change or (record.is_migrated and record.changed_on):
             lines.append(("結合変更年月日", f"{written(record.changed_on)}{change}"))
-        lines += [("結合の末日", written(record.linked_until)), ("継続の条件", record.continuing_clause)]
+        lines += [("結合の末日", written(record.linked_until)), ("継続の定め", record.continuing_clause)]
     else:
         lines = [("期間", _period(record)), ("審議会事項", bracket.strip("（）"))]
     if isinstance(record, OutOfPurposeUseVersion):

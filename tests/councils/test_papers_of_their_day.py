@@ -28,7 +28,7 @@ from tests.papers.rows import stored
 from tests.printing.papers import text_of
 from tests.records import factories as made
 from tests.records.paper_factories import paper_draft
-from tests.registry.test_plans import replan
+from tests.registry.test_plans import end, replan
 from tests.reverses.running import clock
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -53,7 +53,7 @@ def build():
         paper=paper,
         meeting=meeting,
         meeting_paper=meeting_paper,
-        writer=writer,
+        clerk=writer,
         head=person(Role.HEAD, proposal.department),
         office=person(Role.OFFICE),
     )
@@ -74,7 +74,7 @@ def move_to(case, day):
 
 def rename_everything(case):
     stored(case.proposal.department, name="改称後の課")
-    stored(case.writer, name="見本 改称後")
+    stored(case.clerk, name="見本 改称後")
     stored(case.meeting.body, name="改称後の審議会")
     stored(case.paper, title="改称後の資料")
     stored(case.paper.sections.get(key="partner"), text="改称後の会社")
@@ -165,3 +165,12 @@ def test_a_filing_text_is_whole_although_the_clock_was_set_back_before_its_accep
     made.accepted_under_the_act(proposal)
     end_transaction()
     assert proposal.department.full_name in get(case, "export_filing_text", proposal).text
+
+
+def test_the_filing_text_of_an_end_stays_when_the_end_is_called_off(case):
+    proposal = made.draft(department=case.proposal.department, activity_name="別の業務", linked_on="令和5年4月3日")
+    record = made.the_record(made.accepted_under_the_act(proposal, Route.NOTIFICATION))
+    ending = end(case, record, APRIL).proposal
+    replan(case, record, APRIL, None)
+    assert made.the_record(ending).is_called_off
+    assert "翌日から効力がなくなります" in get(case, "export_filing_text", ending).text

@@ -224,7 +224,7 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     suffix = CHANGE_SUFFIX if proposal.title.endswith(CHANGE_SUFFIX) and proposal.title != old else ""
     room = 200 - len(suffix)
     is_named_alike = old[:room] + suffix in (proposal.title, contract_title(proposal.title))
-    if is_named_alike and all(one.position > record.position for one in siblings_of(record)):
+    if is_named_alike and all(sibling.position > record.position for sibling in siblings_of(record)):
         title = new[:room] + suffix
         record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
         side_effects.report(f"案件の件名（「{title}」）")

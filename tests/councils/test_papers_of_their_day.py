@@ -127,6 +127,7 @@ def test_a_sheet_that_was_withdrawn_afterwards_stays_in_the_packet_without_a_mar
 
 def test_what_is_read_of_the_past_is_not_remembered_as_the_present(case):
     adjourned(case.meeting)
+    end_transaction()
     stored(case.proposal, title="改称後の案件")
     end_transaction()
     memo = Memo()

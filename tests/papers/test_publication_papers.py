@@ -90,7 +90,7 @@ POLICY = Fields(
 GUIDE = {
     "policy": POLICY.but(shown="request_url request_hours postal_guide"),
     "fees": Fields(
-        shown="request_fee sheet_cost other_costs payment reduction",
+        shown="request_fee sheet_cost colour_cost disc_cost other_costs payment reduction",
         steers={"today's fees are shown": "valid_from valid_to"},
     ),
 }
@@ -118,11 +118,13 @@ ASSESSMENT = {
         says={"level": "全項目"},
         left_out={
             IN_THE_SHEET: "occasion_note change_on is_emergency planned_on judged_on judgement heard_from heard_until "
-            "short_hearing_reason heard_opinions reviewed_on review_body review_opinions submitted_on drop_reason "
-            "is_taken_over",
+            "short_hearing_reason heard_opinions reviewed_on review_body review_opinions submitted_on drop_reason",
             "the annual report prints it": "printed_name printed_departments",
         },
-        steers={"it says what is put on the page": "status occasion shown"},
+        steers={
+            "it says what is put on the page": "status occasion shown",
+            "it says which days are required": "is_taken_over",
+        },
         values={name: [date(2023, month, 1)] for month, name in enumerate(STEPS, start=1)},
     ),
     "sheet": Fields(
@@ -202,7 +204,12 @@ VARIANTS = [
         partial(with_assessment, is_published=False),
     ),
 ]
-NO_FIELDS = {"page:public_assessment_file": "it is the uploaded file"}
+NO_FIELDS = {
+    "page:public_assessment_file": "it is the uploaded file",
+    "page:public_request_form_pdf": "it is a blank form, which at most names a public entry",
+    "page:public_request_form_word": "it is the same blank form",
+    "template:disclosures/redaction/added_page.html": "its texts are read from an original, and nobody enters them",
+}
 
 
 @pytest.mark.only_on("sqlite")

@@ -2,8 +2,24 @@
 
 from collections.abc import Sequence
 
+from django.db import connection
+from django.db.models import Model, QuerySet
+
 from history.writing import Actor
 from organization import rules
+
+
+def lock_rows(rows: QuerySet) -> None:
+    """Lock them in the order of their keys. On SQLite the transaction is the lock, so this takes no query."""
+    if connection.features.has_select_for_update:
+        # Without `no_key`, a transaction that only adds a row that points here would wait too, at its commit.
+        list(rows.select_for_update(no_key=True).order_by("pk").values_list("pk"))
+
+
+def lock_parents(row: Model) -> None:
+    """Lock what the row's model names in `parents_to_lock`, so that all writers take their locks in one order."""
+    if connection.features.has_select_for_update and hasattr(row, "parents_to_lock"):
+        lock_rows(row.parents_to_lock())
 
 
 def locked(row: rules.Row, actor: Actor, action: str, related: Sequence[str] = ()) -> rules.Row:
@@ -11,6 +27,7 @@ def locked(row: rules.Row, actor: Actor, action: str, related: Sequence[str] = (
 
     The `related` rows are read with it, and not locked.
     """
+    lock_parents(row)
     rows = type(row)._default_manager.select_for_update(of=("self",))
     # Without names, select_related would join every foreign key.
     row = (rows.select_related(*related) if related else rows).get(pk=row.pk)

@@ -164,6 +164,9 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
     def __str__(self) -> str:
         return self.name
 
+    def parents_to_lock(self) -> models.QuerySet[PersonalFile]:
+        return PersonalFile.objects.filter(pk=self.file_id)
+
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Registered files are open to all staff."""

@@ -134,6 +134,10 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
             self.department, self.transferred_to = self.transferred_to, None
         super().save(*args, **kwargs)
 
+    def parents_to_lock(self) -> QuerySet[Activity]:
+        sheets = [kind.model.objects.filter(proposal=self.pk).order_by().values("activity") for kind in _KINDS.values()]
+        return Activity.objects.filter(pk__in=sheets[0].union(*sheets[1:]))
+
     @property
     def owner(self) -> Department:
         """所管課: the department that filed it, or that the one activity of its sheets has gone to."""

@@ -122,6 +122,9 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
             if unknown := set(getattr(self, name)) - set(words):
                 raise ValidationError({name: f"様式にない値です：{'、'.join(sorted(map(str, unknown)))}"})
 
+    def parents_to_lock(self) -> models.QuerySet[Activity]:
+        return Activity.objects.filter(pk__in=[self.activity_id])
+
     @property
     def shown_title(self) -> str:
         """Its 件名, or without one its activity."""

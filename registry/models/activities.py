@@ -277,6 +277,9 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
         if self.has_other_number:
             raise ValidationError({"number_as_printed": OTHER_NUMBER % self.activity.number})
 
+    def parents_to_lock(self) -> models.QuerySet[Activity]:
+        return Activity.objects.filter(pk=self.activity_id)
+
     @property
     def ends_by_abolition(self) -> bool:
         """Whether its entry ends with it."""

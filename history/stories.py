@@ -21,7 +21,7 @@ _ONE_STEP = timedelta(minutes=1)
 _PROCEDURAL = {
     "replaces", "valid_from", "valid_to", "status", "proposal", "position", "registered_on", "reported_on", "moved",
     "return_reason", "end_reason", "abolished_on", "abolition_reason", "is_migrated", "is_superseded", "answers",
-    "filed_with", "ends_on", "starts_on", "supersedes", "last_inspected_on",
+    "filed_with", "ends_on", "starts_on", "supersedes", "last_inspected_on", "is_called_off",
 }  # fmt: skip
 
 
@@ -33,7 +33,7 @@ class Chapter:
     version: VersionModel
     reason: str
     procedure: list[Entry]
-    changes: list[Change]  # against the version that it replaces
+    changes: list[Change]  # against the version that it was filed upon
 
     @property
     def state(self) -> str:
@@ -73,16 +73,14 @@ class Story:
     def chapters(self) -> list[Chapter]:
         """Newest first. Only versions that are in force on some day are numbered, so all readers count alike."""
         numbers = count(1)
-        found, last = [], {write.row: write.after for write in reversed(self.writes)}
-        last_by_key = {version.pk: last.get(version) for version in self.versions}
+        found = []
         for version in self.versions:
             if not (writes := self.writes_of(version)[::-1]):
                 continue  # put in around the application, which the verification reports
             replaced = version.serializable_value("replaces")
             unnumbered = "終了・廃止" if getattr(version, "ends_on", None) else "変更案" if replaced else "新規"
             reason = getattr(version, "end_reason", "") or writes[0].typed_reason
-            before = last_by_key.get(replaced)
-            changed = changes.of_row(version, before, last[version], _PROCEDURAL) if before else []
+            changed = self._filed_changes(version, writes)
             name = (
                 f"第{next(numbers)}版" if version.valid_from and version.valid_from != version.valid_to else unnumbered
             )
@@ -92,6 +90,21 @@ class Story:
                 name += "（取りやめ）"
             found.append(Chapter(name, version, reason, _procedure(writes), changed))
         return found[::-1]
+
+    def _filed_changes(self, version: VersionModel, writes: Sequence[Entry]) -> list[Change]:
+        """An earlier change may have been put before it since, whose differences are not this filing's."""
+        state = writes[-1].after
+        acceptances = [write.after for write in writes if _is_acceptance(write)]
+        accepted = acceptances[-1] if acceptances and state.status != _DRAFT else state
+        base = getattr(accepted, "supersedes_id", None) or accepted.replaces_id
+        base_states = [
+            write.after for write in self.writes if type(write.row) is type(version) and write.row.pk == base
+        ]
+        if accepted.replaces_id != state.replaces_id and accepted.action != "carry_change":
+            # Later writes have reached only one of the two, so both are read as they were at the acceptance.
+            base_states = [earlier for earlier in base_states if earlier.history_id < accepted.history_id]
+            state = accepted
+        return changes.of_row(version, base_states[0], state, _PROCEDURAL) if base_states else []
 
     @cached_property
     def steps(self) -> list[Entry]:
@@ -135,6 +148,12 @@ class Story:
         if len(touched) > 1 and touched[0].reason not in ("", step.reason):  # a version ends because of the next
             return replace(step, note=f"{touched[0].name}の理由：{touched[0].reason}")
         return step
+
+
+def _is_acceptance(write: Entry) -> bool:
+    """A superseded version that returns was stored as withdrawn, and is not accepted again."""
+    was_undecided = write.before is None or not (write.before.valid_from or write.before.status == "withdrawn")
+    return was_undecided and write.after.valid_from is not None
 
 
 def _procedure(writes: Sequence[Entry]) -> list[Entry]:

@@ -20,14 +20,14 @@ class RegistryConfig(AppConfig):
         from organization.models.municipality import ward_validating
         from organization.moves import cancellations
         from organization.signals import work_moved
-        from registry.coming import CARRY, TIMELINES
+        from registry.coming import CARRY, LATE_ACTIONS, TIMELINES
         from registry.copies import departments, middleware, services  # noqa: F401  the first declares its source
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.models import ActivityTransfer, EntryUpdate
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
-        from registry.plans.services import CALL_OFF, CALL_OFF_START, MOVE
+        from registry.plans.services import CALL_OFF, CALL_OFF_START, LAPSE, MOVE, lapse_outdated
         from registry.procedure import effects, filings
         from registry.reorganizations import move_back
         from registry.resources import register_resource
@@ -40,8 +40,9 @@ class RegistryConfig(AppConfig):
 
         filings.REGISTERS[ACTIVITIES.model] = TIMELINES[ACTIVITIES.identity] = ACTIVITIES
         calls_off = (CALL_OFF, "終了・廃止の取りやめ"), (CALL_OFF_START, "開始・変更の取りやめ")
-        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), *calls_off):
+        for action, label in ((CARRY, "変更の引継ぎ"), (MOVE, "日付の変更"), *calls_off, *LATE_ACTIONS.items()):
             actions.register(action, label)
+        actions.register(LAPSE, "予定の変更の失効")
         register_shares()
         cancellations.register(move_back)
         register_sheets()
@@ -52,6 +53,7 @@ class RegistryConfig(AppConfig):
         ward_validating.connect(require_numbers_fit)
         activity_revived.connect(complete_passed_transfers)
         work_moved.connect(follow_moved_work)
+        work_moved.connect(lapse_outdated)
         effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
         housekeeping.register(lambda now: follow_splits(timezone.localdate(now)), "課の分割の反映")

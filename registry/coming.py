@@ -5,8 +5,8 @@ it had not changed itself; it is not rewritten, but superseded by a merged copy.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date, timedelta
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple, TypeAlias
 
 from django.db.models import QuerySet
@@ -18,6 +18,15 @@ from history.writing import Actor, Write
 from organization.models import Department
 
 CARRY = "carry_change"
+LATE_MOVE = "move_day_late"
+LATE_CALL_OFF = "call_off_late"
+STRIKE_DUPLICATE = "strike_duplicate"
+# The actions by which a plan corrects the past, with their names in the trail.
+LATE_ACTIONS = {
+    LATE_MOVE: "遡っての日付の変更",
+    LATE_CALL_OFF: "遡っての取りやめ",
+    STRIKE_DUPLICATE: "重複した登録の取消し",
+}
 Version: TypeAlias = Any  # of an activity, a file or a record
 Content = Mapping[str, Any]
 TIMELINES: dict[str, "Timeline"] = {}  # by identity; each app enters its own while it starts
@@ -37,9 +46,9 @@ def is_same(one: object, other: object) -> bool:
     return one == other
 
 
-def lasting(line: Sequence[Version]) -> list[Version]:
+def lasting(line: Sequence[Version], today: date | None = None) -> list[Version]:
     """Of versions in the order of their days, the last that has begun and all that are to come."""
-    begun = sum(one.valid_from <= timezone.localdate() for one in line)
+    begun = sum(one.valid_from <= (today or timezone.localdate()) for one in line)
     return list(line[max(begun - 1, 0) :])
 
 
@@ -58,12 +67,13 @@ class Merge(NamedTuple):
 
 @dataclass(frozen=True)
 class Plan:
-    """予定: a start or an end that is accepted and has not come. An end's `day` is the first without force."""
+    """予定: a start or an end that is accepted. An end's `day` is the first without force."""
 
     version: Version
     day: date
     is_end: bool = False
     follows_end: bool = False  # a start that only takes an ending activity off a file
+    last_days: Mapping[str, date] = field(default_factory=dict, compare=False)  # by field: new ends for a moved start
 
     @property
     def timeline(self) -> "Timeline":
@@ -110,6 +120,12 @@ class Timeline:
         rows: QuerySet = self.model.objects.filter(**{self.identity: version.serializable_value(self.identity)})
         return rows
 
+    def versions_at(self, version: Version, moment: datetime) -> list[Version]:
+        """Return its entry's versions as they were stored at that moment."""
+        writes = self._trail(version).filter(history_date__lte=moment).order_by("history_id")
+        last_writes = {write.id: write for write in writes}
+        return [write.instance for write in last_writes.values()]
+
     def key(self, version: Version) -> str:
         """How the keys of its entry's plans begin."""
         return f"{self.identity}-{version.serializable_value(self.identity)}-"
@@ -119,9 +135,11 @@ class Timeline:
         rows = self.versions(version).filter(valid_from__isnull=False).order_by("valid_from", "pk")
         return list({one.valid_from: one for one in rows}.values())
 
-    def base(self, version: Version, day: date | None) -> Version:
+    def base(self, version: Version, day: date | None, today: date | None = None) -> Version:
         """What a change of its entry from `day` is drafted from; without a day, `version`."""
-        return version_on(lasting(self.line(version) or [version]), day) if day and version.valid_from else version
+        if not (day and version.valid_from):
+            return version
+        return version_on(lasting(self.line(version) or [version], today), day)
 
     def followers(self, version: Version) -> Iterator[Version]:
         """Every later version that was not given up."""
@@ -142,7 +160,7 @@ class Timeline:
         base = change.replaces
         if base is None or base.valid_from is None or (base.valid_to is None and base.valid_from <= day):
             return []
-        line = lasting(self.line(change))
+        line = lasting(self.line(change), self.filed_on(change))
         before, found = version_on(line, day), []
         old, new = self.content(before), {**self.content(change), **self.rebased(change, before)}
         for version in (one for one in line[1:] if one.valid_from > day):
@@ -198,6 +216,13 @@ class Timeline:
         """What no longer fits once the plan is moved to `on`, or called off."""
         yield from ()
 
+    def last_days(self, plan: Plan) -> dict[str, date]:
+        """Return, by field, the last days that the version itself names, and that its start cannot pass."""
+        return {}
+
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        """Bring up to date what has happened since the plan's day, after it was moved or called off late."""
+
     def merge_remark(self, change: Version, later: Version) -> str:
         """What else a reviewer of `change` must know of a later version."""
         return ""
@@ -233,12 +258,31 @@ class Timeline:
         """From when an undecided change is meant to hold."""
         raise NotImplementedError
 
+    def filed_on(self, change: Version) -> date:
+        """Return the day by which its dates are judged: that of its submission while it waits, else today.
+
+        What was still to come on that day counts as a plan, so a late acceptance ends as a timely one would.
+        """
+        raise NotImplementedError
+
+    def similar(self, new: Sequence[Version]) -> Iterator[Version]:
+        """Yield the accepted versions that one of these new entries nearly equals."""
+        raise NotImplementedError
+
+    def activities_to_lock(self, version: Version) -> list[int]:
+        """Return the keys of the activities that are locked before its entry."""
+        return self.activities(version)
+
+    def lock(self, version: Version) -> None:
+        """Lock its entry with all versions."""
+        raise NotImplementedError
+
     def supersede(self, version: Version, values: Content, write: Write) -> None:
         """Put a copy with `values` in its place."""
         raise NotImplementedError
 
     def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
-        """Those of these versions; no query."""
+        """Those of these versions that come after `today`; with `date.min`, the past ones too. No query."""
         raise NotImplementedError
 
     def activities(self, version: Version) -> list[int]:
@@ -255,6 +299,10 @@ class Timeline:
 
     def call_off(self, plan: Plan, write: Write) -> None:
         """The entry goes on as if this plan had not been accepted. Raises DomainError."""
+        raise NotImplementedError
+
+    def strike_out(self, version: Version, write: Write) -> None:
+        """Call off all versions of a record. Activities and files use `registry.procedure.corrections`."""
         raise NotImplementedError
 
     def end_again(self, version: Version, day: date, write: Write) -> None:

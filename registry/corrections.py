@@ -106,6 +106,10 @@ class Activities(Register):
         version.department = then.department
         super().move(plan, on, write)
 
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        if plan.is_end:
+            activity_revived.send(None, activity=plan.version.activity_id, write=write)
+
     def before_new_start(self, version: Any, on: date) -> None:
         """A change that began with a transfer or a reorganisation starts earlier under the department before."""
         before, old = version.replaces, version.valid_from

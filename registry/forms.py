@@ -165,7 +165,7 @@ class FilingRegistrationForm(RegistrationForm):
         firsts = [lasting(timeline_of(one).line(one))[0].valid_from for one in self.parts if one.replaces_id]
         self.initial["on"] = max([today, *(day + timedelta(days=1) for day in firsts)])
         wanted = timeline_of(lead).wanted_day(lead)
-        if wanted and (lead.replaces_id or wanted > today):
+        if wanted and (lead.replaces_id or wanted >= timeline_of(lead).filed_on(lead)):
             self.initial["on"] = wanted
             self.fields["on"].help_text = "所管課が入力した日を表示しています。別の日にもできます。"
         if records := filings.ending_with(lead):

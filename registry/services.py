@@ -135,10 +135,12 @@ def register_activity(
     """
     version = locked(version, actor, "register_activity", ["activity"])
     if version.ends_on:
-        steps.close_request(version, Write(actor, "register_activity", reason))
+        write = Write(actor, "register_activity", reason)
+        last = filings.register_of(version).last_before_end(version, on, write)
         if records := filings.ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
-        abolish_activity(filings.register_of(version).last(version), on=on, reason=version.end_reason, actor=actor)
+        steps.close_request(version, write)
+        abolish_activity(last, on=on, reason=version.end_reason, actor=actor)
         filings.register_companions(version, on=on, actor=actor, reason=reason)
         return version
     version.number_as_printed = version.number_as_printed or number

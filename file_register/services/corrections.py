@@ -116,13 +116,19 @@ class Files(Register):
         for one in [version, *self.followers(version)] if version.valid_from == day else ():
             self.set_parts(one, {*one.activities} - {version.filed_with.activity}, write)
 
+    def unpublish(self, version: Any, write: Write) -> None:
+        """That it was published is a fact, so the entry is struck out from today."""
+        for entry in version.file.public_entries.filter(removed_on=None):
+            store(entry, write, removed_on=timezone.localdate())
+
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        if plan.is_end:
+            _follow_transfers(self.last(plan.version), plan.day, write)
+        elif not self.versions(plan.version).filter(valid_from__lte=timezone.localdate()).exists():
+            self.unpublish(plan.version, write)
+
     def before_new_start(self, version: Any, on: date) -> None:
-        """A file was not published before it was held."""
         steps.refuse_before_activity(version, on)
-        first = version.file.public_entries.order_by("published_on").first()
-        if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from):
-            day = format_date(first.published_on)
-            raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
 
     def before_new_end(self, last: Any, on: date, write: Write) -> Any:
         """A file that was no longer held on the day of a transfer did not go with it."""
@@ -158,8 +164,13 @@ def correct_personal_file(
 def correct_file_day(
     version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, registered_on: date | None = None
 ) -> PersonalFileVersion:
-    """個人情報ファイルの効力発生日の訂正."""
+    """個人情報ファイルの効力発生日の訂正. A file was not published before it was held."""
     write = Write(actor, FILES.correct_day, reason)
+    version = FILES.locked(version, write)
+    first = version.file.public_entries.order_by("published_on").first()
+    if version.replaces_id is None and first is not None and on > max(first.published_on, version.valid_from or on):
+        day = format_date(first.published_on)
+        raise ValidationError({"on": f"{day}に公表しています。その日以前にするか、先に公表日を訂正してください。"})
     return corrections.correct_day(FILES, version, write, on=on, registered_on=registered_on)
 
 

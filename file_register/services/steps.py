@@ -77,10 +77,11 @@ def register_personal_file(
     if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
+        last = its.last_before_end(version, on, write)
         steps.close_request(version, write)
         business = version.filed_with.replaces if version.filed_with else None  # whose notice stands for both
         is_joint = business is not None and (business.abolished_on, business.department) == (on, version.department)
-        abolish_personal_file(its.last(version), on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
+        abolish_personal_file(last, on=on, reason=version.end_reason, actor=actor, notify=not is_joint)
         return version
     refuse_before_activity(version, on)
     if coming := version.coming_count:

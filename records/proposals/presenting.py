@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Model
@@ -19,6 +20,7 @@ from records.models import LinkageVersion, OutOfPurposeUseVersion, Partner, Prop
 from records.models.parts import WithPartner
 from records.papers.layouts import headings_of
 from records.register.present_names import naming_partners, with_predecessors
+from records.register.superseded import current_version, filed_against
 from records.review.checks import RULES
 from records.review.services.completeness import missing_labels
 from records.review.services.remarks import remarks
@@ -42,6 +44,11 @@ class Card:
     may_answer: bool
     may_open: bool
 
+    @cached_property
+    def current(self) -> RecordVersion:
+        """Its links and steps lead to this version."""
+        return current_version(self.record)
+
     @property
     def lacks_number(self) -> bool:
         """Whether a 業務登録番号 is still to be given before the sheet takes effect."""
@@ -58,7 +65,7 @@ def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
             kind=kind_of(record),
             number=number,
             missing=completing.missing_labels(record) if record.is_migrated else missing_labels(record),
-            in_force=record.in_force(today),
+            in_force=current_version(record).in_force(today),
             facts=facts(record),
             remarks=remarks(record),
             asks_provider=_asks_provider(record) and record.status != Status.DRAFT,
@@ -195,7 +202,7 @@ def sheet_fragment(
 
 def baseline_of(record: RecordVersion) -> Mapping[str, Any] | None:
     """変更前: the values of the version that `record` changes, with the line that names it; None for a new one."""
-    before = record.replaces
+    before = filed_against(record)
     if before is None:
         return None
     since = f"{format_date(before.valid_from)}から効力のある" if before.valid_from else "変更前の"

@@ -327,7 +327,8 @@ class Progress:
         return Step(title, note=note, links=self._links(**{action: label}) + links, button=button)
 
     def _contracts(self) -> Iterator[Step]:
-        records = [one for one in self.records if isinstance(one, OutsourcingVersion) and contracts.has_contract(one)]
+        sheets = [card.current for card in self.cards if not card.current.is_superseded]
+        records = [sheet for sheet in sheets if isinstance(sheet, OutsourcingVersion) and contracts.has_contract(sheet)]
         if len(records) > _MOST_SHEETS:
             yield Step(
                 "契約内容の登録", optional=True, note="契約の締結後と委託の終了時に、各記録票のページから登録します。"

@@ -9,6 +9,7 @@ from django.utils.safestring import SafeString
 from common.wareki import PartialDate
 from printing import marks
 from records.models import Proposal, RecordVersion
+from records.register.superseded import filed_against
 from records.sheets.kinds import kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.values import written
@@ -31,7 +32,8 @@ class Compared:
 
 def compared(record: RecordVersion) -> dict[str, Compared]:
     """By field, the boxes in which `record` differs from the version that it changes; none of a new one or an end."""
-    return between(record.replaces, record) if record.is_change and not record.is_end else {}
+    before = None if record.is_end else filed_against(record)
+    return between(before, record) if before else {}
 
 
 def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, dict[str, Compared]]:

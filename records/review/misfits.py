@@ -21,7 +21,7 @@ _ACCEPTED = [*WAITING, *SETTLED]
 
 
 def _goes_on(day: date) -> Q:
-    return Q(ends_on=None, is_superseded=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
+    return Q(ends_on=None, is_superseded=False, is_called_off=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class MissingSheets(RecordRule):

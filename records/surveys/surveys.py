@@ -14,6 +14,7 @@ from records.models import (
     Ground,
     OutOfPurposeUseVersion,
     ProvisionVersion,
+    RecordVersion,
     SheetStatus,
     Survey,
     SurveyRow,
@@ -22,6 +23,7 @@ from records.models import (
 )
 from records.models.grounds import MedicalGround
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
+from registry.coming import timeline_of
 
 # The kinds that the survey asks about, each with the row's foreign key to its identity.
 KINDS_ASKED = (OUT_OF_PURPOSE, PROVISION)
@@ -91,6 +93,11 @@ def due_records(year: int) -> list[Due]:
             versions.setdefault(key_of_version(version), []).append(version)
         found += [_due(each) for each in versions.values()]
     return sorted(found, key=_in_order)
+
+
+def was_in_force(record: RecordVersion, year: int) -> bool:
+    """Return whether any version of the record was in force on some day of the fiscal year."""
+    return timeline_of(record).versions(record).filter(_meanwhile(year)).exists()
 
 
 def _meanwhile(year: int) -> Q:

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
+from django.utils import timezone
 
 from common.validators import reason_text
 from history.models import TrackedModel
@@ -21,7 +22,7 @@ class PlanChange(DepartmentScoped, TrackedModel):
     title = models.TextField("件名")
     day = models.DateField("予定の日")  # of an end, the first without force
     on = models.DateField("変更後の日", null=True, blank=True)  # None: the end is called off
-    due_on = models.DateField("受理の期限")  # afterwards it would change a day that is past
+    due_on = models.DateField("受理の期限")  # afterwards its acceptance corrects the past
     # Keys and no foreign keys, since most of the tables are of apps above this one. The first was asked about.
     members = models.JSONField("対象の予定", default=list, editable=False)
     reason = models.TextField("理由", validators=[reason_text])
@@ -42,6 +43,21 @@ class PlanChange(DepartmentScoped, TrackedModel):
     def is_final(self) -> bool:
         """Whether it calls off a start or a change, which no undo brings back."""
         return self.on is None and any(one["key"].endswith("start") for one in self.members[:1])
+
+    @property
+    def is_duplicate(self) -> bool:
+        """Whether it strikes out whole entries that were filed twice."""
+        return any(member.get("is_duplicate") for member in self.members)
+
+    @property
+    def is_late(self) -> bool:
+        """Whether accepting it today would change what has been in force."""
+        today = timezone.localdate()
+        return self.day <= today or (self.on or today) < today
+
+    @property
+    def is_undoable(self) -> bool:
+        return not self.is_final and min(self.day, self.on or self.day) > timezone.localdate()
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

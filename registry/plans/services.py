@@ -1,6 +1,6 @@
 """A department asks, its head approves, the office accepts. Each register's `Timeline` does the writing."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -9,17 +9,32 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
+from common.municipality import localize
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor, Write
+from notices.services import tell
 from organization import rules
-from organization.locks import locked
+from organization.charge_holders import holders
+from organization.locks import lock_rows, locked
+from organization.models import Role
 from organization.models.departments import heir_for
 from organization.paper_approvals import note_of
-from registry.coming import TIMELINES, Plan, Version, timeline_of
-from registry.models import HANDED_ON, PlanChange
-from registry.procedure import effects
-from registry.procedure.corrections import registration_effects
+from registry.coming import (
+    LATE_ACTIONS,
+    LATE_CALL_OFF,
+    LATE_MOVE,
+    STRIKE_DUPLICATE,
+    TIMELINES,
+    Plan,
+    Version,
+    timeline_of,
+)
+from registry.models import HANDED_ON, Activity, PlanChange
+from registry.plans.members import PlanGone as PlanGone
+from registry.plans.members import member_for, require_unchanged, version_for, why_outdated
+from registry.plans.members import plans_of as plans_of
+from registry.procedure import corrections
 from registry.procedure.filings import goes_to_head
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status, store, with_paper_approval
@@ -27,14 +42,15 @@ from registry.procedure.steps import Status, store, with_paper_approval
 SUBMIT = "submit_plan_change"
 MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
 CALL_OFF_START = "call_off_start"
+LAPSE = "lapse_plan_change"
 
 
-class PlanGone(DomainError):
-    """What was asked about has begun, or has changed since."""
+class OfficeOnly(DomainError):
+    """A department cannot ask for a correction of the past."""
 
-    def __init__(self, title: str) -> None:
+    def __init__(self) -> None:
         super().__init__(
-            f"{title}は、予定の日を過ぎたか、予定が変わっています。申請を取り下げ、現在の内容を確認してください。"
+            localize("過ぎた日に遡る変更や取りやめは、情報公開課が行います。情報公開課に連絡してください。")
         )
 
 
@@ -44,12 +60,27 @@ def of_entry(version: Version) -> QuerySet[PlanChange]:
     return PlanChange.objects.filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
 
 
-def together(plan: Plan, *, calls_off: bool) -> list[Plan]:
-    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what does as it does."""
-    activities, today = plan.timeline.activities(plan.version), timezone.localdate()
-    timelines = sorted(TIMELINES.values(), key=lambda its: its.rank)
-    found = [one for its in timelines for one in its.plans(its.of_activities(activities), today) if one.day == plan.day]
-    return [plan, *(one for one in found if one.key != plan.key and (one.is_start == plan.is_start or not calls_off))]
+def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list[Plan]:
+    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what does as it does.
+
+    An activity that was filed twice comes with the start of each of its entries, on whatever day.
+    """
+    activities = plan.timeline.activities(plan.version)
+    others: list[Plan] = []
+    for timeline in sorted(TIMELINES.values(), key=lambda timeline: timeline.rank):
+        others += timeline.plans(timeline.of_activities(activities), date.min)
+    if is_duplicate:
+        starts = [other for other in others if other.is_start and plan.timeline.rank == 0]
+        others = sorted(starts, key=lambda other: other.day, reverse=True)
+    else:
+        others = [other for other in others if other.day == plan.day]
+        others = [other for other in others if other.is_start == plan.is_start or not calls_off]
+    return [plan, *{other.key: other for other in others if other.key != plan.key}.values()]
+
+
+def last_day_field(plan: Plan) -> str:
+    """Return the name under which the form asks for the plan's new last day."""
+    return f"last_day-{plan.key}"
 
 
 def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
@@ -57,50 +88,51 @@ def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
     return (f"{one.title}：{words}" for one in plans for words in one.timeline.remarks(one, on))
 
 
-def plans_of(change: PlanChange, day: date) -> list[Plan]:
-    """Its members, as they are planned for `day` now. Raises PlanGone."""
-    found = []
-    for member in change.members:
-        its = TIMELINES[member["key"].partition("-")[0]]
-        plans = its.plans(its.versions(its.model.objects.get(pk=member["version"])), timezone.localdate())
-        if not (same := [one for one in plans if (one.key, one.day) == (member["key"], day)]):
-            raise PlanGone(member["title"])
-        found.append(same[-1])
-    return found
-
-
 @transaction.atomic
 def submit_plan_change(
-    plan: Plan, *, on: date | None, reason: str, actor: Actor, chosen: Collection[str] | None = None
+    plan: Plan,
+    *,
+    on: date | None,
+    reason: str,
+    actor: Actor,
+    chosen: Collection[str] | None = None,
+    last_days: Mapping[str, date | None] | None = None,
+    is_duplicate: bool = False,
 ) -> PlanChange:
     """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
 
-    Without `chosen`, an activity takes all of `together` along. Raises whatever its acceptance would today.
+    Without `chosen`, an activity takes all of `together` along. `last_days` gives, by key, the new ends of sheets whose
+    start moves. `is_duplicate` calls off the whole entry. Raises OfficeOnly, and whatever its acceptance would today.
     """
-    its, today = plan.timeline, timezone.localdate()
+    its = plan.timeline
+    today = timezone.localdate()
+    _, *others = together(plan, calls_off=on is None, is_duplicate=is_duplicate)
+    plans = [plan, *(other for other in others if (its.rank == 0 if chosen is None else other.key in chosen))]
+    _lock_entries(member.version for member in plans)
     locked(plan.version, actor, SUBMIT)
     if on is None and plan.follows_end:
         raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
     if on == plan.day:
         raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
-    _, *others = together(plan, calls_off=on is None)
-    plans = [plan, *(one for one in others if (its.rank == 0 if chosen is None else one.key in chosen))]
-    plans = [one for one in plans if rules.may_on(actor, SUBMIT, one.version)]
-    members = [
-        {"key": one.key, "version": one.version.pk, "title": one.title, "url": one.timeline.url(one.version)}
-        for one in plans
-    ]
-    for one in plans:
-        if waiting := of_entry(one.version).filter(status__in=HANDED_ON).first():
-            if (waiting.members, waiting.on, waiting.reason) == (members, on, reason):  # a second click
+    change = PlanChange(title=_title(plan, on, is_duplicate), day=plan.day, on=on, reason=reason)
+    if (change.is_late or is_duplicate) and not rules.may(actor, "accept_plan_change"):
+        raise ValidationError({"on": str(OfficeOnly())}) if on else OfficeOnly()
+    plans = [member for member in plans if rules.may_on(actor, SUBMIT, member.version)]
+    if on:
+        plans = _with_last_days(plans, on, last_days or {})
+    change.members = [member_for(member) for member in plans]
+    if is_duplicate:
+        for stored, member in zip(change.members, plans, strict=True):
+            stored.update(is_duplicate=True, title=member.timeline.title(member.version))
+    for member in plans:
+        waiting = of_entry(member.version).filter(status__in=HANDED_ON).first()
+        if waiting and not _lapse_if_outdated(waiting, actor):
+            if (waiting.members, waiting.on, waiting.reason) == (change.members, on, reason):  # a second click
                 return waiting
             raise DomainError(f"{waiting}の申請が手続中です。先に、その申請を取り下げてください。")
-    days = [format_date(day - plan.offset) for day in (plan.day, on) if day]
-    title = f"{plan.title}の" + (f"日付の変更（{days[0]}から{days[1]}へ）" if on else f"取りやめ（{days[0]}）")
-    change = PlanChange(title=title, day=plan.day, on=on, members=members, reason=reason)
-    change.due_on = min(plan.day - timedelta(days=1), on or plan.day)
+    change.due_on = max(today, min(plan.day - timedelta(days=1), on or plan.day))
     with transaction.atomic():  # on trial, so that nobody approves what cannot be accepted
-        _apply(change, plan.day, on, Write(actor, SUBMIT, reason))
+        _apply(change, plan.day, on, Write(actor, _action(change), reason))
         transaction.set_rollback(True)
     to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
     is_own = to_head and not rules.may(actor, "accept_plan_change")
@@ -111,18 +143,22 @@ def submit_plan_change(
 
 @transaction.atomic
 def approve_plan_change(change: PlanChange, *, actor: Actor) -> PlanChange:
-    """課長承認: on to the office. Raises PaperApprovalMissing."""
+    """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
     change = locked(change, actor, action := "approve_plan_change")
+    require_unchanged(change)
     return store(change, Write(actor, action, note_of(actor, action, change)), status=Status.SUBMITTED)
 
 
 @transaction.atomic
 def accept_plan_change(change: PlanChange, *, actor: Actor) -> PlanChange:
     """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
+    _lock_entries(map(version_for, change.members))
     change = locked(change, actor, action := "accept_plan_change")
-    write = with_paper_approval(change, Write(actor, action, ""))
-    _apply(change, change.day, change.on, Write(actor, action, change.reason))
-    return store(change, write, status=Status.REGISTERED)
+    require_unchanged(change)
+    # It is stored first, because a transfer that its writes complete would otherwise let it lapse.
+    store(change, with_paper_approval(change, Write(actor, action, "")), status=Status.REGISTERED)
+    _apply(change, change.day, change.on, Write(actor, _action(change), change.reason))
+    return change
 
 
 @transaction.atomic
@@ -135,6 +171,7 @@ def withdraw_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> Pl
 @transaction.atomic
 def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanChange:
     """受理の取消し: its members have their day again, while that is still to come. Raises DomainError."""
+    _lock_entries(map(version_for, change.members))
     change = locked(change, actor, action := "undo_plan_change")
     write = Write(actor, action, reason)
     if min(change.day, change.on or change.day) <= timezone.localdate():
@@ -146,37 +183,113 @@ def undo_plan_change(change: PlanChange, *, reason: str, actor: Actor) -> PlanCh
     elif change.is_final:
         raise DomainError("開始または変更の取りやめは、取り消せません。行う場合は、改めて起案してください。")
     for member in () if change.on else change.members:
-        its = TIMELINES[member["key"].partition("-")[0]]
-        its.end_again(its.model.objects.select_for_update().get(pk=member["version"]), change.day, write)
+        version = version_for(member)
+        timeline_of(version).end_again(version, change.day, write)
     return store(change, write, status=Status.WITHDRAWN, return_reason=reason)
 
 
+def lapse_outdated(write: Write, **kwargs: object) -> None:
+    """End the requests that a transfer or a reorganization has overtaken, which the new owner could not even see."""
+    for change in PlanChange.objects.filter(status__in=HANDED_ON).order_by("pk"):
+        _lapse_if_outdated(change, write.actor)
+
+
+def _lapse_if_outdated(change: PlanChange, actor: Actor) -> bool:
+    reason = why_outdated(change)
+    if not (reason and PlanChange.objects.select_for_update().filter(pk=change.pk, status__in=HANDED_ON).first()):
+        return False
+    today = timezone.localdate()
+    readers = set(holders([Role.OFFICE], today)) if change.status == Status.SUBMITTED else set()
+    store(change, Write(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
+    version = version_for(change.members[0])
+    timeline = timeline_of(version)
+    last = (timeline.line(version) or [version])[-1]
+    for department in (change.department, timeline.department(last)):
+        readers.update(holders([Role.CLERK, Role.HEAD], today, department))
+    for user in readers:
+        tell(user, f"{timeline.title(last)}の予定の変更の申請は、失効しました。{reason}", timeline.url(last))
+    return True
+
+
+def _lock_entries(versions: Iterable[Version]) -> None:
+    """Every writer locks activities, then files, then proposals with their sheets, and a request last."""
+    entries = [(timeline_of(version), version) for version in versions]
+    activities = [pk for timeline, version in entries for pk in timeline.activities_to_lock(version)]
+    lock_rows(Activity.objects.filter(pk__in=activities))
+    for timeline, version in sorted(entries, key=lambda entry: (entry[0].rank, entry[0].key(entry[1]))):
+        timeline.lock(version)
+
+
+def _title(plan: Plan, on: date | None, is_duplicate: bool) -> str:
+    day = format_date(plan.day - plan.offset)
+    if is_duplicate:
+        return f"{plan.timeline.title(plan.version)}の{LATE_ACTIONS[STRIKE_DUPLICATE]}"
+    if on:
+        return f"{plan.title}の日付の変更（{day}から{format_date(on - plan.offset)}へ）"
+    return f"{plan.title}の取りやめ（{day}）"
+
+
+def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | None]) -> list[Plan]:
+    """Raise ValidationError for each sheet that would end before its new start."""
+    found = []
+    errors = {}
+    for plan in plans:
+        present = plan.timeline.last_days(plan)
+        earliest = min(present.values(), default=date.max)
+        last_day = typed.get(plan.key) or earliest
+        if last_day < on:
+            errors[last_day_field(plan)] = (
+                f"末日（{format_date(last_day)}）が、変更後の日より前になります。{format_date(on)}以後の末日を入力してください。"
+            )
+        moved = [name for name, day in present.items() if day != last_day and day <= max(earliest, last_day)]
+        found.append(replace(plan, last_days=dict.fromkeys(moved, last_day)))
+    if errors:
+        raise ValidationError(errors)
+    return found
+
+
+def _action(change: PlanChange) -> str:
+    """Return what the trail of its entries calls its acceptance today."""
+    if change.is_duplicate:
+        return STRIKE_DUPLICATE
+    if change.on:
+        return LATE_MOVE if change.is_late else MOVE
+    if change.is_late:
+        return LATE_CALL_OFF
+    return CALL_OFF_START if change.is_final else CALL_OFF
+
+
 def _apply(change: PlanChange, day: date, on: date | None, write: Write) -> None:
-    if on and on < timezone.localdate():
-        raise ValidationError(
-            {"on": "過ぎた日には変更できません。本日以後に始まる（効力がなくなる）日にしてください。"}
-        )
-    for plan in sorted(plans_of(change, day), key=lambda one: (one.timeline.rank, one.key)):
-        list(plan.timeline.versions(plan.version).select_for_update().order_by("pk").values_list("pk"))
-    if write.action != "undo_plan_change":
-        write = replace(write, action=MOVE if on else CALL_OFF)
+    plans = plans_of(change, day)
+    loses_activity = any(plan.timeline.rank == 0 and plan.is_start and not plan.version.replaces_id for plan in plans)
     # Each write leaves a register that holds: what is put off first is what depends on the others, or follows them.
-    order = sorted(plans_of(change, day), key=lambda one: (one.is_end, -one.timeline.rank))
+    order = sorted(plans, key=lambda plan: (plan.is_end, -plan.timeline.rank))
     for plan in reversed(order) if on and on < day else order:
         plan.version.refresh_from_db()
         try:
-            plan.timeline.move(plan, on, write) if on else _call_off(plan, write)
+            if on:
+                plan.timeline.move(plan, on, write)
+            elif change.is_duplicate or (loses_activity and _is_only_plan(plan)):
+                _strike_out(plan, write)
+            elif plan.is_start and isinstance(plan.timeline, Register):
+                corrections.call_off_registration(plan.timeline, plan.version, write)
+            else:
+                plan.timeline.call_off(plan, write)
         except (DomainError, ValidationError) as refusal:
             words = "".join(refusal.messages) if isinstance(refusal, ValidationError) else refusal
             raise DomainError(f"{plan.title}：{words}") from refusal
+    if write.action in LATE_ACTIONS:
+        for plan in order:
+            plan.timeline.follow_correction(plan, write)
 
 
-def _call_off(plan: Plan, write: Write) -> None:
-    if plan.is_start:
-        write = replace(write, action=CALL_OFF_START)
-    if plan.is_start and isinstance(plan.timeline, Register):
-        effects.apply(registration_effects(plan.timeline, plan.version), write)
-        plan.version.refresh_from_db()
-        store(plan.version, write, status=Status.WITHDRAWN)
+def _is_only_plan(plan: Plan) -> bool:
+    """A sheet that was changed from its first day has two versions, but one start."""
+    return list(plan.timeline.plans(plan.timeline.versions(plan.version), date.min)) == [plan]
+
+
+def _strike_out(plan: Plan, write: Write) -> None:
+    if isinstance(plan.timeline, Register):
+        corrections.strike_out(plan.timeline, plan.version, write)
     else:
-        plan.timeline.call_off(plan, write)
+        plan.timeline.strike_out(plan.version, write)

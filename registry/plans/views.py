@@ -5,20 +5,22 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.http import Http404, HttpResponse, QueryDict
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import render
 from django.urls import path, reverse
 from django.views.decorators.http import require_safe
 
+from common.views import go_to
 from common.wareki import format_date
 from history.approvals import approval_lines
 from organization import rules
 from organization.http import SignedInRequest
-from registry.coming import TIMELINES, Plan
+from registry.coming import LATE_ACTIONS, STRIKE_DUPLICATE, TIMELINES, Plan
 from registry.models import HANDED_ON, PlanChange
-from registry.plans import services
+from registry.plans import members, services
 from registry.procedure.forms import ReasonForm, UndoForm, day_field
-from registry.procedure.views import handed_on_message
+from registry.procedure.views import handed_on_message, links_to
 from web.editing import ServiceFormView
 from web.forms import StepForm, text_box
 from web.menu import in_menu
@@ -33,13 +35,30 @@ class PlanChangeForm(StepForm):
     )
     reason = text_box("理由", 2)
 
-    def __init__(self, data: QueryDict | None = None, *, plan: Plan, others: list[Plan], calls_off: bool) -> None:
+    def __init__(
+        self,
+        data: QueryDict | None = None,
+        *,
+        plan: Plan,
+        others: list[Plan],
+        calls_off: bool,
+        is_duplicate: bool = False,
+    ) -> None:
         # What belongs to an activity goes with it; the activity follows one of its parts only where that is ticked.
         super().__init__(data, initial={"chosen": [one.key for one in others if plan.timeline.rank == 0]})
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
         self.fields["chosen"].help_text = "同じ日に始まるもの、終わるものです。選択しないものは、予定のままです。"
         if calls_off:
             self.fields["chosen"].label = "併せて取りやめとするもの"
+        if is_duplicate:
+            self.initial["chosen"] = []
+            self.fields["chosen"].label = "併せて取り消すもの"
+            self.fields[
+                "chosen"
+            ].help_text = "この業務に属する登録です。残すものは、先に正しい業務へ付け替えてください。"
+        self.plans = [plan, *others]
+        if not calls_off:
+            self._add_last_days()
         meaning = (
             "最終日を入力します。" if plan.offset else f"この日から効力{'を失い' if plan.is_end else 'が生じ'}ます。"
         )
@@ -47,48 +66,86 @@ class PlanChangeForm(StepForm):
         for name in ["on"] * calls_off + ["chosen"] * (not others):
             del self.fields[name]
 
+    def _add_last_days(self) -> None:
+        self.optional_notes = {}
+        for plan in self.plans:
+            if last_days := plan.timeline.last_days(plan):
+                name = services.last_day_field(plan)
+                help_text = f"現在は、{format_date(min(last_days.values()))}までです。"
+                self.fields[name] = day_field(
+                    f"{plan.timeline.title(plan.version)}の新しい末日", help_text, required=False
+                )
+                self.optional_notes[name] = "末日も変わるとき"
+        self.order_fields(["on", "chosen", *self.optional_notes])
+
     def arguments(self) -> dict[str, Any]:
         given = self.cleaned_data
         on: date | None = given["on"] + self.plan.offset if "on" in given else None
-        return {"on": on, "chosen": given.get("chosen", []), "reason": given["reason"]}
+        last_days = {plan.key: given.get(services.last_day_field(plan)) for plan in self.plans}
+        return {"on": on, "chosen": given.get("chosen", []), "reason": given["reason"], "last_days": last_days}
 
 
 class SubmitView(ServiceFormView):
-    """`what` is "start" or "end" for a day that moves, and "cancel" or "continue" for one that is called off."""
+    """`what` is "start" or "end" for a day that moves, and "cancel" or "continue" for one that is called off.
+
+    With "duplicate" the whole entry is struck out.
+    """
 
     form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"
-    form_takes = {"plan": "plan", "others": "others", "calls_off": "calls_off"}
+    form_takes = {"plan": "plan", "others": "others", "calls_off": "calls_off", "is_duplicate": "is_duplicate"}
     submit_label = "申請"
 
+    def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
+        """An old link to a plan that was superseded or called off leads to its entry."""
+        try:
+            return super().dispatch(request, *args, **kwargs)
+        except members.PlanGone:
+            messages.warning(request, "この予定は、既に変わっています。現在の内容を確認してください。")
+            return go_to(request, self.entry_url)
+
     def get_object(self) -> object:
-        what, its = self.kwargs["what"], TIMELINES.get(self.kwargs["register"])
-        if its is None or what not in ("start", "end", "cancel", "continue"):
+        what = self.kwargs["what"]
+        timeline = TIMELINES.get(self.kwargs["register"])
+        if timeline is None or what not in ("start", "end", "cancel", "continue", "duplicate"):
             raise Http404
-        version = self.find(its.model.objects.all())
-        plans = [one for one in its.plans([version], self.today) if one.is_end == (what in ("end", "continue"))]
+        version = self.find(timeline.model.objects.all())
+        self.entry_url = timeline.url(version)
+        plans = [plan for plan in timeline.plans([version], date.min) if plan.is_end == (what in ("end", "continue"))]
         if not plans:
-            raise Http404
-        self.plan, self.calls_off = plans[0], what in ("cancel", "continue")
-        day = format_date(self.plan.day - self.plan.offset)
+            raise members.PlanGone(timeline.title(version))
+        self.plan = plans[0]
+        self.calls_off = what not in ("start", "end")
+        self.is_duplicate = what == "duplicate"
+        self.is_late = self.plan.day <= self.today
         self.heading = f"{self.plan.event}の取りやめ" if self.calls_off else "日付の変更"
-        self.planned = f"{self.plan.title}は、{day}の予定です。"
+        day = format_date(self.plan.day - self.plan.offset)
+        self.planned = f"{self.plan.title}は、{day}の予定{'でした' if self.is_late else 'です'}。"
+        if self.is_duplicate:
+            self.heading = LATE_ACTIONS[STRIKE_DUPLICATE]
+            self.planned = f"{timeline.title(version)}を、初めからなかったものとします。"
         return version
+
+    def perform(self, form: PlanChangeForm) -> object:
+        return self.call_service(is_duplicate=self.is_duplicate, **form.arguments())
 
     @cached_property
     def together(self) -> dict[Plan, bool]:
         """The others of its day, each with whether the user may change it."""
-        plans = services.together(self.plan, calls_off=self.calls_off)[1:]
+        plans = services.together(self.plan, calls_off=self.calls_off, is_duplicate=self.is_duplicate)[1:]
         return {one: rules.may_on(self.user, services.SUBMIT, one.version) for one in plans}
 
     @property
     def others(self) -> list[Plan]:
         return [one for one, is_open in self.together.items() if is_open]
 
+    def other_links(self) -> list[tuple[str, str]]:
+        return links_to([plan.version for plan in self.others])
+
     def get_service_row(self) -> Plan:
         return self.plan
 
     def get_back_url(self) -> str:
-        return self.plan.timeline.url(self.object)
+        return self.entry_url
 
     def get_breadcrumbs(self) -> list[str]:
         return [self.plan.timeline.title(self.object), self.get_back_url()]
@@ -103,14 +160,25 @@ class SubmitView(ServiceFormView):
 
 
 def _context(change: PlanChange) -> dict[str, Any]:
+    is_waiting = change.status in HANDED_ON
+    outdated = members.why_outdated(change) if is_waiting else ""
     warnings: list[str] = []
-    if change.status in HANDED_ON:
-        try:
-            warnings += services.remarks(services.plans_of(change, change.day), change.on)
-        except services.PlanGone as gone:
-            warnings.append(str(gone))
+    if is_waiting and not outdated:
+        warnings += members.later_writes(change)
+        warnings += services.remarks(members.plans_of(change, change.day), change.on)
     lines = approval_lines(change, hands_on=[services.SUBMIT], approves="approve_plan_change")
-    return {"change": change, "warnings": warnings, "submission": [("理由", change.reason), *lines]}
+    return {
+        "change": change,
+        "members": [(member, _new_last_day(member)) for member in change.members],
+        "outdated": outdated,
+        "is_late": is_waiting and not outdated and change.is_late,
+        "warnings": warnings,
+        "submission": [("理由", change.reason), *lines],
+    }
+
+
+def _new_last_day(member: members.Member) -> date | None:
+    return min(map(date.fromisoformat, member.get("last_days", {}).values()), default=None)
 
 
 @require_safe
@@ -138,11 +206,21 @@ class AcceptView(StepView):
     service, heading, submit_label = services.accept_plan_change, "予定の変更の受理", "受理"
     explanation, success_message = "受理すると、上記の予定がすべて変わります。", "受理し、予定を変更しました。"
 
+    def prepare(self) -> None:
+        if self.object.is_late:
+            self.submit_label = "遡って受理"
+            self.explanation = "実際の経過が上記のとおりであることを、所管課に確認してから受理してください。"
+            self.success_message = "受理し、台帳を遡って訂正しました。"
+        super().prepare()
+
 
 class WithdrawView(StepView):
     service, form_class, submit_label = services.withdraw_plan_change, ReasonForm, "差戻し・取下げ"
     explanation = "この申請を終了します。予定は変わりません。必要な場合は、所管課が改めて申請します。"
     success_message, is_destructive = "申請を終了しました。予定は変わりません。", True
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"reason": members.why_outdated(self.object)}
 
 
 class UndoView(StepView):

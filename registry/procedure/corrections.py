@@ -113,6 +113,31 @@ def undo_registration(register: Register, version: Any, write: Write) -> Any:
     return version
 
 
+def call_off_registration(register: Register, version: Any, write: Write) -> None:
+    """Withdraw a start or a change that does not take place. Raises BuiltUpon."""
+    if version.replaces_id is None:
+        register.unpublish(version, write)
+        if version.supersedes_id:  # the wording that it replaced must not begin in its place
+            store(version, write, supersedes=None)
+    effects.apply(registration_effects(register, version), write)
+    version.refresh_from_db()
+    store(version, write, status=Status.WITHDRAWN)
+
+
+def strike_out(register: Register, version: Any, write: Write) -> None:
+    """Withdraw a whole entry, with its changes and its abolition. Raises BuiltUpon."""
+    last = register.last(version)
+    if register.abolition(last)[0]:
+        register.set_abolition(last, None, "", write)
+    first, *later = register.line(version)
+    for change in reversed(later):
+        if not change.moved:
+            change.refresh_from_db()
+            give_way(change, change.replaces, write)
+    first.refresh_from_db()
+    call_off_registration(register, first, write)
+
+
 def correct_abolition(register: Register, version: Any, write: Write, *, on: date, abolition_reason: str) -> Any:
     """廃止の訂正: its day, and its reason unless that is empty. Raises BuiltUpon, NothingCorrected, ValidationError."""
     last = register.last(register.locked(version, write))

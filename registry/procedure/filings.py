@@ -11,10 +11,12 @@ from django.db import transaction
 from common import municipality
 from history.writing import Actor, Write
 from organization import rules
+from organization.locks import lock_parents
 from organization.models import User
 from organization.paper_approvals import note_of, works_alone
 from registry.coming import TIMELINES
 from registry.models import UNDECIDED, FiledVersion
+from registry.procedure.approvals import require_same_owner
 from registry.procedure.registers import Register
 from registry.procedure.steps import Status, empty_fields, store
 
@@ -137,6 +139,7 @@ def register(version: Version, *, on: date, actor: Actor, publish: bool = False,
     version, parts = _locked(version, actor, "register")
     if parts[0].status != Status.SUBMITTED:
         parts = [version]  # whose own service says what it waits for
+    require_same_owner(parts[0], parts[0].department)
     register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
     for part in parts:
         if publish and part.status == Status.SUBMITTED:
@@ -165,6 +168,8 @@ def complete(version: Version, *, on: date, actor: Actor, publish: bool = True, 
 def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
     """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
+    for part in found:
+        lock_parents(part)
     parts = [type(part).objects.select_for_update().get(pk=part.pk) for part in found]
     version = next((part for part in parts if part == version), None) or version
     rules.require(actor, action(version, step), version)

@@ -15,8 +15,10 @@ from history.writing import Actor, Write
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
+from organization.locks import lock_parents, lock_rows
 from organization.models import Department, Role
-from registry.coming import CARRY, Content, Plan, Timeline, lasting
+from registry.coming import CARRY, Content, Plan, Timeline, lasting, version_on
+from registry.duplicates import is_nearly_same
 from registry.procedure.steps import Incomplete, Status, ending_of, give_way, rewrite, store, with_paper_approval
 
 PARTS = "parts"
@@ -86,9 +88,23 @@ class Register(Timeline):
         day: date | None = change.starts_on if change.replaces_id else getattr(change, self.start_field).start
         return change.ends_on or day
 
+    def filed_on(self, change: Any) -> date:
+        submissions = change.history.filter(action__in=[self.submit, self.approve]).order_by("history_id")
+        submission = submissions.last() if change.status == Status.SUBMITTED else None
+        return timezone.localdate(submission.history_date if submission else None)
+
+    def similar(self, new: Sequence[Any]) -> Iterator[Any]:
+        """Departments use the same names for their own work, so only those of one department are compared."""
+        departments = [version.department_id for version in new]
+        entries = self.model.objects.filter(status=Status.REGISTERED, department__in=departments)
+        for entry in entries.exclude(valid_to__lte=timezone.localdate()).only("name", self.identity).order_by("pk"):
+            if any(is_nearly_same(version.name, entry.name) for version in new):
+                yield entry
+
     def day_fault(self, version: Any, on: date, *, is_end: bool = False) -> str:
         """Why its entry cannot be changed from `on`, or end then; empty when it can."""
-        line, today = lasting(self.line(version)), timezone.localdate()
+        today = self.filed_on(version)
+        line = lasting(self.line(version), today)
         first = [line[0], *(one for one in line if is_end and not one.moved)][-1].valid_from
         if is_end and on <= first != line[0].valid_from:
             return f"{format_date(first)}に変更の予定があります。より後の日にするか、先にその予定を改めてください。"
@@ -110,10 +126,11 @@ class Register(Timeline):
         write, version.registered_on = with_paper_approval(version, write), registered_on or on
         if version.replaces is None:
             return store(version, write, status=Status.REGISTERED, valid_from=on)
-        list(self.versions(version).select_for_update().order_by("pk").values_list("pk"))
+        self.lock(version)
         if fault := self.day_fault(version, on):
             raise ValidationError({"on": fault})
-        base, merges = self.base(version.replaces, on), self.merges(version, on)
+        base = version_on(self.line(version), on)
+        merges = self.merges(version, on)
         version.department = self.department_after(version, base)
         if values := self.rebased(version, base):
             self.say(version, values, Write(write.actor, CARRY, ""))
@@ -206,11 +223,23 @@ class Register(Timeline):
         """The registered version that no other follows."""
         return self.versions(version).filter(status=Status.REGISTERED).latest("valid_from")
 
+    def last_before_end(self, request: Any, on: date, write: Write) -> Any:
+        """Return the version that a request for 廃止 ends, less the moves that began while it waited."""
+        last = self.last(request)
+        is_overtaken = last.moved and on <= last.valid_from and self.filed_on(request) < on <= timezone.localdate()
+        if is_overtaken:
+            last = self.before_new_end(last, on, write)
+            request.refresh_from_db()
+        return last
+
+    def lock(self, version: Any) -> None:
+        lock_parents(version)
+        lock_rows(self.versions(version))
+
     def locked(self, version: Any, write: Write) -> Any:
         """`version` as it is stored, with its identity and all its versions locked. Raises NotPermitted."""
-        identity = getattr(version, self.identity)
-        type(identity).objects.select_for_update().get(pk=identity.pk)
-        version = {one.pk: one for one in self.versions(version).select_for_update().order_by("pk")}[version.pk]
+        self.lock(version)
+        version = self.model.objects.get(pk=version.pk)
         rules.require(write.actor, write.action, version)
         return version
 
@@ -239,6 +268,9 @@ class Register(Timeline):
 
     def publish(self, version: Any, actor: Actor) -> None:
         """Record what the law asks of the public registers today, after `version` was registered."""
+
+    def unpublish(self, version: Any, write: Write) -> None:
+        """Take an entry that turns out not to have begun off the public registers."""
 
     def summary(self, version: Any) -> dict[str, Any]:
         """What registry/_filing.html shows of an undecided version: `lines`, `differences`, perhaps a `decision`."""

@@ -13,9 +13,11 @@ from organization import rules
 from organization.models import User
 from organization.paper_approvals import works_alone
 from registry.coming import merge_notes, timeline_of
+from registry.duplicates import near_duplicates
 from registry.forms import FilingRegistrationForm
 from registry.misfits.relations import foreseen
 from registry.procedure import corrections, filings
+from registry.procedure.approvals import OwnerChanged, require_same_owner
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
 from registry.procedure.remainders import Scope, remainders
@@ -62,6 +64,7 @@ class FilingView(ServiceFormView):
         ):
             submission.insert(0, ("効力発生の希望日", format_date(day)))
         context = {"filing": filings.summaries(parts), "submission": submission, "merges": list(merge_notes(parts))}
+        context["duplicates"] = near_duplicates(parts)
         return super().get_context_data(**kwargs) | context | {"ending": links_to(filings.ending_with(parts[0]))}
 
 
@@ -121,8 +124,14 @@ class RegisterView(FilingView):
         return version
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `foreseen`, for registry/_foreseen.html."""
-        return super().get_context_data(**kwargs) | {"foreseen": foreseen(self.get_parts(), self.today)}
+        """With `foreseen` and `outdated`, for registry/_foreseen.html."""
+        parts = self.get_parts()
+        context = super().get_context_data(**kwargs) | {"foreseen": foreseen(parts, self.today)}
+        try:
+            require_same_owner(parts[0], parts[0].department)
+        except OwnerChanged as refusal:
+            context["outdated"] = str(refusal)
+        return context
 
     def get_next_url(self, result: Any) -> Any:
         return filings.landing_url(result)

@@ -30,6 +30,7 @@ from organization.signals import work_moved
 from registry.corrections import ACTIVITIES
 from registry.departments import lasting, outlasts_department, realign
 from registry.models import UNDECIDED, Activity, ActivityTransfer, ActivityVersion
+from registry.plans.services import lapse_outdated
 from registry.procedure.corrections import drop_move
 from registry.procedure.effects import BuiltUpon, named
 from registry.procedure.steps import store
@@ -238,6 +239,7 @@ def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
     store(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
     along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
     _notify(transfer, "は、{day}に{source}から{target}へ移管されました。" + along, write.actor)
+    lapse_outdated(write)
     return transfer
 
 

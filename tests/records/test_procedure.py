@@ -13,13 +13,14 @@ from tests.records.machine.walk import Walk
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 STEPS_OF_A_WALK = 200
+CALL_OFFS = ["call_off_start", "call_off_late", "strike_duplicate"]
 GOALS = [*END_STATES, *KINDS_OF_STEP]
 
 
 @pytest.mark.parametrize(
     ("seeds", "steps", "goals"),
     [
-        pytest.param([4], 12, [*END_STATES, "register_and_publish"], id="end-states"),
+        pytest.param([4], 12, [*END_STATES, "register_and_publish", *CALL_OFFS], id="end-states"),
         pytest.param([2, 3], 120, GOALS, id="kinds-of-step", marks=pytest.mark.sweep),
     ],
 )

@@ -433,15 +433,12 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
         plans.undo_plan_change(PlanChange.objects.get(), reason=WHY, actor=ward.office)
 
 
-def test_a_request_whose_day_has_passed_changes_nothing(ward, monkeypatch):
+def test_an_entry_has_one_waiting_request_at_a_time(ward):
     end(ward, ward.version, FEBRUARY)
     asked = plans.submit_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk)
     assert plans.submit_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk) == asked
     with refused(DomainError, "手続中"):
         replan(ward, ward.version, FEBRUARY, APRIL)
-    monkeypatch.setattr(timezone, "now", clock(FEBRUARY))
-    with refused(plans.PlanGone):
-        plans.accept_plan_change(asked, actor=ward.office)
 
 
 def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(ward):

@@ -103,6 +103,15 @@ class AlreadyChanged(DomainError):
     default_message = "この記録票は既に変更されています。最新の記録票から変更を起案してください。"
 
 
+class Superseded(AlreadyChanged):
+    """The version is never in force, so nothing that is written on it would be printed."""
+
+    default_message = (
+        "この記録票は、効力が生じる前に、変更または終了により置き換えられています。"
+        "記録票のページから最新の版を開いて、入力してください。"
+    )
+
+
 class ChangeTooEarly(DomainError):
     """変更日の誤り: the versions of a record must start one after the other."""
 
@@ -127,6 +136,7 @@ class InForce(DomainError):
         super().__init__(
             f"{format_date(since)}から効力のある記録票があるため、取り下げられません。"
             "終了する場合は、終了の案件を作成してください。受理が誤りの場合は、先に「受理の取消し」が必要です。"
+            "実施しなかった場合と重複の場合は、記録票の「変更する」から、遡っての取りやめが必要です。"
         )
 
 

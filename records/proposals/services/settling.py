@@ -31,6 +31,7 @@ from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
 from records.states import SETTLED, WAITING, Route, Status
 from registry.models import ActivityStatus, ActivityVersion
+from registry.procedure.approvals import require_same_owner
 
 _NUMBER = re.compile(r"\s*(?:諮問)?\s*第?\s*(?P<figures>[1-9][0-9]{0,4})\s*号?\s*")
 
@@ -46,6 +47,7 @@ def accept_proposal(
     """
     proposal = locked(proposal, actor, "accept_proposal")
     records = proposal.records()
+    require_same_owner(proposal, proposal.department)
     require_complete(records)
     require_confirmed(records)
     _require_registered(records)

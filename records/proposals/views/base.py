@@ -4,11 +4,14 @@ import re
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import reverse
 
 from common.boxes import typed_in
+from common.views import go_to
 from organization import rules
 from records.models import Proposal
+from records.register.superseded import current_version
 from records.review.commenting import offer_comments
 from records.review.forms.comments import take_answers
 from records.review.services.comments import answering_comments
@@ -48,6 +51,13 @@ class RecordFormView(ServiceFormView):
     def get_object(self) -> Any:
         """Of the URL's kind."""
         return self.find(records_of(self.kwargs["kind"]))
+
+    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        """A link to a step of a superseded version leads to the same step of the version that replaced it."""
+        current = current_version(self.object)
+        if current != self.object:
+            return go_to(request, reverse(self.url_name, kwargs=self.kwargs | {"pk": current.pk}, query=request.GET))
+        return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         """With the kind."""

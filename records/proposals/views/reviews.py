@@ -34,7 +34,9 @@ from records.review.services.completeness import missing_fields, require_complet
 from records.review.services.contradictions import contradictions
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
+from registry.duplicates import near_duplicates
 from registry.misfits.relations import foreseen
+from registry.procedure.approvals import require_same_owner
 from web.obstacles import Obstacle
 from web.steps import Link
 
@@ -106,6 +108,7 @@ class CheckedStepView(CommentedStepView):
             "submission": [] if may_edit else self.get_submission(),
             "checks": self.checks,
             "foreseen": foreseen(self.records, self.today),
+            "duplicates": near_duplicates(self.records),
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),
@@ -188,6 +191,7 @@ class AcceptProposalView(CheckedStepView):
     success_message = "受理しました。"
 
     def require_ready(self) -> None:
+        require_same_owner(self.proposal, self.proposal.department)
         super().require_ready()
         settling.require_confirmed(self.records)
 

@@ -105,12 +105,15 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
     return draft
 
 
-def require_latest(record: RecordVersion, *, revived: RecordVersion | None = None, is_end: bool = False) -> None:
+def require_latest(
+    record: RecordVersion, *, revived: RecordVersion | None = None, is_end: bool = False, today: date | None = None
+) -> None:
     """Raise AlreadyChanged, Ended or ChangeUnderWay unless a change, or with `is_end` an end, may follow `record`.
 
     `revived`: one that was given up. If it went on after the consent was withdrawn, it may do so again.
     """
-    today, versions = timezone.localdate(), timeline_of(record).versions(record)
+    today = today or timezone.localdate()
+    versions = timeline_of(record).versions(record)
     later, ends = record.replaced_by.filter(valid_from__lte=today), versions.filter(end_in_effect())
     is_end = is_end or bool(revived and revived.is_end)
     if revived and not is_end:  # it was drafted knowing what had been accepted by then

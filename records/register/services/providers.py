@@ -13,7 +13,7 @@ from records.proposals.services.notifications import notify
 from registry.coming import timeline_of
 
 # These notify it in their own words.
-_NOTIFYING = ("withdraw_consent", "undo_consent_withdrawal", "call_off_start")
+_NOTIFYING = ("withdraw_consent", "undo_consent_withdrawal")
 
 
 class Step(Protocol):

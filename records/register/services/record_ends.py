@@ -132,16 +132,23 @@ def _add_ends(
 
 
 def add_end(
-    record: RecordVersion, proposal: Proposal, position: int, ends_on: date, reason: str, actor: Actor, action: str
+    record: RecordVersion,
+    proposal: Proposal,
+    position: int,
+    ends_on: date,
+    reason: str,
+    actor: Actor,
+    action: str,
+    filed_on: date | None = None,
 ) -> RecordVersion:
     """The end of `record` in the draft `proposal`; part of a step that has asked the table."""
     words = actions.reason_or_label(action, reason)
-    require_latest(record, is_end=True)
-    record = timeline_of(record).base(record, ends_on)
+    require_latest(record, is_end=True, today=filed_on)
+    record = timeline_of(record).base(record, ends_on, filed_on)
     end = _copy(record)
     end.proposal, end.position, end.replaces = proposal, position, record
     end.ends_on, end.end_reason = ends_on, words
-    require_fitting_end(end)
+    require_fitting_end(end, filed_on)
     return end.store_as(actor, action=action, reason=reason)
 
 

@@ -5,15 +5,17 @@ from datetime import date, timedelta
 from typing import Any
 from uuid import uuid4
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError
 from history.writing import Actor, Write
+from organization.locks import lock_rows
 from organization.models import Department
 from organization.models.departments import successors_on
+from records.contracts.partner_names import bare_name
 from records.interview import stored
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect, under_way
@@ -25,9 +27,11 @@ from records.register.services import validity
 from records.register.services.record_ends import add_end
 from records.register.services.revisions import START_FIELDS
 from records.review.comparing import between, text_of
-from records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from records.states import WAITING, Route, Status
-from registry.coming import Content, Plan, Timeline, Version, lasting
+from records.surveys.services.corrections import follow_period
+from registry.coming import Content, Plan, Timeline, Version, lasting, timeline_of
+from registry.duplicates import is_nearly_same
 from registry.procedure.steps import store
 
 _DAY = timedelta(days=1)
@@ -80,6 +84,56 @@ class Sheets(Timeline):
 
     def wanted_day(self, change: RecordVersion) -> date | None:
         return self.kind.period(change)[0]
+
+    def filed_on(self, change: Version) -> date:
+        is_filed = change.valid_from is None and change.status not in (
+            Status.DRAFT,
+            Status.AWAITING_HEAD,
+            Status.MIGRATED,
+        )
+        filed_on: date | None = change.proposal.form_date if is_filed else None
+        return filed_on or timezone.localdate()
+
+    def similar(self, new: Sequence[Version]) -> Iterator[Version]:
+        activities = [sheet.activity_id for sheet in new]
+        nearby = Q(activity__in=activities) | self.model.owned_by([sheet.proposal.department_id for sheet in new])
+        accepted = self.model.objects.filter(nearby, valid_from__isnull=False, is_superseded=False)
+        for entry in accepted.defer(*self.kind.long_texts).order_by("valid_from"):
+            if any(self._repeats(sheet, entry) for sheet in new):
+                yield entry
+
+    def _repeats(self, sheet: Version, entry: Version) -> bool:
+        first, end = self.kind.period(sheet)
+        if first is None or first >= (entry.valid_to or date.max) or (end or date.max) <= entry.valid_from:
+            return False
+        if sheet.activity_id and entry.activity_id:
+            is_same_activity = sheet.activity_id == entry.activity_id
+        else:
+            is_same_activity = is_nearly_same(sheet.activity_name, entry.activity_name)
+        if not is_same_activity:
+            return False
+        if self.kind is OUT_OF_PURPOSE:
+            return is_nearly_same(sheet.providing_activity_name, entry.providing_activity_name)
+        is_same_partner = is_nearly_same(bare_name(sheet.partner_name), bare_name(entry.partner_name))
+        if self.kind is OUTSOURCING:
+            is_open = sheet.partner_is_open or entry.partner_is_open
+            return bool(is_same_partner or is_open) and is_nearly_same(sheet.subject, entry.subject)
+        return is_same_partner
+
+    def activities_to_lock(self, version: Version) -> list[int]:
+        """A call-off may withdraw the proposal, whose other sheets can belong to other activities."""
+        return list(version.proposal.parents_to_lock().values_list("pk", flat=True))
+
+    def lock(self, version: Version) -> None:
+        lock_rows(Proposal.objects.filter(pk__in=self.versions(version).values("proposal")))
+        lock_rows(self.versions(version))
+
+    def last_days(self, plan: Plan) -> dict[str, date]:
+        ends = {name: getattr(plan.version, name).end for name in _LAST_DAYS if name in self.kind.editable}
+        return {name: day for name, day in ends.items() if plan.is_start and day and day >= plan.day}
+
+    def follow_correction(self, plan: Plan, write: Write) -> None:
+        follow_period(plan.version, write)
 
     def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
         """Nothing that the later sheet's provider has not confirmed, and no last day that its period cannot have."""
@@ -139,36 +193,51 @@ class Sheets(Timeline):
             return
         if on is None and sheet.status in WAITING:
             yield f"終了の案件「{sheet.proposal}」は、審議会の前です。不要であれば、案件を取り下げてください。"
-        if on and not plan.is_end:
-            decided = getattr(sheet, bracket_of(sheet)[0]).start
-            meetings = sheet.proposal.agenda_items.filter(is_removed=False).values_list("meeting__held_on", flat=True)
-            council = decided or (None if sheet.has_effect else max(meetings, default=None))
-            if council and on < council:
-                yield f"審議会の日（{format_date(council)}）より前に始まることになります。"
-            earlier = [one for one in self.line(sheet) if one.valid_from < plan.day]
-            until = self.kind.period(earlier[-1])[1] if earlier else None
-            if until and plan.day <= until < on:
-                yield f"前の記録票は{format_date(until - _DAY)}までのため、効力のない期間ができます。"
+        if on:
+            yield from self._remarks_on_day(plan, on)
         if self.kind is OUT_OF_PURPOSE:
             if sheet.consent_ends_on:
                 yield f"提供課の同意は、{format_date(sheet.consent_ends_on)}までです。"
             elif on is None or (on > plan.day) == plan.is_end:
                 yield f"提供課（{sheet.providing_department_name}）の予定より長くなります。提供課に通知します。"
 
+    def _remarks_on_day(self, plan: Plan, on: date) -> Iterator[str]:
+        sheet = plan.version
+        if plan.is_end:
+            for later in self.line(sheet):
+                if on <= later.valid_from < plan.day:
+                    yield f"{format_date(later.valid_from)}からの記録票は、効力を生じないことになります。"
+            return
+        decided = getattr(sheet, bracket_of(sheet)[0]).start
+        meetings = sheet.proposal.agenda_items.filter(is_removed=False).values_list("meeting__held_on", flat=True)
+        council = decided or (None if sheet.has_effect else max(meetings, default=None))
+        if council and on < council:
+            yield f"審議会の日（{format_date(council)}）より前に始まることになります。"
+        earlier = [version for version in self.line(sheet) if version.valid_from < plan.day]
+        until = self.kind.period(earlier[-1])[1] if earlier else None
+        if until and plan.day <= until < on:
+            yield f"前の記録票は{format_date(until - _DAY)}までのため、効力のない期間ができます。"
+
     def move(self, plan: Plan, on: date, write: Write) -> None:
         sheet = plan.version
         if plan.is_end:
-            sheet.ends_on, sheet.replaces = on - _DAY, self.base(sheet.replaces, on - _DAY)
-            if problems := validity.end_problems(sheet):
+            sheet.ends_on = on - _DAY
+            sheet.replaces = self.base(sheet.replaces, sheet.ends_on, today=date.min)
+            if problems := validity.end_problems(sheet, today=date.min):
                 raise DomainError("".join(problems) + "期間の末日まで続ける場合は、終了を取りやめてください。")
             store(sheet, write)
         else:
-            self._move_start(sheet, plan.day, on, write)
+            self._move_start(plan, on, write)
         validity.realign(sheet, write)
         self._notify_provider(sheet, f"{plan.title}の日が、{format_date(on - plan.offset)}に変わりました。", write)
 
-    def _move_start(self, sheet: Version, old: date, on: date, write: Write) -> None:
+    def _move_start(self, plan: Plan, on: date, write: Write) -> None:
         """With the versions that it has superseded."""
+        sheet = plan.version
+        old = plan.day
+        last_days = {name: PartialDate.of(day) for name, day in plan.last_days.items()}
+        for name, day in last_days.items():
+            setattr(sheet, name, day)
         if sheet.consent_ends_on and sheet.consent_ends_on < on:
             raise DomainError(
                 f"提供課の同意は、{format_date(sheet.consent_ends_on)}までです。その日以前にしてください。"
@@ -178,7 +247,7 @@ class Sheets(Timeline):
         until = validity.earlier(self.kind.period(sheet)[1], validity.ended_on(sheet), *after)
         if until and on >= until:
             raise DomainError(
-                f"効力は{format_date(until - _DAY)}までです。その日以前にするか、先に期間を変更してください。"
+                f"効力は{format_date(until - _DAY)}までです。その日以前にするか、後の予定を先に改めてください。"
             )
         since = max((one.valid_from for one in others if one.valid_from < old), default=None)
         if since and on <= since:
@@ -189,9 +258,10 @@ class Sheets(Timeline):
                 if first == old or (first and first > on and name in START_FIELDS):
                     setattr(one, name, PartialDate.of(on))
             if one.valid_from:
-                one.valid_from, one.valid_to = on, on if one.is_superseded else one.valid_to
+                one.valid_from = on
+                one.valid_to = on if one.is_superseded else validity.earlier(until, one.consent_until)
                 validity.require_only_one(one, on, until)
-            store(one, write, lock=one.lock + 1)
+            store(one, write, lock=one.lock + 1, **last_days)
         self._move_repeated([one for one in others if one.valid_from > old], old, on, write)
         if not sheet.valid_from and sheet.replaces:
             validity.require_room(on, sheet.replaces)
@@ -210,17 +280,35 @@ class Sheets(Timeline):
         self._notify_provider(plan.version, f"{plan.title}は、取りやめになりました。", write)
 
     def _call_off_start(self, sheet: Version, write: Write) -> None:
-        """The sheet keeps its state, so that what the council has heard or decided stays on record."""
-        if sheet.pk in self.copies(sheet):
-            raise DomainError("先の変更を引き継いだ予定です。「内容が変わる」で、同じ日から元の内容に戻してください。")
-        if self.since_accepted(sheet)[1]:
+        """A merged copy goes together with the filing that it stands for."""
+        is_copy = sheet.pk in self.copies(sheet)
+        if validity.leave_line(sheet, write):
             raise DomainError("この後に変更または終了があります。先に、その予定の取りやめか案件の取下げが必要です。")
-        others = [one for one in sheet.proposal.records() if one != sheet]
-        if sheet.status in WAITING and all(one.is_called_off and one.status in WAITING for one in others):
+        self._drop(sheet, write)
+        if is_copy:
+            self._call_off_start(sheet.replaces, write)
+        else:
+            validity.realign(sheet, write)
+
+    def strike_out(self, version: Version, write: Write) -> None:
+        sheets = self.versions(version).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+        for sheet in sheets.filter(is_called_off=False).order_by("-pk"):
+            if not (sheet.has_effect or sheet.status in WAITING):
+                raise DomainError("変更または終了の案件が手続中です。先に、所管課がその案件を取り下げてください。")
+            self._drop(sheet, write)
+        self._notify_provider(version, f"{self.title(version)}の登録は、取り消されました。理由：{write.reason}", write)
+
+    def _drop(self, sheet: Version, write: Write) -> None:
+        """A settled sheet keeps its state, so that what the council has heard or decided stays on record."""
+        no_period = {"valid_from": None, "valid_to": None, "is_superseded": False}
+        others = [other for other in sheet.proposal.records() if other != sheet]
+        if sheet.pk in self.copies(sheet):
+            store(sheet, write, status=Status.WITHDRAWN, **no_period)
+        elif sheet.status in WAITING and all(other.is_called_off and other.status in WAITING for other in others):
+            store(sheet, write, is_called_off=sheet.is_end, **no_period)
             withdraw_proposal(sheet.proposal, reason=write.reason, actor=write.actor)
         else:
-            sheet.is_called_off = True
-            validity.take_out_of_force(sheet, actor=write.actor, action=write.action, reason=write.reason)
+            store(sheet, write, is_called_off=True, **no_period)
 
     def end_again(self, version: Version, day: date, write: Write) -> None:
         version.replaces = self.base(version.replaces, version.ends_on)
@@ -245,7 +333,8 @@ class Sheets(Timeline):
         lines: dict[str, list[Version]] = {}
         for one in rows.select_related("proposal__department", "transferred_to").order_by("valid_from"):
             lines.setdefault(self.key(one), []).append(one)
-        found = [lasting(line) for line in lines.values() if (line[-1].valid_to or date.max) > on]
+        filed_on = timeline_of(request).filed_on(request) if lines else None
+        found = [lasting(line, filed_on) for line in lines.values() if (line[-1].valid_to or date.max) > on]
         ending = [line[0] for line in found if line[0].valid_from < on and not line[-1].consent_ends_on]
         return [one for one in ending if _is_same_section(one.owner, request.department, on)]
 
@@ -259,9 +348,9 @@ class Sheets(Timeline):
         action, reason = "end_activity_records", request.end_reason
         proposal = Proposal(title=f"{request.name}の廃止に伴う記録の終了"[:200], department=request.department)
         proposal.store_as(actor, action=action, reason=reason, token=uuid4(), source_note="業務の廃止と一括して手続")
+        filed_on = timeline_of(request).filed_on(request)
         for position, row in enumerate(rows, start=1):
-            add_end(row, proposal, position, on - _DAY, reason, actor, action)
-        filed = request.history.filter(status=Status.SUBMITTED).latest("history_id").history_date
+            add_end(row, proposal, position, on - _DAY, reason, actor, action, filed_on)
         chosen = Route(route or next(iter(self.routes_of_ends(rows))))
         status = Status.ACCEPTED if chosen == Route.REPORT else Status.NOTIFIED
         write: dict[str, Any] = {
@@ -269,7 +358,7 @@ class Sheets(Timeline):
             "action": "abolish_activity",
             "reason": reason,
         }  # whose notice stands for both
-        move(proposal, status, form_date=timezone.localdate(filed), records=[], **write)
+        move(proposal, status, form_date=filed_on, records=[], **write)
         for end in proposal.records():
             end.status, end.route = status, chosen
             validity.put_into_force(end, **write)

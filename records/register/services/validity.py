@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from django.db.models import Q
 from django.utils import timezone
 
+from common.municipality import localize
 from common.wareki import format_date
 from history.errors import DomainError
 from history.writing import Actor, Write
@@ -63,7 +64,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     require_only_one(record, start, own_end)
     replaced, ended, later, merges = record.replaces, ended_on(record), [], []
     if replaced is not None:
-        (require_later if record.valid_from else require_room)(start, replaced)
+        (require_later if record.valid_from else require_room)(start, replaced, timeline_of(record).filed_on(record))
         if record.valid_from is None and replaced.valid_to is not None:  # it may come before something
             following, merges = _following(replaced), timeline_of(record).merges(record, start)
             later = list(replaced.replaced_by.exclude(status__in=_GONE).exclude(pk=record.pk))
@@ -200,22 +201,24 @@ def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) 
         realign(record, Write(actor, action, reason))
 
 
-def require_fitting_end(record: RecordVersion) -> None:
+def require_fitting_end(record: RecordVersion, today: date | None = None) -> None:
     """Raise RecordContradictory with the `end_problems` of a 終了."""
-    if problems := end_problems(record):
+    if problems := end_problems(record, today):
         raise RecordContradictory([f"{record}：{problem}" for problem in problems])
 
 
-def end_problems(record: RecordVersion) -> list[str]:
+def end_problems(record: RecordVersion, today: date | None = None) -> list[str]:
     """What does not fit in a 終了: its day lies within the days on which the record is in force."""
     ended = record.replaces
     if ended.valid_from is None or record.ends_on < ended.valid_from:
         since = format_date(ended.valid_from) if ended.valid_from else "未発生"
         is_coming = (ended.valid_from or date.min) > timezone.localdate()
         way = f"実施しない場合は、終了ではなく、「変更する」の「{ended.event}の取りやめ」から申請します。"
-        return [f"終了する日は、効力発生日（{since}）以後の日にしてください。{way if is_coming else ''}"]
+        if not is_coming:
+            way = localize("実施しなかった場合は、情報公開課が遡って取りやめます。")
+        return [f"終了する日は、効力発生日（{since}）以後の日にしてください。{way}"]
     if ended.valid_to is not None and (following := _following(ended)):
-        if following.valid_from <= max(record.ends_on, timezone.localdate()):
+        if following.valid_from <= max(record.ends_on, today or timeline_of(record).filed_on(record)):
             return [
                 f"{format_date(following.valid_from)}から変更されます。その日からの記録票で、終了を起案してください。"
             ]
@@ -262,27 +265,27 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
         raise SamePairInForce(other, other.valid_from)
 
 
-def require_later(start: date, previous: RecordVersion) -> None:
+def require_later(start: date, previous: RecordVersion, today: date | None = None) -> None:
     """Raise ChangeTooEarly unless a change that starts on `start` comes after the start of what it replaces.
 
     What has not begun yet may also be changed from its first day.
     """
     if previous.valid_from is None or start > previous.valid_from:
         return
-    is_unused = previous.is_superseded or previous.valid_from > timezone.localdate()
+    is_unused = previous.is_superseded or previous.valid_from > (today or timezone.localdate())
     if start < previous.valid_from or not is_unused:
         raise ChangeTooEarly(start, previous.valid_from, or_same=is_unused)
 
 
-def require_room(start: date, replaced: RecordVersion) -> None:
+def require_room(start: date, replaced: RecordVersion, today: date | None = None) -> None:
     """As `require_later`; a new change also begins before what follows `replaced`, while that is still to come."""
-    require_later(start, replaced)
+    require_later(start, replaced, today)
     if replaced.valid_to is None:
         return
     if (ended := ended_on(replaced)) and start >= ended:
         last = format_date(ended - _DAY)
         raise ChangeTooLate(f"この記録は{last}で終了します。その日以前にするか、先に終了の予定を改めてください。")
-    if (following := _following(replaced)) and following.valid_from <= max(start, timezone.localdate()):
+    if (following := _following(replaced)) and following.valid_from <= max(start, today or timezone.localdate()):
         day = format_date(following.valid_from)
         raise ChangeTooLate(f"{day}からの変更が先に効力を生じます。変更の開始日を、それより後の日に改めてください。")
 

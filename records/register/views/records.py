@@ -36,6 +36,7 @@ from records.register.present_names import name_changes, with_present_names
 from records.register.schedule import scheduled_for
 from records.register.services import amending, refreshes
 from records.register.stories import story
+from records.register.superseded import current_version
 from records.register.views import reversals
 from records.review.services.remarks import remarks
 from records.sheets.forms.by_kind import FORMS
@@ -58,6 +59,8 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     entries = history.writes_of(record)
     actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
+    if record.is_superseded:
+        allowed &= {*actions_of(timeline_of(record)), "supervision"}
     undos = reversals.offered(record, allowed, entries, today)
     found = misfits.marks(request.user, record, today)
     changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
@@ -67,6 +70,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     context = {
         "record": record,
         "kind": kind,
+        "current": current_version(record),
         "fragment": sheet_fragment(record, marks_changes=marks),
         "marks": marks,
         "partner_slug": partner_slug(kind),

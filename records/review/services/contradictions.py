@@ -17,6 +17,7 @@ from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.kinds.base import OTHERS
 from records.sheets.legal_grounds import foreign_problems, ground_problems, open_families
 from records.states import UNDECIDED
+from registry.coming import timeline_of
 from registry.models import ActivityVersion
 
 
@@ -40,7 +41,8 @@ def _of_the_period(record: RecordVersion) -> Iterator[str]:
     pair = kind_of(record).same_pair(record)
     try:
         if record.replaces is not None:
-            (require_later if record.valid_from else require_room)(first, record.replaces)
+            filed_on = timeline_of(record).filed_on(record)
+            (require_later if record.valid_from else require_room)(first, record.replaces, filed_on)
             if record.valid_from is None and first == record.replaces.valid_from and is_untouched(record):
                 yield UNTOUCHED
         if pair is not None:

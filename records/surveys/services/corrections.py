@@ -3,12 +3,13 @@
 from django.utils import timezone
 
 from common.municipality import localize
+from history.writing import Write
 from notices.services import tell
 from organization.charge_holders import holders, roles_for
 from organization.models import Role
 from records.models import RecordVersion, SheetStatus, SurveyRow
 from records.sheets.kinds import kind_of
-from records.surveys.surveys import KINDS_ASKED
+from records.surveys.surveys import KINDS_ASKED, was_in_force
 
 
 def announce_correction(record: RecordVersion) -> None:
@@ -25,3 +26,14 @@ def announce_correction(record: RecordVersion) -> None:
         )
         for user in {*holders([Role.OFFICE], today), *holders(roles_for(row.sheet), today, row.sheet.department)}:
             tell(user, words, row.sheet.get_absolute_url())
+
+
+def follow_period(record: RecordVersion, write: Write) -> None:
+    """Count a record only in the surveys of years in which it was in force, closed ones too. The answers stay."""
+    kind = kind_of(record)
+    if kind not in KINDS_ASKED:
+        return
+    for row in SurveyRow.objects.filter(**{kind.identity: getattr(record, kind.identity)}).select_related("survey"):
+        in_scope = was_in_force(record, row.survey.fiscal_year)
+        if in_scope != row.in_scope:
+            row.store_as(write.actor, action=write.action, reason=write.reason, in_scope=in_scope)

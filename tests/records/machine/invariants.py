@@ -16,7 +16,10 @@ from tests.records.machine.fact_invariants import (
     a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task,
     nothing_comes_into_force_that_differs_without_a_task,
 )
-from tests.records.machine.plan_invariants import nothing_is_in_force_before_its_activity_without_a_task
+from tests.records.machine.plan_invariants import (
+    nothing_is_in_force_before_its_activity_without_a_task,
+    what_was_called_off_is_in_force_on_no_day_and_owes_nothing,
+)
 from tests.records.machine.rows import grouped, has_effect, identity, route_of
 from tests.tasks.ownership import of_apps, ownerless
 
@@ -92,7 +95,7 @@ def a_change_is_with_a_department_that_has_its_activity_or_will(ward, rows):
 
 
 def a_record_is_in_force_as_its_sheet_and_what_followed_say(ward, rows):
-    for record in rows.records:
+    for record in (record for record in rows.records if not record.is_called_off):
         same = [one for one in rows.records if identity(one) == identity(record) and has_effect(one)]
         first, end = kind_of(record).period(record)
         if record.is_end or not has_effect(record) or (record.consent_ends_on or date.max) < first:
@@ -264,6 +267,7 @@ INVARIANTS = [
     no_file_takes_effect_before_the_activity_that_it_was_filed_with,
     no_two_versions_overlap,
     nothing_is_in_force_before_its_activity_without_a_task,
+    what_was_called_off_is_in_force_on_no_day_and_owes_nothing,
     *owners.INVARIANTS,
     no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,

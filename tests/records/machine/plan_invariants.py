@@ -25,6 +25,12 @@ def past(rows):
     return {one for one in periods if one[2] != one[3]}
 
 
+def what_was_called_off_is_in_force_on_no_day_and_owes_nothing(ward, rows):
+    for record in (record for record in rows.records if record.is_called_off):
+        assert (record.valid_from, record.valid_to) == (None, None), record.pk
+        assert not [misfit.rule.code for misfit in rows.misfits if misfit.row == record], record.pk
+
+
 def accepted_changes(before, after):
     """(as it was filed, as it is, the versions that were to follow it) of each that the step has put into force."""
     was = {one: one for one in before.versions}
@@ -36,7 +42,10 @@ def accepted_changes(before, after):
 
 
 def a_plan_that_changes_leaves_the_past_as_it_was(before, after):
-    is_replanned = [one.status for one in before.plan_changes] != [one.status for one in after.plan_changes]
+    was_accepted = {change for change in before.plan_changes if change.status == "registered"}
+    is_accepted = {change for change in after.plan_changes if change.status == "registered"}
+    # Only a late acceptance and a struck duplicate correct the past.
+    is_replanned = any(not (change.is_late or change.is_duplicate) for change in was_accepted ^ is_accepted)
     firsts = [now.valid_from for _, now, _ in accepted_changes(before, after)]
     begun = [one for one in after.versions if one.valid_from and one.valid_from < after.today]
     is_only = (

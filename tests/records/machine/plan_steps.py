@@ -1,9 +1,9 @@
 """Steps on what is accepted for a later day: its day moves, its end is called off, a change comes before it."""
 
+from datetime import timedelta
 from functools import partial
 
 from django.db import transaction
-from django.utils import timezone
 
 from file_register import services as files
 from records.proposals.services import drafting
@@ -34,17 +34,48 @@ def call_off_end(ward, plan):
     return partial(services.submit_plan_change, plan, on=None, reason=REASON)
 
 
+@transaction.atomic
+def ask_and_accept(plan, *, actor, **options):
+    """The office needs nobody's approval, so its request and its acceptance are one step here."""
+    return services.accept_plan_change(
+        services.submit_plan_change(plan, reason=REASON, actor=actor, **options), actor=actor
+    )
+
+
+BY_THE_OFFICE = {"action": services.SUBMIT, "asked": lambda plan: plan.version}
+NEW_SHEET = ["create_proposal", "request_approval", "approve_proposal", "accept_proposal"]
+
+
+@step("plans", when=lambda rows, plan: plan.is_start, after=NEW_SHEET, wishes=[7, Route.NOTIFICATION], **BY_THE_OFFICE)
+def call_off_start(ward, plan):
+    return partial(ask_and_accept, plan, on=None)
+
+
+@step("passed_plans", **BY_THE_OFFICE)
+def call_off_late(ward, plan):
+    return partial(ask_and_accept, plan, on=None, chosen=[])
+
+
+@step("passed_plans", weight=0.5, **BY_THE_OFFICE)
+def move_day_late(ward, plan):
+    return partial(ask_and_accept, plan, on=plan.day + timedelta(days=ward.one_of(1, 3, 20)))
+
+
+@step("passed_plans", when=lambda rows, plan: plan.is_start, weight=0.5, **BY_THE_OFFICE)
+def strike_duplicate(ward, plan):
+    return partial(ask_and_accept, plan, on=None, chosen=[], is_duplicate=True)
+
+
 def move_back(change, accepted):
     """Nothing leads back from a day that has come."""
-    is_today = accepted.on and accepted.on <= timezone.localdate()
-    return None if is_today else partial(services.undo_plan_change, change, reason=REASON)
+    return partial(services.undo_plan_change, change, reason=REASON) if accepted.is_undoable else None
 
 
 @step(
     "records",
     action=services.SUBMIT,
     when=lambda rows, one: one.valid_from and one.valid_from > rows.today,
-    after=["create_proposal", "request_approval", "approve_proposal", "accept_proposal"],
+    after=NEW_SHEET,
     wishes=[7, Route.NOTIFICATION],  # a new sheet that begins in a week, and needs no council
 )
 def move_sheet(ward, record):

@@ -1,6 +1,7 @@
 """The rows as they stand after a step: each table is read once, for the invariants and for the next choice."""
 
 from collections import defaultdict
+from datetime import date
 from functools import cached_property
 
 from django.utils import timezone
@@ -111,6 +112,11 @@ class Rows(OrganizationRows):
     @cached_property
     def plans(self):
         return [plan for one in self.versions for plan in timeline_of(one).plans([one], self.today)]
+
+    @cached_property
+    def passed_plans(self):
+        plans = [plan for version in self.versions for plan in timeline_of(version).plans([version], date.min)]
+        return [plan for plan in plans if plan.day <= self.today]
 
     @cached_property
     def outdated(self):

@@ -164,7 +164,7 @@ class ProposalsOfAbolished(Leftovers):
     def _sheets(self) -> Iterator[tuple[QuerySet, str]]:
         for kind in KINDS.values():
             model: Any = kind.model
-            sheets = model.objects.filter(status__in=UNDECIDED, valid_from=None, ends_on=None).order_by()
+            sheets = model.objects.filter(under_way(), ends_on=None, is_called_off=False).order_by()
             yield from ((sheets, field) for field in business_fields(kind))
 
 
@@ -280,7 +280,7 @@ class ChangedFacts(RecordRule):
         recent = Q()
         for name in sorted({*START_FIELDS, "linked_on"}.intersection(self.kind.editable)):
             recent |= Q((f"{name}__start__gt", (day - facts.RECENT).isoformat()))
-        undecided = Q(recent, status__in=UNDECIDED, valid_from=None, ends_on=None)
+        undecided = Q(recent, status__in=UNDECIDED, valid_from=None, ends_on=None, is_called_off=False)
         approved = _not_over(day) & ~Q(status=Status.MIGRATED) & Q(ahead) & self.not_ended(day)
         rows: QuerySet = self.model.objects.filter(undecided | approved, may_differ(self.kind))
         return rows
@@ -317,7 +317,7 @@ class UnlistedRecipients(RecordRule):
     def rows(self, day: date) -> QuerySet:
         has_file = Exists(self._links(day).filter(activity=OuterRef("activity")))
         rows: QuerySet = self.model.objects.filter(
-            _not_over(day) | Q(under_way(), ends_on=None), has_file, self.not_ended(day)
+            _not_over(day) | Q(under_way(), ends_on=None, is_called_off=False), has_file, self.not_ended(day)
         )
         return rows.exclude(partner_name="")
 

@@ -14,6 +14,7 @@ from common.working_days import is_closed
 from organization.permissions import RULES
 from records.models import Proposal
 from records.proposals.late_filings import was_filed_late
+from registry.coming import LATE_ACTIONS
 
 DAYS = 30  # of a period whose first day nobody chose
 # Lines of each list; a shorter period shows the others.
@@ -21,6 +22,7 @@ SHOWN = 100
 # What goes back on a step that was taken: a reason is demanded for each.
 _BACK = ("correct_", "undo_", "reopen_")
 CORRECTIONS = [action for action, rule in RULES.items() if rule.needs_reason and action.startswith(_BACK)]
+CORRECTIONS += LATE_ACTIONS
 
 
 @dataclass(frozen=True)

@@ -109,7 +109,10 @@ OUTCOMES: dict[str, Outcome] = {
     "approve_plan_change": Outcome(_PLAN, "を課長が承認し、情報公開課に提出しました。"),
     "accept_plan_change": Outcome(_PLAN, "が受理されました。"),
     "withdraw_plan_change": Outcome(
-        _PLAN, "は、差戻しまたは取下げにより終了しました。予定は変わりません。", handlers=_REVIEWERS
+        _PLAN,
+        "は、差戻しまたは取下げにより終了しました。予定は変わりません。",
+        {"理由": "return_reason"},
+        handlers=_REVIEWERS,
     ),
     "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),
     "publish_file_entry": _LISTED,

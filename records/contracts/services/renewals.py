@@ -17,7 +17,7 @@ from history.errors import DomainError
 from notices.services import tell
 from organization import paper_approvals, rules
 from organization.charge_holders import holders
-from organization.locks import locked
+from organization.locks import lock_rows, locked
 from organization.models import Department, Role, User
 from organization.models.departments import heir_for
 from organization.services import one_at_a_time
@@ -28,6 +28,7 @@ from records.models import OutsourcingVersion, Proposal, RenewalBatch, RenewalLi
 from records.models.renewals import BatchStatus, RenewalChoice
 from records.proposals.services.notifications import notify
 from records.review.services.contradictions import contradictions
+from registry.models import Activity
 
 _YEAR = timedelta(days=366)
 
@@ -131,6 +132,7 @@ def _approve(batch: RenewalBatch, version: str | None, action: str, actor: User)
     today, department = timezone.localdate(), _department(batch, actor)
     # Whoever begins a change or an end locks the record too, so what is read next stays true.
     records = OutsourcingVersion.objects.filter(pk__in=batch.lines.values("record")).order_by("pk")
+    lock_rows(Activity.objects.filter(pk__in=records.values("activity")))
     list(records.select_for_update().values_list("pk"))
     lines = yearly_contracts.marked_lines(batch)
     yearly_contracts.note_exclusions(lines, department, today)

@@ -48,7 +48,7 @@ def is_same(one: object, other: object) -> bool:
 
 def lasting(line: Sequence[Version], today: date | None = None) -> list[Version]:
     """Of versions in the order of their days, the last that has begun and all that are to come."""
-    begun = sum(one.valid_from <= (today or timezone.localdate()) for one in line)
+    begun = sum(version.valid_from <= (today or timezone.localdate()) for version in line)
     return list(line[max(begun - 1, 0) :])
 
 
@@ -282,7 +282,7 @@ class Timeline:
         raise NotImplementedError
 
     def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
-        """Those of these versions that come after `today`; with `date.min`, the past ones too. No query."""
+        """Yield their plans after `today`, without a query. With `date.min`, those that have passed come too."""
         raise NotImplementedError
 
     def activities(self, version: Version) -> list[int]:

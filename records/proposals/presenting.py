@@ -46,7 +46,7 @@ class Card:
 
     @cached_property
     def current(self) -> RecordVersion:
-        """Its links and steps lead to this version."""
+        """Return the version that the card's links and steps lead to."""
         return current_version(self.record)
 
     @property

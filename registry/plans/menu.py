@@ -89,7 +89,8 @@ def change_menu(
     waiting = next((one for one in changes if one.status in HANDED_ON), None)
     is_outdated = bool(waiting and why_outdated(waiting))
     may_ask = services.SUBMIT in allowed and (not waiting or is_outdated)
-    for plan in plans if may_ask else ():
+    open_plans = plans if may_ask else []
+    for plan in open_plans:
         day = format_date(plan.day - plan.offset)
         options.append(Option(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
         if plan.is_end:

@@ -104,10 +104,10 @@ def submit_plan_change(
     Without `chosen`, an activity takes all of `together` along. `last_days` gives, by key, the new ends of sheets whose
     start moves. `is_duplicate` calls off the whole entry. Raises OfficeOnly, and whatever its acceptance would today.
     """
-    its = plan.timeline
+    timeline = plan.timeline
     today = timezone.localdate()
     _, *others = together(plan, calls_off=on is None, is_duplicate=is_duplicate)
-    plans = [plan, *(other for other in others if (its.rank == 0 if chosen is None else other.key in chosen))]
+    plans = [plan, *(other for other in others if (timeline.rank == 0 if chosen is None else other.key in chosen))]
     _lock_entries(member.version for member in plans)
     locked(plan.version, actor, SUBMIT)
     if on is None and plan.follows_end:
@@ -136,7 +136,8 @@ def submit_plan_change(
         transaction.set_rollback(True)
     to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
     is_own = to_head and not rules.may(actor, "accept_plan_change")
-    change.department = heir_for(actor, its.department(plan.version), today)
+    owned = timeline.base(plan.version, today) if plan.day <= today else plan.version
+    change.department = heir_for(actor, timeline.department(owned), today)
     store(change, Write(actor, SUBMIT, ""), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED)
     return approve_plan_change(change, actor=actor) if rules.may_on(actor, "approve_plan_change", change) else change
 

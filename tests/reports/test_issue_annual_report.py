@@ -20,6 +20,8 @@ from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from organization.models import Role
 from organization.rules import NotPermitted
+from registry.coming import Plan
+from registry.plans.services import accept_plan_change, submit_plan_change
 from registry.services import abolish_activity
 from reports import sheets
 from reports.annual import annual_report
@@ -152,6 +154,13 @@ def issued_year():
 
 class TestAfterTheIssue:
     _rows, year = shared(issued_year, scope="class")
+
+    def test_an_activity_that_is_struck_out_as_a_duplicate_is_a_correction(self, year):
+        office = person(Role.OFFICE)
+        plan = Plan(year[0], year[0].valid_from)
+        asked = submit_plan_change(plan, on=None, is_duplicate=True, reason="重複のため", actor=office)
+        accept_plan_change(asked, actor=office)
+        assert "業務の登録数" in [difference.label for difference in corrections(AnnualReport.objects.get())]
 
     @settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
     @given(days=CHANGES)

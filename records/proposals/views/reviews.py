@@ -67,7 +67,7 @@ class CheckedStepView(CommentedStepView):
 
     @cached_property
     def checks(self) -> Checks:
-        return check_file(self.proposal)
+        return check_file(self.proposal, self.records)
 
     @cached_property
     def late(self) -> LateFiling | None:

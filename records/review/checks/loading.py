@@ -9,7 +9,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from printing.models import SheetLayout
-from records.models import Checklist, Paper, Proposal, Side
+from records.models import Checklist, Paper, Proposal, RecordVersion, Side
 from records.papers import clauses
 from records.papers.composing import heading_of
 from records.papers.extracting import attachments, measures
@@ -21,7 +21,7 @@ from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 _KINDS = {"paper-linkage": LINKAGE, "paper-outsourcing": OUTSOURCING, "paper-criterion": OUT_OF_PURPOSE}
 
 
-def read_file(proposal: Proposal) -> Reading:
+def read_file(proposal: Proposal, records: list[RecordVersion] | None = None) -> Reading:
     """The file as it stands; a fixed number of queries, however many papers it has."""
     rows = proposal.papers.in_use().prefetch_related(
         "sections", "measures", "attachments__attachment", "checklists__answers"
@@ -32,7 +32,7 @@ def read_file(proposal: Proposal) -> Reading:
     layouts = list(SheetLayout.objects.filter(code__in=codes).order_by(F("valid_from").asc(nulls_first=True)))
     day = proposal.form_date or timezone.localdate()
     read = [_read_paper(paper, _Wordings(layouts, paper.made_on or day)) for paper in papers]
-    return Reading(proposal, proposal.records(), read, clauses.attached_to(proposal))
+    return Reading(proposal, records or proposal.records(), read, clauses.attached_to(proposal))
 
 
 def with_typed_paper(reading: Reading, paper: Paper, wording: Wording, texts: Mapping[str, str]) -> Reading:

@@ -5,7 +5,7 @@ from functools import cached_property
 from uuid import UUID, uuid4
 
 from records.interview.unconfirmed import Unconfirmed
-from records.models import CheckAnswer, Proposal
+from records.models import CheckAnswer, Proposal, RecordVersion
 from records.review.checks import RULES, Finding, Level, Rule
 from records.review.checks.loading import read_file
 from records.review.checks.reading import Reading
@@ -104,9 +104,9 @@ class Checks:
         return [one for one in silent if one.rule.examines(self.reading)]
 
 
-def check_file(proposal: Proposal) -> Checks:
+def check_file(proposal: Proposal, records: list[RecordVersion] | None = None) -> Checks:
     """Every rule that is about this file; an answer that was taken back counts as none."""
-    return check_reading(read_file(proposal))
+    return check_reading(read_file(proposal, records))
 
 
 def check_reading(reading: Reading) -> Checks:

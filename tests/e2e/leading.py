@@ -56,7 +56,10 @@ class Walk:
             page.goto(start)
 
     def _count_swap(self, request):
-        if request.headers.get("hx-target") == "main" and not request.redirected_from:
+        if request.headers.get("hx-target") != "main" or request.redirected_from:
+            return
+        # A live preview inherits its form's target, but only redraws the paper.
+        if b"preview=1" not in (request.post_data_buffer or b"").split(b"&"):
             self.visited.append(request.url)
 
     @property

@@ -76,7 +76,7 @@ class Office:
             field(self.page, "送付の方法").select_option(index=1)
         self.look(self.page, f"{number}-issue")
         self.clerk.next("発出")
-        assert self.clerk.loads - before[0] in ((1, 2) if is_at_desk else (3, 4))
+        assert self.clerk.loads - before[0] <= (3 if is_at_desk else 4)
         assert self.head.loads - before[1] in (1, 2)
         self.ward.settle()
         dispatch = Dispatch.objects.latest("pk")

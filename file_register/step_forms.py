@@ -19,7 +19,7 @@ from web.forms import StepForm, area
 class AbolishPersonalFileForm(AbolitionForm):
     """個人情報ファイルの廃止: from when the ward no longer holds it."""
 
-    on = day_field("廃止日", "保有しなくなった最初の日。例：R4.4.1")
+    on = day_field("廃止日（この日から廃止）", "保有しなくなった最初の日。例：R4.4.1")
 
 
 class RenameSectionForm(StepForm):

@@ -8,11 +8,12 @@ from typing import Any
 
 from django.db import models
 
-from common import fiscal_year
+from common import fiscal_year, last_days
 from common.templatetags.ui import moment_text
 from common.wareki import format_date
 from history import actions, deleted
 from history.keyed_texts import Decrypted
+from history.versions import VersionModel
 
 
 @dataclass(frozen=True)
@@ -146,11 +147,20 @@ def _entry(row: models.Model, before: Any, after: Any, names: "_Names", subject:
         action_label=after.action_label,
         reason=after.history_change_reason,
         subject=subject,
-        changes=_changes(before, after, names) if before else [],
+        changes=_changes_on_page(row, before, after, names) if before else [],
         row=row,
         before=before,
         after=after,
     )
+
+
+def _changes_on_page(row: models.Model, before: Any, after: Any, names: "_Names") -> list[Change]:
+    """The end of a setting's period is shown as its form asks for it."""
+    old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
+    if old == new or isinstance(row, VersionModel):
+        return _changes(before, after, names)
+    end = Change(last_days.last_day_label(type(row)), last_days.last_day_text(old), last_days.last_day_text(new))
+    return [*_changes(before, after, names, [last_days.STORED]), end]
 
 
 def _changes(before: Any, after: Any, names: "_Names", without: Collection[str] = ()) -> list[Change]:

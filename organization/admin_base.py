@@ -15,6 +15,7 @@ from django.utils.text import smart_split
 
 from common.formfields import WholeDateField
 from common.forms import take_texts_as_seen
+from common.last_days import LastDayForm, last_day_label, last_day_text
 from common.limits import limit_texts
 from common.text import spellings
 from history import changes
@@ -37,11 +38,12 @@ class _WithReason(forms.ModelForm):
     )
 
 
-class _WithLimits(forms.ModelForm):
+class _WithLimits(LastDayForm, forms.ModelForm):
     """Every text has a limit, and what is off is hidden, as on the application's own pages."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.ask_last_day(type(self.instance))
         hide_settings(self)
 
     def full_clean(self) -> None:
@@ -125,7 +127,9 @@ class ReferenceAdmin(ReadOnlyAdmin):
 
     def get_list_display(self, request: HttpRequest) -> list[Any]:
         """With the period in 和暦."""
-        return [self.field_cell(one) if one in ("valid_from", "valid_to") else one for one in self.list_display]
+        last_day = text_cell(last_day_label(self.model), lambda row: last_day_text(row.valid_to), "valid_to")
+        cells = [last_day if name == "valid_to" else name for name in self.list_display]
+        return [self.field_cell(cell) if cell == "valid_from" else cell for cell in cells]
 
     def has_add_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """By the table."""

@@ -185,7 +185,8 @@ class FilingRegistrationForm(RegistrationForm):
         if is_activity and len(self.parts) == 1:
             del self.fields["publish"]
         if lead.ends_on:
-            self.fields["on"].label, self.fields["on"].help_text = "廃止の日", "この日から効力を失います。"
+            self.fields["on"].label = "廃止の日（この日から廃止）"
+            self.fields["on"].help_text = "この日から効力を失います。"
             del self.fields["registered_on"]
 
     def clean_number(self) -> str:
@@ -212,7 +213,7 @@ class NumberForm(StepForm):
 class AbolishActivityForm(AbolitionForm):
     """業務の廃止: from which day, and why."""
 
-    on = day_field("廃止年月日", "例：R5.4.1。この日から効力を失います。前日までは有効です。")
+    on = day_field("廃止年月日（この日から廃止）", "3月31日まで行う業務は、4月1日です。例：R5.4.1")
 
 
 NOTICE = tuple(NoticeFields.base_fields)

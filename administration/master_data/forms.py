@@ -12,6 +12,7 @@ from administration.master_data.registry import Master
 from administration.master_data.services import lock_of
 from common.formfields import WholeDateField
 from common.forms import WardFormMixin
+from common.last_days import LastDayForm
 from organization.module_fields import hide_settings
 from organization.modules import is_on
 from web.forms import ECHO, area
@@ -20,7 +21,7 @@ REASON = "change_reason"  # as in the admin, whose forms ask for it under this n
 _LAST = ("position", "valid_from", "valid_to", "source_note", REASON)
 
 
-class MasterForm(WardFormMixin, forms.ModelForm):
+class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
     """A row with its lock, and with the reason where it is stored already."""
 
     SECTIONS = ()  # two columns, as a CaseForm
@@ -30,10 +31,11 @@ class MasterForm(WardFormMixin, forms.ModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.ask_last_day(type(self.instance))
         if self.shown:
             self.fields = {name: self.fields[name] for name in (*self.shown, "lock")}
             self.fields["valid_to"].required = True
-            self.fields["valid_to"].help_text = "この日から適用されなくなります。前日までの記録には影響しません。"
+            self.fields["valid_to"].help_text = "この日まで適用します。この日までの記録には影響しません。"
         if not self.is_bound:
             self.initial["lock"] = lock_of(self.instance)
         if self.instance.pk is not None:

@@ -18,6 +18,7 @@ from common.templatetags.ui import chip
 from organization import rules
 from organization.models import User
 from web.columns import DATE, NUMBER, Column, field_columns
+from web.last_day_columns import last_day_column
 
 _CELL = 60  # characters of a long text in a list
 _YES_OR_NO = {True: "はい", False: "いいえ"}
@@ -50,7 +51,7 @@ def columns_of(master: Master, today: date, *, may_edit: bool) -> list[Column]:
     first, *rest = (_column(master, one) if isinstance(one, str) else one for one in master.columns)
     columns = [replace(first, link=lambda row: row_url("view_master", master, row), css=""), *rest]
     if master.has_period:
-        columns += [_column(master, "valid_from"), _column(master, "valid_to")]
+        columns += [_column(master, "valid_from"), last_day_column(master.model)]
         columns.append(Column("状態", lambda row: state_of(row, today), html=lambda row: state_chip(row, today)))
     columns += field_columns(master.model, *(name for name in master.filters if name not in master.columns))
     if may_edit:

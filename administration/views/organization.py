@@ -10,6 +10,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.html import format_html
 
+from common.last_days import last_day
 from common.paging import ListPage
 from common.templatetags.ui import chip
 from common.text import row_number
@@ -24,6 +25,7 @@ from signin.presenting import directory_note
 from web.columns import Column, words_column
 from web.editing import ServiceFormView
 from web.filters import SearchFilter
+from web.last_day_columns import last_day_column
 from web.lists import ListView
 from web.refusals import refusals_in
 from web.routes import link_to
@@ -69,7 +71,7 @@ class DepartmentListView(OnADayListView):
         Column("上位の組織", lambda department: department.parent and department.parent.full_name, "muted"),
         Column("責任者の職名", "head_title"),
         Column("設置日", "valid_from", "num"),
-        Column("廃止日", "valid_to", "num"),
+        last_day_column(Department),
         words_column("承継", _ties),
     ]
     filters = [SearchFilter(label="組織または上位の組織の名称で検索", fields=("name", "parent__name"))]
@@ -82,6 +84,7 @@ def view_department(request: HttpRequest, pk: int) -> HttpResponse:
     asked = as_of(request)
     context = {
         "department": department,
+        "last_day": last_day(department.valid_to),
         "as_of": asked,
         "rules": department.rules_on(asked.day),
         "before": department.predecessions.select_related("before__parent").order_by("on", "pk"),
@@ -110,7 +113,7 @@ class PeopleListView(OnADayListView):
         Column("所属", "department.full_name", link=link_to("view_department", "department_id")),
         Column("役割", "title"),
         Column("開始日", "valid_from", "num"),
-        Column("終了日", "valid_to", "num"),
+        last_day_column(Assignment),
     ]
     filters = [SearchFilter(label="氏名または組織の名称で検索", fields=("user__name", "department__name"))]
 

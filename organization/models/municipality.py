@@ -187,5 +187,5 @@ class OrganHead(TrackedModel):
     def clean(self) -> None:
         """An 実施機関 has one head at a time."""
         if other := OrganHead.objects.overlapping(self).filter(organ=self.organ_id).first():
-            message = f"「{other}」と期間が重なっています。先に前任者の「退任日の翌日」を入力してください。"
+            message = f"「{other}」と期間が重なっています。先に前任者の「在任の最終日」を入力してください。"
             raise ValidationError({"valid_from": message})

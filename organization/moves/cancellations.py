@@ -155,7 +155,7 @@ def _restore_departments(change: OrganizationChange, write: Write) -> None:
     rows = list(Department.objects.filter(pk__in=logged).select_related("parent").order_by("pk"))
     if edited := [row for row in rows if values_of(row, Department) != logged[row.pk]["after"]]:
         raise NotCancellable(
-            f"{_named(edited)}の設置日または廃止日が、改正の後に変更されています。組織の編集で元に戻してから、取り消してください。"
+            f"{_named(edited)}の設置日または存続の最終日が、改正の後に変更されています。組織の編集で元に戻してから、取り消してください。"
         )
     created = [row for row in rows if logged[row.pk]["before"] is None]
     ended = [row for row in rows if row not in created]

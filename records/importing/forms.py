@@ -70,7 +70,7 @@ class MigrateRecordForm(_PartialRecordForm):
             "business": self._business_field("目的外利用する業務" if kind is OUT_OF_PURPOSE else "業務"),
             "department": forms.ModelChoiceField(departments, label="所管課", empty_label="選択してください"),
             "start": _date("開始年月日", "例：R3.4.1、平成12年4月", required=True),
-            "end": _date("終了年月日", "継続している場合は空欄にします。"),
+            "end": _date("終了年月日（最終日）", "継続している場合は空欄にします。"),
             "registered_on": WholeDateField(
                 label="登録年月日",
                 required=False,

@@ -8,7 +8,7 @@ from common.validators import long_text
 from history.locking import CountedSaves
 from history.models import TrackedModel
 
-FORMER_NAMES = (Column("name", "旧名称", needed=True), Column("until", "使用終了日", is_date=True))
+FORMER_NAMES = (Column("name", "旧名称", needed=True), Column("until", "新名称の初日", is_date=True))
 CERTIFICATIONS = (
     Column("name", "認証（プライバシーマークなど）", needed=True),
     Column("number", "登録番号"),

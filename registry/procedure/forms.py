@@ -104,7 +104,7 @@ class CorrectDayForm(StepForm):
 class CorrectAbolitionForm(StepForm):
     """廃止の訂正."""
 
-    on = day_field("正しい廃止の日", "例：R5.4.1。この日から効力を失います。")
+    on = day_field("正しい廃止の日（この日から廃止）", "例：R5.4.1。この日から効力を失います。")
     abolition_reason = forms.CharField(label="廃止の理由", widget=area(2))
     reason = correction_reason()
 

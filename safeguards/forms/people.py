@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from assessments.models import AssessedWork
 from audits.forms.boxes import sections_today
+from common.last_days import LastDayForm
 from common.plausibility.kinds import Kind, doubt
 from common.rows import MOST_ROWS, Column, RowsFormField
 from common.tables.limits import MAX_BYTES
@@ -48,7 +49,7 @@ class DesignateForm(CaseForm):
         label="名簿のファイル",
         required=False,
         help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"
-        "所管課、区分、事務、指定日、解除日の列があれば、その値を優先します。",
+        "所管課、区分、事務、指定日、解除日（この日から解除）の列があれば、その値を優先します。",
     )
     table = forms.CharField(widget=forms.HiddenInput, required=False, max_length=MAX_BYTES)  # that was previewed
     token = token_field()
@@ -112,11 +113,15 @@ class DesignateForm(CaseForm):
         return {"lines": typed or given["file"].rows, "defaults": defaults, "token": given["token"]}
 
 
-class DesignationForm(RowForm):
+class DesignationForm(LastDayForm, RowForm):
     """指定の編集・解除."""
 
     model, VALUES = Designation, roster.FIELDS
     lock = lock_field()
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.ask_last_day(Designation)
 
 
 class CourseForm(RowForm):

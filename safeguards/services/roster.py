@@ -61,7 +61,7 @@ def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
     found = [
         f"{f'{department.name}の' if department else ''}{one.get_kind_display()}は、"
         f"{format_date(other.valid_from)}から「{one.name}」と「{other.name}」の期間が重複しています。"
-        "交代の場合は、前任者の解除日を入力してください。"
+        "交代の場合は、前任者の「指定の最終日」を入力してください。"
         for (_, department), holders in posts.items()
         for one, other in combinations(holders, 2)
         if saved & {one.pk, other.pk} and _overlap(one, other)
@@ -169,7 +169,7 @@ def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, 
     others = Designation.objects.standing().filter(number=row.number).exclude(pk=row.pk)
     if any(_role(one) == _role(row) and _overlap(one, row) for one in others):
         raise ValidationError(
-            {"valid_to": "同じ職員の同じ指定と、期間が重複します。指定日か解除日を変更してください。"}
+            {"valid_to": "同じ職員の同じ指定と、期間が重複します。指定日か指定の最終日を変更してください。"}
         )
     return row
 

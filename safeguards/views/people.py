@@ -44,6 +44,7 @@ from web.columns import DATE, Column, Kind
 from web.figures import NOT_APPLICABLE, OPEN, OVERDUE, SECTION
 from web.filters import ChipFilter, SearchFilter
 from web.forms import ReasonForm
+from web.last_day_columns import last_day_column
 from web.refusals import refusals_in
 from web.routes import link_to
 
@@ -82,7 +83,7 @@ class RosterView(YearListView):
                 kind=Kind.CHOICE,
             ),
             Column("指定日", "valid_from", DATE),
-            Column("解除日", "valid_to", DATE),
+            last_day_column(Designation),
         ]
 
     def get_queryset(self) -> Any:
@@ -155,7 +156,7 @@ class EditDesignationView(SafeguardFormView):
     service = roster.edit_designation
     heading = "指定の編集・解除"
     explanation = (
-        "担当を外れた場合は、解除日を入力します。職員番号、区分または事務の誤りは、取り消してから登録し直します。"
+        "担当を外れた場合は、指定の最終日を入力します。職員番号、区分または事務の誤りは、取り消してから登録し直します。"
     )
     template_name = "safeguards/designation_form.html"
 

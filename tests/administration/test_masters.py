@@ -48,7 +48,7 @@ def opened(client, address):
     """What a browser would send from the page as it opens."""
     answer = client.get(address)
     assert answer.status_code == 200, address
-    values = {field.name: field.value() for field in answer.context["form"]}
+    values = {field.html_name: field.value() for field in answer.context["form"]}
     return {name: value for name, value in values.items() if value is not None and value is not False}
 
 

@@ -164,7 +164,7 @@ def test_page_says_what_is_wrong_beside_the_field(ward):
     version = ward.versions["registered"]
     client = ward.client("情報公開課")
     for sent, field, message in [
-        ({"on": "", "reason": REASON}, "on", "廃止年月日を入力してください。"),
+        ({"on": "", "reason": REASON}, "on", "廃止年月日（この日から廃止）を入力してください。"),
         ({"on": "R3.4.1", "reason": REASON}, "on", "現在の内容の効力は令和3年4月1日に始まりました。"),
         ({"on": "R5.4.1", "reason": ""}, "reason", "理由を入力してください。"),
     ]:

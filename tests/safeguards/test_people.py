@@ -126,7 +126,7 @@ def test_two_managers_of_one_department_at_once_are_saved_with_a_warning(ward):
     department, manager = ward.nursery, {"kind": "manager", "valid_from": LATER}
     assert made.designate(department, "71", kind="manager").notes == []
     (warning,) = made.designate(department, "72", **manager).notes
-    assert all(words in warning for words in ("保育課の保護責任者", "「見本 71」と「見本 72」", "解除日"))
+    assert all(words in warning for words in ("保育課の保護責任者", "「見本 71」と「見本 72」", "指定の最終日"))
     first, client = Designation.objects.get(number="71"), signed_in(ward.office)
     for lock, (last, overlaps) in enumerate([(LATER + timedelta(days=1), True), (LATER, False)]):
         sent = {"name": first.name, "valid_from": first.valid_from, "valid_to": last, "lock": lock}

@@ -15,7 +15,7 @@ from web.forms import area, day_box
 
 
 def _last_day() -> WholeDateField:
-    return day_box("終了する日", help_text="利用・提供・委託・結合を行う最終日")
+    return day_box("終了する日（最終日）", help_text="利用・提供・委託・結合を行う最終日")
 
 
 def _reason() -> forms.CharField:

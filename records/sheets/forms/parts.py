@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.db.models import Q
 
+from common.last_days import last_day_text
 from common.wareki import format_date
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
 from records.sheets.forms.folding import Fold
@@ -100,7 +101,7 @@ class CriterionField(forms.ModelChoiceField):
 
     def label_from_instance(self, obj: Any) -> str:
         """「類型1　あらかじめ収集された情報により…」."""
-        until = f"（{format_date(obj.valid_to)}より前）" if obj.valid_to else ""
+        until = f"（{last_day_text(obj.valid_to)}まで）" if obj.valid_to else ""
         return f"類型{obj.number}{until}　{obj.wording[:60]}"
 
 

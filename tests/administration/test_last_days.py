@@ -1,0 +1,53 @@
+"""Every page asks for the last day of a period, and a posted `valid_to` is still the day after."""
+
+from datetime import date
+
+import pytest
+from django.contrib import admin
+from django.urls import reverse
+
+from administration.master_data.forms import form_for
+from administration.master_data.registry import all_masters
+from history.writing import SYSTEM
+from organization.admin_base import ReferenceAdmin
+from organization.models import Role
+from records.models import ReminderDay
+from safeguards.forms.people import DesignationForm
+from tests.organization.factories import person
+from tests.visiting import Visitor
+
+pytestmark = pytest.mark.django_db
+APRIL = date(2031, 4, 1)
+
+
+def test_no_form_asks_for_the_day_after(rf):
+    request = rf.get("/")
+    request.user = person(Role.ADMIN)
+    classes = [DesignationForm, *(form_for(master) for master in all_masters().values() if master.has_period)]
+    classes += [page.get_form(request) for page in admin.site._registry.values() if isinstance(page, ReferenceAdmin)]
+    forms = [form for form in (cls(initial={"valid_to": APRIL}) for cls in classes) if "valid_to" in form.fields]
+    assert len(forms) > 40
+    for form in forms:
+        assert form["valid_to"].label.endswith("最終日"), form
+        assert 'name="last_day" value="令和13年3月31日"' in str(form["valid_to"]), type(form)
+
+
+@pytest.mark.parametrize("route", ["edit_master", "end_master", "admin"])
+@pytest.mark.parametrize("sent", [{"last_day": "R13.3.31"}, {"valid_to": "2031-04-01"}])
+def test_the_last_day_is_included(route, sent):
+    row = ReminderDay(days=45, valid_from=date(2031, 3, 31)).save_as(SYSTEM, action="edit_reference")
+    (master,) = [master for master in all_masters().values() if master.model is ReminderDay]
+    url = reverse("admin:records_reminderday_change", args=[row.pk])
+    if route != "admin":
+        url = reverse(route, args=[master.code, row.pk])
+    client = Visitor(person(Role.OFFICE)).client
+    values = {"days": 45, "valid_from": "R13.3.31", "basis": "見本", "change_reason": "見直し"}
+    values["lock"] = row.history.get().history_id
+    assert "初日（令和13年3月31日）以後の日に" in client.post(url, values | {"last_day": "R13.3.30"}).text
+    assert client.post(url, values | sent).status_code in (302, 303)
+    row.refresh_from_db()
+    assert row.valid_to == APRIL
+    lists = [master.list_url, reverse("admin:records_reminderday_changelist")]
+    for shown in (url, reverse("view_master", args=[master.code, row.pk]), *lists):
+        page = client.get(shown).text
+        assert ("適用の最終日" in page, "13年4月1日" in page or "13.4.1" in page) == (True, False), shown

@@ -31,10 +31,11 @@ from organization.department_names import full_name_of
 from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
+from registry.coming_lists import COMING, RegisterListView
 from registry.misfits.queries import marks, with_marks
 from registry.models import Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
-from web.batches import BatchListView, print_as_job
+from web.batches import print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.editing import ServiceFormView
 from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
@@ -63,7 +64,7 @@ def _register_cell(row: listing.Row) -> SafeString:
     return format_html("{}", _register_text(row))
 
 
-class PersonalFileListView(BatchListView):
+class PersonalFileListView(RegisterListView):
     """The files in force on a day, or those under way that the user may see (file_register.listing)."""
 
     template_name = "file_register/personal_file_list.html"
@@ -122,9 +123,20 @@ class PersonalFileListView(BatchListView):
         self.conditions = {("state", code): one for code, one in states.items()}
         self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
         self.shown = ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", USUAL_STATE))
+        return self._versions(self.conditions[self.shown])
+
+    def get_coming(self) -> QuerySet | None:
+        if self.shown != ("state", USUAL_STATE) or self.counts.get(("state", COMING)) == 0:
+            return None
+        return self._versions(self.conditions["state", COMING])
+
+    def describe_coming(self, version: PersonalFileVersion) -> tuple[str, str, str]:
+        return version.name, reverse("view_personalfile", args=[version.file_id]), version.department.name
+
+    def _versions(self, shown: Q) -> QuerySet:
         changes = PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED)
         in_sight = rules.permitted(changes, self.user, "view_personalfileversion")
-        return self.found.filter(self.conditions[self.shown]).annotate(is_changing=Exists(in_sight))
+        return self.found.filter(shown).annotate(is_changing=Exists(in_sight))
 
     def filter_q(self, rows: QuerySet, text: str) -> QuerySet:
         return rows.filter(VERSIONS.matches(text))

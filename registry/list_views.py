@@ -22,12 +22,12 @@ from organization import rules
 from organization.department_names import full_name_of
 from organization.models import Department
 from registry import statistics
+from registry.coming_lists import COMING, RegisterListView
 from registry.count_columns import GROUP, count_columns
 from registry.models import UNDECIDED, ActivityVersion
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from registry.search import VERSIONS
 from registry.sheets import BATCH
-from web.batches import BatchListView
 from web.columns import ASCENDING, Column, Kind, field_columns
 from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
@@ -43,7 +43,7 @@ _EXTRA = [
 _COUNTED: Memo[Any] = Memo()
 
 
-class ActivityListView(BatchListView):
+class ActivityListView(RegisterListView):
     """The businesses in force on a day, or those under way that the user may see."""
 
     template_name = "registry/activity_list.html"
@@ -93,6 +93,18 @@ class ActivityListView(BatchListView):
         self.conditions = {("state", code): one for code, one in states.items()} | {"shown": shown}
         self.conditions |= {(name, "1"): state & mark for name, mark in _MARKS.items()}
         self.conditions["deceased"] = shown & _MARKS["deceased"]
+        return self._versions(shown)
+
+    def get_coming(self) -> QuerySet | None:
+        if self.movement or "state" in self.values or self.counts.get(("state", COMING)) == 0:
+            return None
+        marks = [mark for name, mark in _MARKS.items() if name in self.values]
+        return self._versions(Q(self.conditions["state", COMING], *marks))
+
+    def describe_coming(self, version: ActivityVersion) -> tuple[str, str, str]:
+        return version.name, reverse("view_activity", args=[version.activity_id]), version.department.name
+
+    def _versions(self, shown: Q) -> QuerySet:
         changes = ActivityVersion.objects.filter(activity=OuterRef("activity"), status__in=UNDECIDED)
         in_sight = rules.permitted(changes, self.user, "view_activityversion")
         rows = self.found.filter(shown).with_first_registered_on().annotate(is_changing=Exists(in_sight))

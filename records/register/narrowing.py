@@ -16,8 +16,8 @@ from records.register.links import SIDES
 from records.sheets.kinds import RecordKind
 from registry.models import Activity
 
-# What a list shows of the records that have begun: those in force, unless one of these is asked for (`?state=`).
-STATES = {"ended": "終了済", "all": "すべて"}
+# What a list shows: the records in force, unless one of these is asked for (`?state=`).
+STATES = {"coming": "効力発生前", "ended": "終了済", "all": "すべて"}
 IN_FORCE = "有効"
 
 _SIDE_WORDS = {"using": "（利用側）", "providing": "（提供側）"}
@@ -25,12 +25,14 @@ _DEPARTMENTS = {"provider": "提供する課", "holder": "所管課"}
 
 
 def standing(kind: RecordKind, state: str, day: date) -> QuerySet:
-    """The records of a kind in force on `day`; those that are over by then, or all that have begun, as `state` says.
+    """The records of a kind in force on `day`; or, as `state` says, those to come, those over, or all that have begun.
 
     A record that is over is shown as it was last.
     """
     if state not in STATES:
         return kind.model.objects.as_of(day)
+    if state == "coming":
+        return kind.model.objects.filter(valid_from__gt=day, is_superseded=False)
     begun = kind.model.objects.filter(valid_from__lte=day, is_superseded=False)
     same = {kind.identity: OuterRef(kind.identity)}
     last = begun.filter(~Exists(begun.filter(**same, valid_from__gt=OuterRef("valid_from"))))

@@ -11,7 +11,7 @@ from exchange.states import by_number
 from organization import rules
 from organization.department_names import full_name_of
 from records.contracts.views.supervision_columns import supervision_columns
-from records.models import Proposal
+from records.models import Proposal, RecordVersion
 from records.models.proposals import PROPOSAL_OWNER
 from records.models.record_versions import OWNER
 from records.proposals.late_filings import MARK, was_filed_late
@@ -20,12 +20,12 @@ from records.register import narrowing
 from records.register.hits import PROPOSAL
 from records.register.present_names import with_present_names
 from records.register.views import record_columns
-from records.search import VERSIONS
+from records.search import VERSIONS, title_of
 from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.sheets.registration import BATCHES
 from records.states import Status
+from registry.coming_lists import COMING, RegisterListView
 from search.queries import matches
-from web.batches import BatchListView
 from web.columns import Column, Kind, extra_column, state_column, words_column
 from web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from web.lists import ListView
@@ -68,7 +68,7 @@ class ProposalListView(ListView):
         return rows.filter(matches(PROPOSAL, text, identity="pk", registered=Q(pk__in=[])))
 
 
-class RecordListView(BatchListView):
+class RecordListView(RegisterListView):
     """電算結合・目的外利用・外部委託・外部提供: the records of the URL's kind in force on a day, or over by then."""
 
     template_name = "records/record_list.html"
@@ -105,6 +105,14 @@ class RecordListView(BatchListView):
             self.apply_filters(rows, without=("q", "state")), self.request.GET, self.day
         )
         return rows.filter(VERSIONS[self.kind.code].matches(self.values["q"])) if "q" in self.values else rows
+
+    def get_coming(self) -> QuerySet | None:
+        if self.values.get("state") in (COMING, "ended"):
+            return None
+        return self.filter_queryset(narrowing.standing(self.kind, COMING, self.day).select_related("activity"))
+
+    def describe_coming(self, version: RecordVersion) -> tuple[str, str, str]:
+        return title_of(version), version.get_absolute_url(), version.department_name
 
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""

@@ -13,6 +13,7 @@ from common.wareki import format_date
 from file_register.models import FileActivity, PersonalFile
 from history.facts import REFRESH, summary
 from records.contracts import yearly_contracts
+from records.contracts.companies import company_periods, period_with
 from records.contracts.partner_names import PartnerBook, partner_key
 from records.models import OutsourcingVersion, Proposal, RecordVersion
 from records.models.outsourcings import Renewal
@@ -188,10 +189,11 @@ class MissingCertificates(RecordRule):
         return super().read(rows).annotate(next_partner=next_partner, was_ended=was_ended)
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Misfit]:
-        book = PartnerBook()
+        periods = company_periods(row.outsourcing_id for row in rows)
+        undecided = yearly_contracts.undecided(rows, day)
         for row in rows:
-            goes_on = row.next_partner and partner_key(row.next_partner) in map(partner_key, partner_names(row, book))
-            if goes_on or (row.partner_is_open and row.next_partner):
+            period = period_with(periods.get(row.outsourcing_id, []), row.pk)
+            if row.pk in undecided or (period and period.latest != row):
                 continue
             words = (
                 f"「{row.partner_name}」への委託は{format_date(row.last_day)}に終了していますが、"

@@ -10,7 +10,7 @@ from django.db.models import CharField, Q, TextField
 from common.rows import RowsField
 from organization.models import Department, Succession
 from organization.names import named_by
-from records.models import LinkageVersion, Paper, PaperSection, Partner, Proposal, RecordVersion
+from records.models import LinkageVersion, OutsourcingVersion, Paper, PaperSection, Partner, Proposal, RecordVersion
 from records.register import present_names
 from records.register.hits import PROPOSAL, alone, other_side, read_number, shown, state_of
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
@@ -114,7 +114,7 @@ def _fields(kind: RecordKind) -> list[tuple[str, str]]:
 
 
 def _holds_words(column: Any) -> bool:
-    if isinstance(column, RowsField):
+    if isinstance(column, RowsField) or column.name == "arrangement":
         return True
     return isinstance(column, CharField | TextField) and not column.choices
 
@@ -127,6 +127,7 @@ def _texts(kind: RecordKind, versions: Sequence[RecordVersion]) -> dict[int, dic
         version.pk: {
             **others.get(version.pk, {}),
             "name": version.activity_name,
+            **({"arrangement": version.get_arrangement_display()} if isinstance(version, OutsourcingVersion) else {}),
             "council": "、".join(_councils(version)),
             **{column.name: _rows(column, getattr(version, column.name)) for column in rows},
         }

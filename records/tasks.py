@@ -32,7 +32,7 @@ from records.states import UNDECIDED, Status
 from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
 from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
-from web.tasks.sources import RETURNED_FIRST
+from web.tasks.sources import MONTH, RETURNED_FIRST
 
 AHEAD = 366  # days for which the calendar has the ends of periods
 _SURVEYS = Calendar("surveys", "状況調査", 80)
@@ -362,9 +362,11 @@ class RenewalsToApprove(TaskSource):
 
 @register
 class Inspections(TaskSource):
-    """In the calendar from the start, and a task once it is overdue."""
+    """In the calendar from the start, and a task from a month before its day."""
 
-    code, title, order = "inspections", "実地検査の期限を過ぎた外部委託", 120
+    code = "inspections"
+    title = "実地検査が必要な外部委託"
+    order = 120
     verb, button = "委託先を検査する", "記録"
     actions = ("add_supervision",)
     counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
@@ -378,13 +380,14 @@ class Inspections(TaskSource):
         return next_inspections(rows, self.day)
 
     def is_pressing(self, item: Inspection) -> bool:
-        return item.due_on < self.day
+        return item.due_on <= min(self.day + timedelta(days=MONTH), item.company_until)
 
     def url_of(self, row: Inspection) -> str:
         return row.url
 
     def task(self, row: Inspection) -> Task:
-        return self.line(row, state=("returned", "期限超過"), step_url=row.add_url)
+        state = ("returned", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
+        return self.line(row, state=state, step_url=row.add_url)
 
     def dates(self, row: Inspection) -> Iterator[Due]:
         return self.entry(row, departments=[row.department])

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from file_register.models import PersonalFileVersion
 from history.versions import VersionModel
+from incidents.cases.contractors import contract_of, without_other_companies
 from incidents.models import Incident
 from organization import rules
 from organization.models import User
@@ -73,6 +74,9 @@ def linked(incident: Incident) -> list[Linked]:
     for name, register in REGISTERS.items():
         if (key := getattr(incident, f"{name}_id")) is not None:
             label = str(Incident._meta.get_field(name).verbose_name)
+            if name == "outsourcing" and (sheet := contract_of(incident)):
+                found.append(Linked(label, f"{register.words(sheet)}　{sheet.partner_name}", sheet.get_absolute_url()))
+                continue
             for version in register.newest(**{register.identity: key}):
                 found.append(Linked(label, register.words(version), reverse(register.page, args=[version.pk])))
     return found
@@ -83,7 +87,8 @@ def incidents_panel(user: User, subject: object) -> str:
     if (about := _about(subject)) is None or not rules.may(user, "view_incident"):
         return ""
     rows = rules.permitted(Incident.objects.standing().filter(about), user, "view_incident")
-    return render_to_string("incidents/_related.html", {"incidents": rows.order_by("-occurred_on__start", "-pk")})
+    incidents = without_other_companies(rows.select_related("partner").order_by("-occurred_on__start", "-pk"), subject)
+    return render_to_string("incidents/_related.html", {"incidents": incidents})
 
 
 def _about(subject: object) -> Q | None:
@@ -108,12 +113,3 @@ def _naming(field: str, named: Q) -> Q:
     """An incident that does not name one itself has that of its contract."""
     contracts = OutsourcingVersion.objects.filter(named, valid_from__isnull=False)
     return named | Q(outsourcing__in=contracts.values("outsourcing"), **{field: None})
-
-
-def contract_of(incident: Incident) -> OutsourcingVersion | None:
-    """Its contract as it was when the incident occurred, else in its last version."""
-    if incident.outsourcing_id is None:
-        return None
-    versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
-    day = incident.occurred_on.start
-    return (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()

@@ -173,6 +173,15 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     outsourcing = models.ForeignKey(
         "records.Outsourcing", models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="外部委託"
     )
+    # It says which of the contract's companies is meant (incidents.cases.contractors).
+    contract_version = models.ForeignKey(
+        "records.OutsourcingVersion",
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="+",
+        verbose_name="委託先の記録票",
+    )
     provision = models.ForeignKey(
         "records.Provision", models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="外部提供"
     )

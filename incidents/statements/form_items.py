@@ -13,7 +13,7 @@ from common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from common.regime import Body
 from common.repeated_reads import read_once
 from common.wareki import format_date
-from incidents.cases.links import contract_of
+from incidents.cases.contractors import contract_of
 from incidents.duties.holders import holders_of
 from incidents.duties.scope import read_scope
 from incidents.duties.standing import duties_of

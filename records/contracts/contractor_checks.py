@@ -1,26 +1,35 @@
 """What a contractor is checked on: the items of the two checklists of an outsourcing, which the office may edit."""
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from printing.models import SheetLayout
+from records.contracts.companies import company_periods, period_of_fact, period_with
+from records.models import OutsourcingVersion
 from records.models.supervision import UNMET, SupervisionEntry
 
 BEFORE_CHOOSING, CLAUSES = "選定前の確認", "契約の条項"
 _LAYOUTS = {"checklist-outsourcing-ward": BEFORE_CHOOSING, "checklist-outsourcing-partner": CLAUSES}
 
 
-def unmet_checks(outsourcings: Iterable[int]) -> dict[int, dict[str, date]]:
-    """By outsourcing, the items whose latest result is 否, each with the day of that; one query."""
-    found: dict[int, dict[str, date]] = {key: {} for key in outsourcings}
-    entries = SupervisionEntry.objects.in_use().filter(outsourcing__in=found).order_by("on", "pk")
-    for key, on, checks in entries.values_list("outsourcing", "on", "checks"):
+def unmet_checks(versions: Sequence[OutsourcingVersion]) -> dict[int, dict[str, date]]:
+    """Return by version the items whose latest result for its company is 否, each with the day of that."""
+    contracts = {version.outsourcing_id for version in versions}
+    periods = company_periods(contracts)
+    unmet: dict[object, dict[str, date]] = defaultdict(dict)
+    entries = SupervisionEntry.objects.in_use().filter(outsourcing__in=contracts).order_by("on", "pk")
+    for contract, named, day, checks in entries.values_list("outsourcing", "contract_version", "on", "checks"):
+        items = unmet[contract, period_of_fact(periods.get(contract, []), named, day)]
         for check in checks:
             if check["result"] == UNMET:
-                found[key][check["item"]] = on
+                items[check["item"]] = day
             else:
-                found[key].pop(check["item"], None)
-    return found
+                items.pop(check["item"], None)
+    return {
+        version.pk: unmet[version.outsourcing_id, period_with(periods.get(version.outsourcing_id, []), version.pk)]
+        for version in versions
+    }
 
 
 def check_items(day: date, stored: Iterable[Mapping[str, str]] = ()) -> dict[str, list[str]]:

@@ -32,7 +32,7 @@ class InspectionStatus:
 
 
 def inspection_status(year: int, day: date) -> dict[int | None, InspectionStatus]:
-    """For each department that exists on `day_within(year, day)`, and for `WARD`; three queries."""
+    """For each department that exists on `day_within(year, day)`, and for `WARD`."""
     day = day_within(year, day)
     lineage, path = Lineage(day), reverse("inspection_list")
     counts: dict[int | None, Counter[str]] = defaultdict(Counter)

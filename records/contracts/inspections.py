@@ -6,14 +6,16 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import cached_property
 from typing import Any
 
-from django.db.models import Case, DateField, OuterRef, Q, Subquery, Value, When
+from django.db.models import Case, DateField, Expression, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest, Least, NullIf
 from django.urls import reverse
 
 from common.expressions import DayBefore, YearAfter
 from organization.department_names import full_name_of
+from records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_on
 from records.models import OutsourcingVersion, SupervisionEntry
 from records.models.record_versions import OWNER
 from records.sheets.kinds import OUTSOURCING
@@ -36,6 +38,7 @@ class Inspection:
     due_on: date
     owner: int = 0
     activity_owner: int | None = None
+    company_until: date = date.max
 
     @property
     def url(self) -> str:
@@ -48,48 +51,80 @@ class Inspection:
         return f"{reverse('add_supervision', args=[OUTSOURCING, self.record])}?kind={INSPECTION}"
 
 
-def last_inspected_on(day: date) -> Subquery:
-    """Of an outsourcing's version: its last visit by `day`, here or in the former register; NULL for none."""
-    entries = SupervisionEntry.objects.as_of(day).filter(outsourcing=OuterRef("outsourcing"))
-    visits = entries.filter(Q(kind=INSPECTION) | Q(replaces_visit=True))
-    never = Value(date.min)  # the engines differ on the greatest of a day and NULL
-    entered = Coalesce(Subquery(visits.order_by("-on").values("on")[:1]), never)
-    imported = Case(When(last_inspected_on__lte=day, then="last_inspected_on"), default=never)
-    return _of_first_version(NullIf(Greatest(entered, imported), never))
+def of_current_companies(entries: QuerySet, periods: Mapping[int, list[CompanyPeriod]], day: date) -> QuerySet:
+    """Narrow supervision entries to those of the companies that have their contracts on `day`."""
+    facts = entries.filter(outsourcing__in=list(periods)).values_list("pk", "outsourcing", "contract_version", "on")
+    of_others = [
+        key
+        for key, contract, version, done_on in facts
+        if period_of_fact(periods[contract], version, done_on) is not period_on(periods[contract], day)
+    ]
+    return entries.exclude(pk__in=of_others)
 
 
-def inspection_due_on(day: date) -> Coalesce:
-    """A year after the last visit, else after the migration or the start."""
-    over = Subquery(_begun().order_by("-valid_from", "-pk").values("valid_to")[:1])
-    first_due = Case(
-        When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
-        # A contract for one fiscal year is inspected while it runs.
-        default=Least(YearAfter("valid_from"), Coalesce(DayBefore(over), Value(date.max))),
-    )
-    return Coalesce(YearAfter(last_inspected_on(day)), _of_first_version(first_due))
+class InspectionDays:
+    """Builds expressions over an outsourcing's version, for the company that has the contract on `day`."""
 
+    def __init__(self, day: date) -> None:
+        self.day = day
+        self._periods = company_periods()
 
-def _begun() -> Any:
-    return OutsourcingVersion.objects.filter(valid_from__isnull=False, outsourcing=OuterRef("outsourcing"))
+    def last_on(self) -> Subquery:
+        """Return the last visit, here or in the former register; NULL for none."""
+        never = Value(date.min)  # the engines differ on the greatest of a day and NULL
+        entered = Coalesce(Subquery(self._visits.order_by("-on").values("on")[:1]), never)
+        imported = Case(When(last_inspected_on__lte=self.day, then="last_inspected_on"), default=never)
+        return self._of_first_version(NullIf(Greatest(entered, imported), never))
 
+    def due_on(self) -> Coalesce:
+        """Return the day a year after the last visit, or else after the migration or the company's start."""
+        first_due = Case(
+            When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
+            # A contract for one fiscal year is inspected while it runs.
+            default=Least(YearAfter("valid_from"), self.company_until()),
+        )
+        return Coalesce(YearAfter(self.last_on()), self._of_first_version(first_due))
 
-def _of_first_version(day: Any) -> Subquery:
-    """Only the first version can be a migrated one."""
-    return Subquery(_begun().order_by("valid_from", "pk").values(day=day)[:1], output_field=DateField())
+    def company_until(self) -> Coalesce:
+        over = Subquery(self._versions.order_by("-valid_from", "-pk").values("valid_to")[:1])
+        return Coalesce(DayBefore(over), Value(date.max))
+
+    @cached_property
+    def _visits(self) -> QuerySet:
+        visits: QuerySet = SupervisionEntry.objects.as_of(self.day).filter(Q(kind=INSPECTION) | Q(replaces_visit=True))
+        return of_current_companies(visits, self._periods, self.day).filter(outsourcing=OuterRef("outsourcing"))
+
+    @cached_property
+    def _versions(self) -> QuerySet:
+        of_others = [
+            version.pk
+            for periods in self._periods.values()
+            for period in periods
+            if period is not period_on(periods, self.day)
+            for version in period.versions
+        ]
+        versions: QuerySet = OutsourcingVersion.objects.filter(valid_from__isnull=False, is_superseded=False)
+        return versions.filter(outsourcing=OuterRef("outsourcing")).exclude(pk__in=of_others)
+
+    def _of_first_version(self, day: Expression) -> Subquery:
+        """Only the first version can be a migrated one."""
+        return Subquery(self._versions.order_by("valid_from", "pk").values(day=day)[:1], output_field=DateField())
 
 
 def next_inspections(records: Any, day: date) -> list[Inspection]:
-    """Of the versions in the queryset `records` that are in force on `day`, the most pressing first; one query."""
+    """Return those of the versions in `records` that are in force on `day`, the most pressing first."""
     if not is_under_act(day):
         return []
     activity = ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity"))
+    days = InspectionDays(day)
     rows = records.as_of(day).values(
         *("pk", "subject", "activity_name", "partner_name"),
         owner_name=full_name_of(OWNER),
         owner_id=OWNER,
         activity_owner=Subquery(activity.order_by().values("department")[:1]),
-        last_on=last_inspected_on(day),
-        due_on=inspection_due_on(day),
+        last_on=days.last_on(),
+        due_on=days.due_on(),
+        company_until=days.company_until(),
     )
     return sorted(map(_inspection, rows.order_by()), key=lambda one: (one.due_on, one.record))
 
@@ -101,5 +136,5 @@ def overdue_inspections(records: Any, day: date) -> list[Inspection]:
 
 def _inspection(row: Mapping[str, Any]) -> Inspection:
     title = row["subject"] or row["activity_name"]
-    facts = ("partner_name", "owner_name", "last_on", "due_on", "owner_id", "activity_owner")
+    facts = ("partner_name", "owner_name", "last_on", "due_on", "owner_id", "activity_owner", "company_until")
     return Inspection(row["pk"], title, *(row[name] for name in facts))

@@ -1,4 +1,4 @@
-"""What an undo or a check of the contractor leaves open of an outsourcing (`registry.misfits`)."""
+"""What an undo, a check, a new company or a missed renewal leaves open of an outsourcing (`registry.misfits`)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -6,13 +6,20 @@ from datetime import date
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.wareki import format_date
+from organization import modules
+from records.contracts import yearly_contracts
+from records.contracts.companies import company_periods, has_other_names, period_with
+from records.contracts.company_values import TELLING_FIELDS, labels_of, shared_values
 from records.contracts.contractor_checks import unmet_checks
-from records.misfits import RecordRule
+from records.misfits import MissingCertificates, RecordRule
 from records.models import OutsourcingVersion
+from records.models.record_versions import under_way
+from records.models.renewals import table_url
 from records.models.supervision import REPORT, UNMET, SupervisionEntry
 from records.sheets.kinds import OUTSOURCING
-from registry.misfits.rules import Misfit, register, remedy
+from registry.misfits.rules import Misfit, Remedy, register, remedy
 from registry.misfits.shapes import quoted
+from registry.models import Dismissal
 
 
 class CertificatesWithoutEnd(RecordRule):
@@ -53,12 +60,16 @@ class UnmetChecks(RecordRule):
         lasting = OutsourcingVersion.objects.filter(
             ~Q(valid_to__lte=day), valid_from__isnull=False, is_superseded=False
         )
-        return lasting.filter(Exists(failed), ~Exists(lasting.filter(same, valid_from__lt=OuterRef("valid_from"))))
+        is_first = ~Exists(lasting.filter(same, valid_from__lt=OuterRef("valid_from")))
+        return lasting.filter(Exists(failed), is_first | has_other_names())
 
     def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
-        unmet = unmet_checks(row.outsourcing_id for row in rows)
+        unmet = unmet_checks(rows)
+        periods = company_periods(row.outsourcing_id for row in rows)
         for row in rows:
-            if items := unmet[row.outsourcing_id]:
+            period = period_with(periods.get(row.outsourcing_id, []), row.pk)
+            lasting = [sheet for sheet in period.versions if (sheet.valid_to or date.max) > day] if period else [row]
+            if lasting[:1] == [row] and (items := unmet[row.pk]):
                 since = min(items.values())
                 words = (
                     f"委託先の確認（{format_date(since)}以後）で、{quoted([*items])}が否のままです。"
@@ -68,5 +79,75 @@ class UnmetChecks(RecordRule):
                 yield Misfit(self, row, words, sorted(items.items()), since, [enter])
 
 
+class ValuesOfFormerCompany(RecordRule):
+    """A company's sheet repeats what held for the company before it."""
+
+    code = "former-company"
+    label = "前の委託先の記載"
+    audited_in = "outsourcings"
+
+    def rows(self, day: date) -> QuerySet:
+        lasting = Q(~Q(valid_to__lte=day), valid_from__isnull=False, is_superseded=False)
+        undecided = Q(under_way(), ends_on=None)
+        return OutsourcingVersion.objects.filter(lasting | undecided, has_other_names(), replaces__isnull=False)
+
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+        by_contract = company_periods(row.outsourcing_id for row in rows)
+        for row in rows:
+            periods = by_contract.get(row.outsourcing_id, [])
+            own = period_with(periods, row.pk)
+            if own is None:
+                former = period_with(periods, row.replaces_id)
+            else:
+                former = periods[periods.index(own) - 1] if own is not periods[0] else None
+            if former is None:
+                continue
+            shared = {name for sheet in former.versions for name in shared_values(row, sheet, TELLING_FIELDS)}
+            if names := [name for name in TELLING_FIELDS if name in shared]:
+                yield self._misfit(row, former.name, names)
+
+    def _misfit(self, row: OutsourcingVersion, former: str, names: list[str]) -> Misfit:
+        words = (
+            f"{labels_of(names)}が、前の委託先「{former}」の記録票と同じです。"
+            f"「{row.partner_name}」の内容かどうかを確認し、異なる場合は修正してください。"
+        )
+        remedies = [remedy("記録票を編集", "edit_record", row, self.kind)]
+        if row.valid_from:
+            remedies = [
+                remedy("変更の案件を作成", "revise_record", row, self.kind),
+                remedy("正誤を登録", "correct_record", row, self.kind),
+            ]
+        return Misfit(self, row, words, [getattr(row, name) for name in names], row.valid_from, remedies)
+
+
+class LapsedContracts(RecordRule):
+    """A yearly contract has run out, and nobody has said whether it went on. No certificate is asked for yet."""
+
+    code = "lapsed"
+    label = "継続が未確認"
+    audited_in = "outsourcings"
+    is_supervision = True
+
+    def rows(self, day: date) -> QuerySet:
+        settled = Dismissal.objects.filter(rule=MissingCertificates.code, case=OuterRef("pk"), is_undone=False)
+        requested = yearly_contracts.pending(day).filter(pk=OuterRef("pk"))
+        over = yearly_contracts.candidates(day).filter(valid_to__lte=day, is_superseded=False)
+        return over.filter(~Exists(settled), ~Exists(requested), return_certificate_on__start="")
+
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+        if not modules.is_on("renew_contracts"):
+            return
+        for contract in yearly_contracts.with_last_days(rows, day):
+            row = contract.record
+            words = (
+                f"契約期間が{format_date(contract.last_day)}に満了し、年度更新が済んでいません。その後も委託は続いていますか。"
+                "年度更新で、続いている場合は「そのまま更新」か「変更」を、終わった場合は「終了」を選択してください。"
+            )
+            answer = Remedy("年度更新を入力", "answer_ending", row, table_url(row.owner))
+            yield Misfit(self, row, words, [row.valid_to], row.valid_to, [answer])
+
+
+register(ValuesOfFormerCompany, OUTSOURCING)
+register(LapsedContracts, OUTSOURCING)
 register(CertificatesWithoutEnd, OUTSOURCING)
 register(UnmetChecks, OUTSOURCING)

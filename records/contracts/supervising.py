@@ -12,10 +12,12 @@ from common import fiscal_year
 from common.templatetags.wording import wareki_dense
 from organization import rules
 from organization.models import User
+from records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_with
+from records.contracts.inspections import of_current_companies
 from records.contracts.services.supervision import SUPERVISED, is_supervised, last_decision
 from records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from records.models.supervision import REVIEW
-from records.sheets.kinds import KINDS, RecordKind, kind_of
+from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 
 
 @dataclass(frozen=True)
@@ -40,7 +42,7 @@ class EarlierPart:
 
 
 def earlier_parts(user: User, records: Iterable[RecordVersion]) -> list[EarlierPart]:
-    """For each 変更 among the sheets of a file; one statement where there is any, and none for who may see none."""
+    """For each 変更 among the sheets of a file; no query for who may see none."""
     changes = [record for record in records if record.is_change and is_supervised(record)]
     if not changes or not rules.may(user, "view_supervisionentry"):
         return []
@@ -49,12 +51,15 @@ def earlier_parts(user: User, records: Iterable[RecordVersion]) -> list[EarlierP
     for name in {name for identity in identities for name in identity}:
         about |= Q((f"{name}__in", [identity[name] for identity in identities if name in identity]))
     found = list(rules.permitted(SupervisionEntry.objects.in_use().filter(about), user, "view_supervisionentry"))
-    return [_part(record, found) for record in changes]
+    periods = company_periods(entry.outsourcing_id for entry in found)
+    return [_part(record, found, periods.get(getattr(record, "outsourcing_id", 0), [])) for record in changes]
 
 
-def _part(record: RecordVersion, entries: Iterable[SupervisionEntry]) -> EarlierPart:
+def _part(record: RecordVersion, entries: Iterable[SupervisionEntry], periods: list[CompanyPeriod]) -> EarlierPart:
     (name, pk), since = next(iter(_identity(record).items())), last_decision(record)
     own = [entry for entry in entries if getattr(entry, name) == pk and (since is None or entry.on >= since)]
+    company = period_with(periods, record.replaces_id)
+    own = [entry for entry in own if period_of_fact(periods, entry.contract_version_id, entry.on) is company]
     return EarlierPart(record, kind_of(record), since, own)
 
 
@@ -76,7 +81,10 @@ def without_review(day: date) -> QuerySet:
 
 
 def _without_review(kind: RecordKind, day: date) -> QuerySet:
-    reviews = SupervisionEntry.objects.as_of(day).filter(kind=REVIEW, **{kind.identity: OuterRef(kind.identity)})
+    reviews = SupervisionEntry.objects.as_of(day).filter(kind=REVIEW)
+    if kind is OUTSOURCING:
+        reviews = of_current_companies(reviews, company_periods(), day)
+    reviews = reviews.filter(**{kind.identity: OuterRef(kind.identity)})
     newest = reviews.order_by().values(kind.identity).annotate(newest=Max("on")).values("newest")
     rows = kind.model.objects.as_of(day).order_by().annotate(last_review=Subquery(newest))
     year_begins = fiscal_year.first_day(fiscal_year.of(day))

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from common import fiscal_year
 from history.facts import ChangedFact
+from organization import modules
 from organization.models import Department
 from organization.models.departments import with_predecessors
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Renewal, RenewalBatch, RenewalLine
@@ -61,6 +62,14 @@ def pending(day: date) -> QuerySet[OutsourcingVersion]:
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
     is_requested = Exists(lines) & Exists(candidates(day).filter(pk=OuterRef("pk")))
     return _running_out(day).filter(Exists(undecided.exclude(end_in_effect())) | is_requested)
+
+
+def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
+    """Return the keys of those records whose renewal or end is still to be entered or decided."""
+    if not modules.is_on("renew_contracts"):
+        return set()
+    keys = [contract.record.pk for contract in with_last_days(records, day)]
+    return set((candidates(day) | pending(day)).filter(pk__in=keys).values_list("pk", flat=True))
 
 
 def _running_out(day: date) -> QuerySet[OutsourcingVersion]:

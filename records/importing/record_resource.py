@@ -19,11 +19,14 @@ from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
+from records.contracts.companies import is_respelling, is_same_company
+from records.contracts.company_values import shared_values
 from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.importing.businesses import BusinessBook
 from records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
 from records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
 from records.importing.services import completing, migrating
+from records.models import OutsourcingVersion, RecordVersion
 from records.sheets.kinds import RecordKind
 from records.sheets.kinds.base import is_empty
 from records.states import Status
@@ -42,7 +45,23 @@ WHICH_USES = (
     "「{department}」は、利用する業務ではなく、保有する業務「{business}」の所管課です。"
     "利用する課と保有する課が逆でないか確認してください。保有する課の列であれば、取込先を変更します。"
 )
+ANOTHER_COMPANY = (
+    "この記録票には、「{name}」の再委託、契約、監督または事故の記録があります。"
+    "委託先が替わる場合は、記録票の画面で変更の案件を作成してください。"
+    "当初からの誤りを訂正するときは、「列の対応」でそのように指定します（--correct-by-id）。"
+)
 _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
+
+
+def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
+    """A row rewrites its version, so another company's name would stand over what the former one did."""
+    if not isinstance(stored, OutsourcingVersion) or is_respelling(stored.partner_name, corrected.partner_name):
+        return False
+    names = ("subcontracts", "contract_number", "clauses_signed_on", "return_certificate_on", "last_inspected_on")
+    contract = stored.outsourcing
+    has_facts = shared_values(corrected, stored, names) or contract.supervision.exists() or contract.incidents.exists()
+    corrected.partner = None  # it is linked by its name only when it is saved
+    return bool(has_facts) and not is_same_company(stored, corrected)
 
 
 class RecordResource(RegisterResource):
@@ -289,6 +308,8 @@ class RecordResource(RegisterResource):
             return {
                 "": [f"{_BY_PROCEDURE}表からは変更できません。記録票の画面で、変更の案件または正誤によってください。"]
             }
+        if not self.corrects and _passes_facts_on(record, self._corrected(draft)):
+            return {"partner_name": [ANOTHER_COMPANY.format(name=record.partner_name)]}
         return {}
 
     def _means_another(self, draft: Draft) -> bool:

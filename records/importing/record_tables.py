@@ -206,6 +206,7 @@ OutsourcingResource = _resource(
     ),
     _number_data(),
     _sensitive_data(),
+    *_plain(OUTSOURCING, "arrangement"),
 )  # fmt: skip
 LinkageResource = _resource(
     "LinkageResource",

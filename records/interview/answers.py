@@ -23,7 +23,7 @@ _LINKS = ("activity", "providing_activity", "providing_department")
 def answers_of(record: RecordVersion, records: Sequence[RecordVersion], *, may_edit: bool) -> list[Answer]:
     """The fields in the order of the sheet, then the choices; not what it shares with an earlier one of `records`.
 
-    No query.
+    Only a change of the company needs queries.
     """
     if record.is_end:
         return []

@@ -19,6 +19,7 @@ from records.planning.forms import QuestionsForm, intentions
 from records.planning.procedures import Plan
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
+from records.sheets import activity_values
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
@@ -26,11 +27,12 @@ from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind,
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 from registry.kind_proposals import with_kinds_for
+from registry.models import ActivityVersion
 from web.interview import CHIPS, Block
 
 NEW_ACTIVITY = "activity"
 _EXAMPLES = {
-    "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付",
+    "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付、公の施設の指定管理",
     "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
     "out-of-purpose": "給付の対象者を決めるために、税の情報を参照する",
     "provision": "他の自治体や団体に名簿を送付する",
@@ -142,6 +144,16 @@ class PageForm:
             form.needed -= {"kinds"}  # they are proposed from the items
             form.optional_notes = form.optional_notes | {"kinds": ""}
         self.blocks = [self._block(one) for one in questions]
+        if data is None and form.fields.keys() & {"linked_on", "period_from", "volume", "persons"}:
+            self._fill_from(activity_values.activity_of(record))
+
+    def _fill_from(self, activity: ActivityVersion | None) -> None:
+        known = activity_values.values_from(activity, self.record)
+        if activity and activity.persons_lowest is not None and "persons" not in stored.read(self.record.answers):
+            known |= {"persons": stored.OTHER, "persons_other": activity.persons}
+        for name in known.keys() & self.form.fields.keys():
+            self.form.initial[name] = known[name]
+            self.form[name].help_text = f"{activity_values.SOURCE}から引き継ぎました。異なる場合は、修正してください。"
 
     def _narrow_grounds(self) -> None:
         """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""

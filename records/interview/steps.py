@@ -7,6 +7,7 @@ from django.db.models import TextField
 from django.urls import reverse
 
 from organization.models import User
+from records.contracts.company_values import changes_company
 from records.interview.script import Page, Question, page_url, pages_of, questions_of
 from records.interview.unconfirmed import unconfirmed_of
 from records.models import Proposal, RecordVersion
@@ -31,6 +32,7 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "change": lambda record: record.is_change,
     "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
     "fixed_term": may_be_repeated,
+    "other_company": lambda record: not getattr(record, "partner_is_open", True) and changes_company(record),
     "sensitive": lambda record: record.sensitive_data == "yes" or _finds("K7", record),
     "undecided": lambda record: _finds("K12", record),
 }

@@ -34,6 +34,11 @@ class Renewal(models.TextChoices):
     AUTOMATIC = "automatic", "自動更新"
 
 
+class Arrangement(models.TextChoices):
+    CONTRACT = "contract", "業務委託"
+    DESIGNATION = "designation", "指定管理"
+
+
 class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
     """外部委託記録票. Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
 
@@ -41,6 +46,7 @@ class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
 
     outsourcing = models.ForeignKey(Outsourcing, models.PROTECT, related_name="versions", verbose_name="外部委託")
     subject = models.CharField("件名", max_length=200, blank=True)
+    arrangement = models.CharField("委託・指定管理の別", max_length=12, choices=Arrangement, blank=True, default="")
     work = models.TextField("委託内容", blank=True, validators=[long_text])
     items = models.TextField("取り扱う個人情報", blank=True, validators=[long_text])
     media = models.CharField("記録媒体", max_length=200, blank=True)

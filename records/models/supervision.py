@@ -47,8 +47,9 @@ SUPERVISION_KINDS = {
 }
 REVIEW, REPORT, SELECTION = "review", "report", "selection"
 CHECKED = ("inspection", REPORT, SELECTION)  # the kinds that have a checklist
+MET = "met"
 UNMET = "unmet"
-CHECK_RESULTS = {"met": "適", UNMET: "否", "none": "該当なし"}
+CHECK_RESULTS = {MET: "適", UNMET: "否", "none": "該当なし"}
 # The wording is kept with the result, so that a later edit of the checklist changes no entry.
 CHECKS = (
     Column("item", "項目", needed=True),
@@ -77,6 +78,10 @@ class SupervisionEntry(CountedSaves, DepartmentScoped, TrackedModel):
     )
     linkage = models.ForeignKey(
         Linkage, models.PROTECT, null=True, blank=True, related_name="supervision", verbose_name="電算結合"
+    )
+    # It says which of several companies is meant. Without it the day decides (records.contracts.companies).
+    contract_version = models.ForeignKey(
+        OutsourcingVersion, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="委託先の記録票"
     )
     kind = models.CharField(
         "種類", max_length=16, choices=[(kind.code, kind.label) for kind in SUPERVISION_KINDS.values()]

@@ -20,12 +20,13 @@ from history import facts
 from organization.models import Department, Succession
 from organization.models.departments import NAMED_WITH_SECTION
 from organization.models.walking import reached
+from records.contracts.company_values import COMPANY_FIELDS
 from records.contracts.partner_names import partner_key
 from records.models import Partner, RecordVersion
 from records.register.present_names import business_fields
 from records.register.services.revisions import OWN_FIELDS
 from records.register.trails import Trail
-from records.sheets.kinds import kind_of, sheet_name
+from records.sheets.kinds import OUTSOURCING, kind_of, sheet_name
 from records.sheets.kinds.base import NAMES, partner_named
 from records.sheets.stale import in_words_of
 from registry.models import ActivityVersion
@@ -104,6 +105,12 @@ def _original(sheet: RecordVersion) -> int | None:
     return pk
 
 
+def _has_partner_of(sheet: RecordVersion, *rows: Row) -> bool:
+    key = partner_key(sheet.serializable_value("partner_name"))
+    partner = sheet.serializable_value("partner")
+    return any(partner_key(row.partner_name) == key or (partner and row.partner_id == partner) for row in rows)
+
+
 def _exists(row: Row, day: date) -> bool:
     return bool((row.valid_from or date.min) <= day < (row.valid_to or date.max))
 
@@ -162,6 +169,8 @@ class _Sources:
             written = self._written(pk, name).history_id
             then = [row for row in self.sheets.rows[source] if row.history_id < written]
             if not then or getattr(then[-1], name) != value:
+                break
+            if self.kind is OUTSOURCING and name in COMPANY_FIELDS and not _has_partner_of(sheet, then[-1], present):
                 break
             if getattr(present, name) != value:
                 return getattr(present, name)

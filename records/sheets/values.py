@@ -160,6 +160,7 @@ def _contract(record: OutsourcingVersion) -> str:
     """契約: what is known of it, each with its words."""
     term = "〜".join(filter(None, (on_paper(record.contract_from), on_paper(record.contract_to))))
     parts = [
+        ("種類", record.get_arrangement_display()),
         ("契約番号", record.contract_number),
         ("契約期間", "　".join(filter(None, (in_cell(record, "contract"), term)))),
         ("契約の更新", record.get_contract_renewal_display()),

@@ -11,9 +11,11 @@ from audits.models import Audit, AuditFinding, AuditStatus
 from audits.rotation.schedule import Schedule
 from common import fiscal_year
 from common.batches import batched
+from common.last_days import last_day
 from common.wareki import format_date
 from organization.models import Department
 from printing import output, pdf
+from records.contracts.companies import company_periods, period_of_fact
 from records.contracts.inspection_status import departments_of, state_in_year
 from records.contracts.inspections import INSPECTION, next_inspections
 from records.models import OutsourcingVersion, SupervisionEntry
@@ -150,10 +152,15 @@ def _roster(scope: Scope) -> Iterator[Table]:
     yield Table("責任者と事務取扱担当者", ["所管課*", "事務・区分", "人数*", "氏名"], _in_groups(people))
     if ended := _ended(scope).exclude(kind=DesignationKind.STAFF):
         rows = (
-            [scope.name_of(one.department_id or 0), str(one), day_cell(one.valid_from), day_cell(one.valid_to)]
+            [
+                scope.name_of(one.department_id or 0),
+                str(one),
+                day_cell(one.valid_from),
+                day_cell(last_day(one.valid_to)),
+            ]
             for one in ended
         )
-        yield Table("年度内に解除した指定", ["所管課*", "氏名（事務・区分）", "指定日*", "解除日*"], rows)
+        yield Table("年度内に解除した指定", ["所管課*", "氏名（事務・区分）", "指定日*", "指定の最終日*"], rows)
 
 
 def _ended(scope: Scope) -> QuerySet[Designation]:
@@ -253,10 +260,18 @@ def _inspections(scope: Scope) -> Iterator[Table]:
         outsourcing__in=entries.values("outsourcing"), valid_from__isnull=False
     )
     named = versions.order_by("valid_from").values_list("outsourcing", "subject", "activity_name", "partner_name")
-    titles = {pk: f"{subject or activity}\n{partner}" for pk, subject, activity, partner in named}
+    titles = {pk: (subject or activity, partner) for pk, subject, activity, partner in named}
+    periods = company_periods(titles)
+
+    def title(entry: SupervisionEntry) -> str:
+        subject, partner = titles[entry.outsourcing_id or 0]
+        period = period_of_fact(periods.get(entry.outsourcing_id or 0, []), entry.contract_version_id, entry.on)
+        sheet = period.latest if period else entry.contract_version
+        return f"{subject}\n{sheet.partner_name if sheet else partner}"
+
     rows = (
-        [titles[one.outsourcing_id or 0], f"{one}\n{day_cell(one.on)}\n{one.by_whom}", _result(one)]
-        for one in entries.order_by("on", "pk")
+        [title(entry), f"{entry}\n{day_cell(entry.on)}\n{entry.by_whom}", _result(entry)]
+        for entry in entries.order_by("on", "pk")
     )
     yield Table("実地検査と書面報告の記録", ["件名・委託先", "種類・実施日・実施者*", "結果"], rows)
 

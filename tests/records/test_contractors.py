@@ -86,7 +86,7 @@ def test_each_figure_is_its_list_after_a_renaming(client, records, django_assert
     assert counts(2024, date(2024, 12, 1)) == ("overdue", 3, 2, 0, 1)
     assert counts(2025, date(2025, 5, 1)) == ("overdue", 3, 0, 2, 1)
     assert counts(2025, date(2026, 5, 1)) == ("overdue", 3, 0, 0, 3)
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(4):
         status = inspection_status(2024, date(2024, 12, 1))
     assert status[old.parent_id].state == "not_applicable"
     client.force_login(person(Role.OFFICE))

@@ -282,3 +282,12 @@ def test_a_period_and_a_partner_are_read_from_the_cells_that_offices_write():
     assert outcomes(bring("outsourcings", header, *rows)) == ["same"] * 3
     (partner,) = bring("partners", ["名称"], ["見本電算株式会社　見本市本町1-1"])
     assert (partner.is_new, partner.target("address")) == (False, "見本市本町1-1")
+
+
+def test_a_table_does_not_put_another_company_over_the_facts_of_the_former_one():
+    bring("outsourcings", [*HEADER, "前回の実地検査日"], [*ROW, "R5.9.1"])
+    key = str(OutsourcingVersion.objects.get().outsourcing_id)
+    header = ["管理番号", *HEADER]
+    (refused,) = bring("outsourcings", header, [key, *ROW[:3], "株式会社見本データ", ROW[4]])
+    assert "変更の案件を作成" in refused.faults[0].message
+    assert outcomes(bring("outsourcings", header, [key, *ROW[:3], "見本印刷所株式会社", ROW[4]])) == ["changed"]

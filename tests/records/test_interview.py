@@ -327,3 +327,17 @@ def test_every_question_shows_its_fields(client, monkeypatch, code):
             expected = {question.key} if question.choices else set(question.names(record))
             assert expected, question.key
             assert expected <= {name.partition(".")[0] for name in drawn[question]}  # rows have "field.column"
+
+
+@pytest.mark.parametrize(("started_on", "start"), [("令和29年4月1日", "令和29年4月1日"), ("平成12年4月1日", "")])
+def test_a_sheet_opens_with_the_persons_of_its_activity_and_with_a_start_that_is_to_come(client, started_on, start):
+    department = section("収納課")
+    clerk_of(client, department)
+    activity = registered_activity(
+        department=department, number_as_printed="0701-02", persons="約1,200人", started_on=started_on
+    )
+    sheet = the_record(draft(department=department, activity_number=activity.activity.number, linked_on=""))
+    assert client.get(address(sheet, "partner")).context["form"]["linked_on"].value() == start
+    page = client.get(address(sheet, "items")).text
+    assert 'value="約1,200人"' in page
+    assert "業務登録から引き継ぎました" in page

@@ -11,6 +11,7 @@ from common.municipality import localize_lazy
 from common.validators import long_text
 from common.wareki import PartialDate, Precision
 from incidents.cases import figures, sharing
+from incidents.cases.forms.contractors import ask_company
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
@@ -68,6 +69,7 @@ class ReportIncidentForm(IncidentForm):
         self.fields["department"].label_from_instance = lambda department: department.full_name
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
         self.order_fields(self.field_order)  # the contract is added after the declared fields
+        ask_company(self)
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
 
     def clean_outsourcing(self) -> Any:
@@ -132,6 +134,7 @@ class EditIncidentForm(IncidentForm):
         self.other_department: Department | None = None
         ask(self.fields["departments"], required=False)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
+        ask_company(self, incident)
         if incident.publication not in PUBLISHING:
             del self.fields["names_checked"]
         if not is_published(incident):

@@ -103,7 +103,7 @@ class IncidentForm(CaseForm):
         ("原因", ("cause_code", "cause", "cause_certainty")),
         (
             "相手方と台帳",
-            ("actor_note", "partner", "activity", "outsourcing", "provision", "personal_file"),
+            ("actor_note", "partner", "activity", "outsourcing", "contract_version", "provision", "personal_file"),
         ),
     )  # fmt: skip
 

@@ -15,8 +15,8 @@ from history.once import once, sent_before
 from history.writing import Actor
 from incidents import occurrence
 from incidents.cases.alerts import alert_it, alert_office
+from incidents.cases.contractors import contract_of, require_one_company
 from incidents.cases.figures import Figure
-from incidents.cases.links import contract_of
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
@@ -36,7 +36,7 @@ EDITABLE = (
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
     "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
-    "contact",
+    "contact", "contract_version",
 )  # fmt: skip
 
 
@@ -121,7 +121,7 @@ def edit_incident(
     incident.check_lock(lock)
     was_attack = incident.is_attack
     before = present_facts(incident) if incident.publication in PUBLISHING else {}
-    if "outsourcing" in values and values["outsourcing"] != incident.outsourcing:
+    if any(values[name] != getattr(incident, name) for name in values.keys() & {"outsourcing", "contract_version"}):
         # What the former contract filled in goes with it.
         former = _of_contract(incident)
         values = {name: None if former.get(name) == value else value for name, value in values.items()}
@@ -218,6 +218,8 @@ def _of_contract(incident: Incident) -> dict[str, Any]:
 
 def _fill_in(incident: Incident) -> None:
     """What follows from other facts. A 不明 date counts in the fiscal year of its discovery, else its report."""
+    if incident.contract_version and incident.contract_version.outsourcing_id != incident.outsourcing_id:
+        incident.contract_version = None
     for name, value in _of_contract(incident).items():
         setattr(incident, name, getattr(incident, name) or value)
     if incident.is_wrongful is None and incident.kind_id and incident.is_attack:
@@ -232,4 +234,5 @@ def _check(incident: Incident, on: date) -> None:
     if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
         today = format_date(on)
         raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
+    require_one_company(incident)
     incident.full_clean()

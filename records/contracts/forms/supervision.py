@@ -1,29 +1,36 @@
 """監督の記録の入力らん."""
 
 import uuid
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 from zlib import crc32
 
 from django import forms
 from django.forms import BoundField
 
+from common.explicit_answers import ask
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.validators import long_text, reason_text
 from files.forms import CheckedFileField
+from records.contracts.companies import CompanyPeriod
 from records.contracts.contractor_checks import BEFORE_CHOOSING, CLAUSES
+from records.contracts.forms.companies import COMPANY, CompanyField
 from records.contracts.inspections import INSPECTION
 from records.contracts.services.supervision import FIELDS
 from records.contracts.services.supervision_files import PURPOSE
 from records.models import SUPERVISION_KINDS, SupervisionEntry
-from records.models.supervision import CHECK_RESULTS, SELECTION, UNMET
+from records.models.supervision import CHECK_RESULTS, MET, SELECTION, UNMET
 from web.forms import ECHO, Section, area
 
 
 def _asking(what: str) -> str:
     kinds = [(getattr(kind, what), kind.label) for kind in SUPERVISION_KINDS.values() if getattr(kind, what)]
     return "、".join(f"{label}（{words}）" for words, label in kinds)
+
+
+def _rest_name(heading: str) -> str:
+    return f"rest_met_{crc32(heading.encode())}"
 
 
 class SupervisionForm(WardForm):
@@ -54,6 +61,7 @@ class SupervisionForm(WardForm):
         *args: Any,
         items: Mapping[str, list[str]] | None = None,
         entry: SupervisionEntry | None = None,
+        periods: Sequence[CompanyPeriod] = (),
         **kwargs: Any,
     ) -> None:
         """`items`: of an outsourcing, what it is checked on, by heading."""
@@ -63,6 +71,8 @@ class SupervisionForm(WardForm):
             heading: {f"check_{crc32(text.encode())}": text for text in texts}
             for heading, texts in (items or {}).items()
         }
+        if len(periods) > 1:
+            self.fields = {COMPANY: ask(CompanyField(periods)), **self.fields}
         if entry is None:
             self.fields["upload"] = CheckedFileField(label="添付ファイル", purpose=PURPOSE, required=False)
         if items is not None:
@@ -75,6 +85,10 @@ class SupervisionForm(WardForm):
             required=False,
             help_text="確認は実地検査が原則です。代える理由を「内容・結果」に入力してください。",
         )
+        for heading, group in self.groups.items():
+            if group:
+                label = f"「{heading}」の未確認の項目は、すべて「適」とする"
+                self.fields[_rest_name(heading)] = forms.BooleanField(label=label, required=False)
         for name, text in self._items().items():
             row = stored.get(text, {})
             self.fields[name] = forms.ChoiceField(
@@ -96,7 +110,7 @@ class SupervisionForm(WardForm):
     @property
     def first_fields(self) -> list[BoundField]:
         """Those above the checks."""
-        return [field for field in self.visible_fields() if not field.name.startswith("check_")]
+        return [field for field in self.visible_fields() if not field.name.startswith(("check_", "rest_met_"))]
 
     @property
     def sections(self) -> list[Section]:
@@ -105,6 +119,7 @@ class SupervisionForm(WardForm):
         found = []
         for heading, group in self.groups.items():
             if fields := [self[f"{name}{end}"] for name in group for end in ("", "_note")]:
+                fields.insert(0, self[_rest_name(heading)])
                 is_open = heading in opened or any(field.value() or field.errors for field in fields)
                 found.append(Section(f"確認項目：{heading}（{len(group)}項目）", fields, is_open))
         return found
@@ -112,6 +127,10 @@ class SupervisionForm(WardForm):
     def clean(self) -> dict[str, Any]:
         """A 否 has its note, and a note its result."""
         given = self.cleaned_data
+        for heading, group in self.groups.items():
+            if given.get(_rest_name(heading)):
+                # An item with a note may be a 否 that was not ticked, so it is still asked for.
+                given |= {name: MET for name in group if given.get(name) == "" and not given.get(f"{name}_note")}
         for name, text in self._items().items():
             if given.get(name) == UNMET and given.get(f"{name}_note") == "":
                 self.add_error(f"{name}_note", f"「{text}」が否の場合は、状況と求めた対応を説明に入力してください。")
@@ -123,7 +142,9 @@ class SupervisionForm(WardForm):
         """The service's `values`. A request without any of the checks leaves the stored ones as they are."""
         given = self.cleaned_data
         values = {name: given[name] for name in (*FIELDS, "replaces_visit") if name in given}
-        if any(name in self.data for name in self._items()):
+        if given.get(COMPANY):
+            values[COMPANY] = given[COMPANY]
+        if any(name in self.data or given[name] for name in self._items()):
             answered = {name: text for name, text in self._items().items() if given[name]}
             values["checks"] = [
                 {"item": text, "result": given[name], "note": given[f"{name}_note"]} for name, text in answered.items()
@@ -144,7 +165,7 @@ class CorrectSupervisionForm(SupervisionForm):
 
     def __init__(self, *args: Any, entry: SupervisionEntry, **kwargs: Any) -> None:
         super().__init__(*args, entry=entry, **kwargs)
-        self.order_fields([*FIELDS, "replaces_visit"])
+        self.order_fields([COMPANY, *FIELDS, "replaces_visit"])
         del self.fields["token"]
         for name in {*FIELDS, "replaces_visit", "is_struck", "lock"} & self.fields.keys():
             self.fields[name].initial = getattr(entry, name)

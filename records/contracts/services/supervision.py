@@ -1,6 +1,6 @@
 """監督: entries about a running 外部委託 or 電算結合; what a coming 変更 is asked about (前回承認分の検証)."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -15,6 +15,7 @@ from history.errors import DomainError
 from history.once import once, sent_before
 from history.writing import Actor
 from organization.locks import locked
+from records.contracts.companies import CompanyPeriod, period_of_fact, period_with, periods_of
 from records.contracts.services.supervision_files import attach_supervision_file
 from records.models import RecordVersion, SupervisionEntry
 from records.models.supervision import SELECTION
@@ -24,7 +25,8 @@ from registry.coming import timeline_of
 
 SUPERVISED = (LINKAGE, OUTSOURCING)
 FIELDS = ("kind", "on", "count", "by_whom", "text")
-_WRITTEN = (*FIELDS, "checks", "replaces_visit")  # the last two of an outsourcing only
+_WRITTEN = (*FIELDS, "checks", "replaces_visit", "contract_version")  # the last three of an outsourcing only
+_BEFORE_THE_START = (SELECTION, "pledge", "manager")
 
 
 class NotSupervised(DomainError):
@@ -67,6 +69,7 @@ def add_supervision(
     entry = SupervisionEntry(token=token, **_identity(record))
     _fill(entry, values)
     _require_running(record, entry)
+    _require_company_begun(entry)
     entry.store_as(actor, action="add_supervision")
     if upload is not None:
         attach_supervision_file(entry, upload=upload, actor=actor)
@@ -93,6 +96,8 @@ def correct_supervision(
     _fill(entry, values)
     if (entry.on, entry.kind == SELECTION) != before:
         _require_running(newest_version(entry), entry)
+    if not is_struck:
+        _require_company_begun(entry)
     if is_struck is not None:
         entry.is_struck = is_struck
     return entry.store_as(actor, action="correct_supervision", reason=reason)
@@ -103,6 +108,16 @@ def entries_of(record: RecordVersion) -> QuerySet:
     if not is_supervised(record):
         return SupervisionEntry.objects.none()
     return SupervisionEntry.objects.filter(**_identity(record))
+
+
+def company_entries(record: RecordVersion, periods: Sequence[CompanyPeriod]) -> QuerySet:
+    """Return the entries of the company that `record` names. `periods` are those of its contract."""
+    entries = entries_of(record)
+    if not periods:
+        return entries
+    own = period_with(periods, record.pk)
+    facts = entries.values_list("pk", "contract_version", "on")
+    return entries.filter(pk__in=[key for key, version, day in facts if period_of_fact(periods, version, day) is own])
 
 
 def since(record: RecordVersion, day: date) -> list[SupervisionEntry]:
@@ -124,7 +139,10 @@ def last_decision(record: RecordVersion) -> date | None:
 
 
 def newest_version(entry: SupervisionEntry) -> RecordVersion:
-    """The version that took effect last of what the entry is about."""
+    """The version that took effect last of what the entry is about, and of its company."""
+    period = period_of_fact(periods_of(entry.outsourcing_id), entry.contract_version_id, entry.on)
+    if period:
+        return period.latest
     versions = (entry.linkage or entry.outsourcing).versions
     return versions.filter(valid_from__isnull=False).select_related("proposal").order_by("-valid_from", "-pk").first()
 
@@ -152,3 +170,15 @@ def _require_running(record: RecordVersion, entry: SupervisionEntry) -> None:
         return
     if not (versions.as_of(on) | versions.as_of(today)).exists():
         raise NotRunning(on)
+
+
+def _require_company_begun(entry: SupervisionEntry) -> None:
+    if entry.contract_version_id is None or entry.kind in _BEFORE_THE_START:
+        return
+    periods = periods_of(entry.outsourcing_id)
+    period = period_with(periods[1:], entry.contract_version_id)
+    if period and entry.on < period.first_day:
+        raise DomainError(
+            f"「{period.name}」への委託は、{format_date(period.first_day)}からです。実施日と委託先を確認してください。"
+            "開始前の確認は、「選定・契約の確認」として登録します。"
+        )

@@ -14,7 +14,6 @@ from records.proposals.views.base import RecordFormView
 class RecordContractView(RecordFormView):
     form_class = ContractForm
     service = contracts.record_contract
-    submit_label = "登録"
     success_message = "記録票に登録しました。"
 
     @property
@@ -24,6 +23,10 @@ class RecordContractView(RecordFormView):
     @property
     def title(self) -> str:
         return "返還・廃棄の確認" if self.is_ending else "契約内容の登録"
+
+    @property
+    def submit_label(self) -> str:  # type: ignore[override]
+        return "証明書の受領を登録" if self.is_ending else "契約内容を登録"
 
     @property
     def names(self) -> list[str]:
@@ -37,7 +40,9 @@ class RecordContractView(RecordFormView):
 
     def get_explanation(self) -> str:
         state = "未入力の項目を登録します。" if self.names else "すべて登録済みです。"
-        return f"{state}登録済みの内容は、変更の案件または正誤で修正します。"
+        return (
+            f"委託先は、「{self.object.partner_name}」です。{state}登録済みの内容は、変更の案件または正誤で修正します。"
+        )
 
     def get_back_url(self) -> str:
         return str(self.object.proposal.get_absolute_url())

@@ -31,7 +31,8 @@ class SucceedPartnerView(PartnerStepView):
     form_class = SuccessionForm
     form_takes = {"partner": "object"}
     service = successions.succeed_partner
-    heading, submit_label = "合併・承継の登録", "登録"
+    heading = "合併・承継の登録"
+    submit_label = "合併・承継を登録"
     explanation = (
         "この相手方が、合併や事業譲渡により別の相手方に引き継がれたことを登録します。記録票の記載は変わりませんが、"
         "承継先の名称でも検索できるようになります。記録票のある課に通知します。"

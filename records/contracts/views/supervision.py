@@ -15,7 +15,9 @@ from history import changes
 from history.errors import DomainError
 from organization import rules
 from organization.lineage import Lineage
+from records.contracts.companies import period_on, period_with, periods_of
 from records.contracts.contractor_checks import check_items, unmet_checks
+from records.contracts.forms.companies import COMPANY
 from records.contracts.forms.supervision import CorrectSupervisionForm, SupervisionForm
 from records.contracts.inspection_status import departments_of, state_in_year
 from records.contracts.inspections import INSPECTED, next_inspections
@@ -64,20 +66,24 @@ class SupervisionView(ListView):
     def get_queryset(self) -> Any:
         self.record = self.find(_records(self.kwargs["kind"]))
         attached = Prefetch("files", SupervisionFile.objects.filter(is_removed=False), to_attr="attached")
-        return services.entries_of(self.record).as_of(self.day).prefetch_related(attached)
+        self.periods = periods_of(getattr(self.record, "outsourcing_id", None))
+        self.period = period_with(self.periods, self.record.pk)
+        self.entries = services.company_entries(self.record, self.periods)
+        return self.entries.as_of(self.day).prefetch_related(attached)
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {
             "record": self.record,
             "kind": self.kwargs["kind"],
             "since": services.last_decision(self.record),
-            "struck": services.entries_of(self.record).filter(is_struck=True),
+            "struck": self.entries.filter(is_struck=True),
+            "other_companies": [period for period in self.periods if period is not self.period],
             "inspections": self._inspections(),
             "may_add": self.may_add,
         }
 
     def _inspections(self) -> Any:
-        if self.kwargs["kind"] is not OUTSOURCING:
+        if self.kwargs["kind"] is not OUTSOURCING or self.period is not period_on(self.periods, self.day):
             return []
         return next_inspections(OutsourcingVersion.objects.filter(outsourcing=self.record.outsourcing_id), self.day)
 
@@ -94,7 +100,7 @@ class AddSupervisionView(RecordFormView):
 
     def get_initial(self) -> dict[str, Any]:
         asked = self.request.GET.get("kind")
-        return {"kind": asked} if asked else {}
+        return {COMPANY: self.object} | ({"kind": asked} if asked else {})
 
     def get_back_url(self) -> str:
         return reverse("supervision", kwargs=self.kwargs)
@@ -106,8 +112,15 @@ class AddSupervisionView(RecordFormView):
     def form_options(self) -> dict[str, Any]:
         if self.kwargs["kind"] is not OUTSOURCING:
             return {"items": None}
-        (unmet,) = unmet_checks([self.object.outsourcing_id]).values()  # the checklist may have lost them since
-        return {"items": check_items(self.today, [{"item": item} for item in unmet])}
+        (unmet,) = unmet_checks([self.object]).values()  # the checklist may have lost them since
+        items = check_items(self.today, [{"item": item} for item in unmet])
+        return {"items": items, "periods": periods_of(self.object.outsourcing_id)}
+
+    def get_next_url(self, result: SupervisionEntry) -> str:
+        """Lead to the company that has the entry."""
+        if result.contract_version_id is None:
+            return self.get_back_url()
+        return reverse("supervision", args=[OUTSOURCING, services.newest_version(result).pk])
 
 
 class CorrectSupervisionView(ServiceFormView):
@@ -130,7 +143,11 @@ class CorrectSupervisionView(ServiceFormView):
 
     def form_options(self) -> dict[str, Any]:
         entry = self.object
-        return {"entry": entry, "items": check_items(self.today, entry.checks) if entry.outsourcing_id else None}
+        items = check_items(self.today, entry.checks) if entry.outsourcing_id else None
+        return {"entry": entry, "items": items, "periods": periods_of(entry.outsourcing_id)}
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | {COMPANY: self.object.contract_version or self.subject}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"record": self.subject, "kind": kind_of(self.subject), "entries": changes.entries([self.object])}

@@ -16,6 +16,7 @@ from organization import rules
 from organization.locks import locked
 from organization.models import Department, User
 from organization.services import one_at_a_time
+from records.contracts.company_values import follow_company
 from records.models import Proposal, RecordVersion
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
@@ -188,10 +189,12 @@ def siblings_of(record: RecordVersion) -> list[RecordVersion]:
 
 def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
     before = _columns(record)
+    saved = copy(record)
     for name, value in values.items():
         setattr(record, name, value)
     _follow_day(record)
     kind_of(record).derive(record)
+    follow_company(record, saved)
     if (after := _columns(record)) == before:
         return
     if not all(map(looks_same, before.values(), after.values())):

@@ -15,6 +15,7 @@ from django.utils import timezone
 from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor, Write
+from records.contracts.company_values import COMPANY_FIELDS, changes_company
 from records.models import Paper, PaperSection, RecordVersion
 from records.papers.services.papers import keep_rows
 from records.sheets.kinds import kind_of, sheet_name
@@ -103,6 +104,8 @@ def carry_into_change(
         return
     kind, theirs = kind_of(record), columns_of(draft)
     same = [name for name in names if name not in kind.not_copied and theirs[name] == before[name]]
+    if theirs.get("partner_name") != before.get("partner_name") and changes_company(draft):
+        same = [name for name in same if name not in COMPANY_FIELDS]
     if not same:
         return
     for name in same:

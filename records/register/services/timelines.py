@@ -15,6 +15,7 @@ from history.writing import Actor, Write
 from organization.locks import lock_rows
 from organization.models import Department
 from organization.models.departments import successors_on
+from records.contracts.company_values import merges_by_company
 from records.contracts.partner_names import bare_name
 from records.interview import stored
 from records.models import Proposal, RecordVersion
@@ -30,7 +31,7 @@ from records.review.comparing import between, text_of
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from records.states import WAITING, Route, Status
 from records.surveys.services.corrections import follow_period
-from registry.coming import Content, Plan, Timeline, Version, lasting, timeline_of
+from registry.coming import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
 from registry.duplicates import is_nearly_same
 from registry.procedure.steps import store
 
@@ -81,6 +82,10 @@ class Sheets(Timeline):
     def rebased(self, change: Version, base: Version) -> dict[str, Any]:
         values = super().rebased(change, base)
         return values if base == change.replaces else _with_answers(values, change, change.replaces, base.answers)
+
+    def merges(self, change: Version, day: date) -> list[Merge]:
+        merges = super().merges(change, day)
+        return list(merges_by_company(change, merges)) if merges and self.kind is OUTSOURCING else merges
 
     def wanted_day(self, change: RecordVersion) -> date | None:
         return self.kind.period(change)[0]

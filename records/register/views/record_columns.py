@@ -111,7 +111,7 @@ _ASKED = {
     "個人情報": ("items", "provided_items", "received_items", "media", "protection"),
     "契約": (
         "contract_number", "contract_method", "contract_from", "contract_to", "contract_renewal", "clauses_signed_on",
-        "return_certificate_on",
+        "return_certificate_on", "arrangement",
     ),
 }  # fmt: skip
 

@@ -4,12 +4,17 @@ from typing import Any
 
 from django import forms
 
+from records.contracts.companies import QUESTION
+from records.interview import stored
+from records.interview.script import questions
 from records.models import OutsourcingVersion
+from records.models.outsourcings import Arrangement
 from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import OPEN_ENDED, PARTNER_BOXES, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import OUTSOURCING
 from web.forms import area
+from web.interview import CHIPS
 
 _CONTRACT = (
     "contract_number", "contract_from", "contract_to", "contract_renewal", "contract_method", "clauses_signed_on",
@@ -22,7 +27,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
 
     boxes = (
         PARTNER_BOXES
-        | dict.fromkeys(_CONTRACT, "contract")
+        | dict.fromkeys((*_CONTRACT, "arrangement"), "contract")
         | {"department_name": "department", "flow_steps": "", "ground_documents": ""}
     )
     needed = frozenset(OUTSOURCING.required)
@@ -34,6 +39,14 @@ class OutsourcingForm(PeriodForm, RecordForm):
         OPEN_ENDED,
         Fold("記録媒体・事務処理の流れ・根拠文書", ("media", "flow_steps", "ground_documents")),
         Fold("契約の方法・期間", _CONTRACT),
+    )
+
+    arrangement = forms.ChoiceField(
+        label=OUTSOURCING.label_of("arrangement"),
+        choices=Arrangement.choices,
+        required=False,
+        widget=forms.RadioSelect(CHIPS),
+        help_text="公の施設の管理を指定管理者に行わせる場合は、「指定管理」を選択します。",
     )
 
     class Meta:
@@ -70,6 +83,33 @@ class OutsourcingForm(PeriodForm, RecordForm):
                 "responsible": "職名のみ入力します。",
             }
         )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if self.instance.is_change and self.instance.valid_from is None:
+            self._ask_company()
+
+    def _ask_company(self) -> None:
+        question = questions()[QUESTION]
+        names = list(self.fields)
+        self.fields["contractor"] = forms.ChoiceField(
+            label=question.ask,
+            choices=[(code, choice.label) for code, choice in question.choices.items()],
+            required=False,
+            initial=next(iter(question.answer(self.instance)), ""),
+            widget=forms.RadioSelect({"class": "boxes-v", "data-box": "partner"}),
+            help_text=question.example,
+        )
+        self.optional_notes = self.optional_notes | {"contractor": "名称を変更した場合"}
+        self.order_fields([*names[: names.index("partner_name") + 1], "contractor"])
+
+    def answers(self) -> stored.Stored | None:
+        answer = self.cleaned_data.get("contractor")
+        return stored.read(self.instance.answers) | {QUESTION: [answer]} if answer else None
+
+    def clean_arrangement(self) -> str:
+        """A released program does not send the field, and must not empty it."""
+        return str(self.cleaned_data["arrangement"] if "arrangement" in self.data else self.instance.arrangement)
 
     @property
     def later_fields(self) -> tuple[str, ...]:

@@ -9,6 +9,7 @@ from django import forms
 from common.forms import WardModelForm
 from common.rows import RowsWidget
 from common.validators import reason_text
+from records.interview.stored import Stored
 from records.models import RecordVersion
 from records.proposals.wording import reworded
 from records.sheets import sharing
@@ -151,6 +152,10 @@ class RecordForm(WardModelForm):
     def values(self) -> dict[str, Any]:
         """The service's `values`."""
         return {name: self.cleaned_data[name] for name in self._meta.fields}
+
+    def answers(self) -> Stored | None:
+        """Return the interview's choices, where this form changes one of them."""
+        return None
 
     def complete(self, draft: RecordVersion) -> None:
         """Set in `draft` what follows from the fields that were typed, for the preview."""

@@ -64,6 +64,7 @@ OUTSOURCING = RecordKind(
         "department_name",
         "activity_name",
         "subject",
+        "arrangement",
         "purpose",
         "work",
         "partner_name",

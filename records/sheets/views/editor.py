@@ -29,7 +29,7 @@ from records.review.services.completeness import missing_fields, missing_labels
 from records.review.services.contradictions import contradictions
 from records.review.services.remarks import remarks, successor_grounds
 from records.review.views.aids import ALONE, WHOLE, answer_aid_button, asked, is_aid_button, render_aids
-from records.sheets import buffering, carrying
+from records.sheets import activity_values, buffering, carrying
 from records.sheets.forms import folding
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
@@ -68,6 +68,8 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion, 
     data = buffering.as_form_data(buffer) if buffer else None
     source = None if buffer else carrying.source_of(record, siblings)
     carried = carrying.carried_values(record, source) if source else {}
+    if not (source or buffer or record.lock):
+        carried = activity_values.values_from(activity_values.activity_of(record), record)
     form = FORMS[kind.code](data, instance=copy(record), initial=carried, siblings=_beside(record, siblings))
     for name, value in carried.items():
         setattr(record, name, value)  # previewed, like a buffer, until the user saves it
@@ -77,8 +79,9 @@ def _show_editor(request: HttpRequest, kind: RecordKind, record: RecordVersion, 
         return render_aids(request, record_aids(request.user, form, record), record.proposal)
     aids = record_aids(request.user, form, record) if asked(request) == WHOLE else first_aids(form, record, siblings)
     context = _context(kind, record, form, siblings, buffer, [], aids)
-    if source:
-        context |= {"source": kind_of(source).label, "carried": [kind.label_of(name) for name in carried]}
+    if source or carried:
+        source_name = kind_of(source).label if source else activity_values.SOURCE
+        context |= {"source": source_name, "carried": [kind.label_of(name) for name in carried]}
     return render(request, "records/edit_record.html", context)
 
 
@@ -104,6 +107,7 @@ def _save_record(request: HttpRequest, kind: RecordKind, record: RecordVersion, 
                     actor=request.user,
                     same_for_all=given.get("same_for_all", False),
                     sibling_locks=given.get("sibling_locks", {}),
+                    answers=form.answers(),
                 )
         except StaleEdit as refusal:
             stale = refuse(form, refusal, drafting.siblings_of(record))

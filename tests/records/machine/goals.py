@@ -9,6 +9,7 @@ from file_register.kinds import FileStatus
 from records.states import UNDECIDED, Route, Status
 from registry.models import ActivityStatus
 from tests.records.machine import (  # noqa: F401
+    company_steps,
     contract_steps,
     meeting_steps,
     move_steps,

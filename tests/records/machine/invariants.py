@@ -12,6 +12,7 @@ from registry import links
 from registry.misfits import queries
 from tests.home.dashboards import groups
 from tests.records.machine import owners
+from tests.records.machine.company_invariants import no_fact_of_one_company_shows_under_another
 from tests.records.machine.fact_invariants import (
     a_public_entry_differs_from_its_sources_only_while_somebody_has_a_task,
     nothing_comes_into_force_that_differs_without_a_task,
@@ -264,6 +265,7 @@ def whatever_is_open_is_somebodys(ward, rows):
 INVARIANTS = [
     whatever_is_open_is_somebodys,
     an_activitys_sheet_says_what_is_in_force,
+    no_fact_of_one_company_shows_under_another,
     no_file_takes_effect_before_the_activity_that_it_was_filed_with,
     no_two_versions_overlap,
     nothing_is_in_force_before_its_activity_without_a_task,

@@ -1,0 +1,80 @@
+"""Which of its contract's companies an incident belongs to."""
+
+from collections.abc import Iterable, Sequence
+
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from incidents.models import ActorKind, Incident
+from records.contracts.companies import CompanyPeriod, company_periods, period_on, period_with, periods_of
+from records.contracts.partner_names import partner_key
+from records.models import OutsourcingVersion, Partner
+from records.register.present_names import names_of
+from registry.impact import Subject
+
+
+def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:
+    """Where nobody chose the company, the incident's partner decides, and then its day."""
+    if incident.contract_version_id:
+        return period_with(periods, incident.contract_version_id)
+    named = [period for period in periods if _names_partner(period, incident.partner)]
+    return period_on(named or periods, incident.occurred_on.start or incident.filed_on or timezone.localdate())
+
+
+def contract_of(incident: Incident) -> OutsourcingVersion | None:
+    """Return its company's sheet as it was when the incident occurred, or else that company's last sheet."""
+    if incident.outsourcing_id is None:
+        return None
+    versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
+    period = period_of_incident(incident, periods_of(incident.outsourcing_id))
+    if period:
+        named = [version for version in period.versions if not version.partner_is_open]
+        versions = versions.filter(pk__in=[version.pk for version in named or period.versions])
+    elif incident.contract_version:
+        return incident.contract_version
+    day = incident.occurred_on.start
+    return (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()
+
+
+def require_one_company(incident: Incident) -> None:
+    """Raise ValidationError where the chosen company and the partner are two of the contract's companies."""
+    if not incident.contract_version_id or incident.actor == ActorKind.SUBCONTRACTOR:
+        return
+    periods = periods_of(incident.outsourcing_id)
+    named = [period for period in periods if _names_partner(period, incident.partner)]
+    if named and period_of_incident(incident, periods) not in named:
+        raise ValidationError({"partner": "選択した委託先と異なります。空欄にするか、委託先を選択し直してください。"})
+
+
+def without_other_companies(incidents: Iterable[Incident], subject: object) -> list[Incident]:
+    """Leave out the incidents that reach a sheet or a partner only through another company's period."""
+    incidents = list(incidents)
+    periods = company_periods(incident.outsourcing_id for incident in incidents)
+    return [
+        incident for incident in incidents if _concerns(incident, subject, periods.get(incident.outsourcing_id or 0))
+    ]
+
+
+def _concerns(incident: Incident, subject: object, periods: Sequence[CompanyPeriod] | None) -> bool:
+    if not periods:
+        return True
+    period = period_of_incident(incident, periods)
+    versions = period.versions if period else []
+    match subject:
+        case OutsourcingVersion():
+            return period is period_with(periods, subject.pk)
+        case Partner() if incident.partner is None:
+            return period is not None and any(
+                _names_partner(period, partner) for partner in (subject, *subject.predecessors.all())
+            )
+        case Subject(kind="partner"):
+            names = {version.partner_name for version in versions}
+            return not names.union(names_of(incident.partner) if incident.partner else ()).isdisjoint(subject.partners)
+    return True
+
+
+def _names_partner(period: CompanyPeriod, partner: Partner | None) -> bool:
+    if partner is None:
+        return False
+    keys = set(map(partner_key, names_of(partner)))
+    return any(sheet.partner_id == partner.pk or partner_key(sheet.partner_name) in keys for sheet in period.versions)

@@ -1,0 +1,48 @@
+"""An incident's form asks which company is meant, where its contract has had several."""
+
+from django.core.exceptions import ValidationError
+
+from common.explicit_answers import ask, was_asked
+from incidents.cases.contractors import period_of_incident
+from incidents.cases.forms.facts import IncidentForm
+from incidents.models import Incident
+from records.contracts.companies import periods_of
+from records.contracts.forms.companies import COMPANY, CompanyField
+
+_CONTRACT = "outsourcing"
+
+
+def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
+    """Add the question behind the contract. A suggested line that names the company has answered it."""
+    ask(form.fields[_CONTRACT], required=False)
+    periods = periods_of(_contract_key(form, incident))
+    # A released program does not know the question, and leaves the stored answer as it is.
+    is_released = form.is_bound and not was_asked(form, _CONTRACT) and COMPANY not in form.data
+    if len(periods) < 2 or is_released:
+        return
+    names = list(form.fields)
+    form.fields[COMPANY] = CompanyField(periods, required=True)
+    form.order_fields([*names[: names.index(_CONTRACT) + 1], COMPANY])
+    if incident and (stored := period_of_incident(incident, periods)):
+        form.initial[COMPANY] = stored.latest
+    for period in periods:
+        if period.label in form.data.get(_CONTRACT, ""):
+            _take_suggestion(form, period.label, period.versions[0].pk)
+
+
+def _take_suggestion(form: IncidentForm, label: str, version: int) -> None:
+    """Move the company from the line to the question, so that a refused form shows it in one place."""
+    data = form.data.copy()  # type: ignore[attr-defined]
+    data[_CONTRACT] = data[_CONTRACT].replace(label, "")
+    data[COMPANY] = str(version)
+    form.data = data
+
+
+def _contract_key(form: IncidentForm, incident: Incident | None) -> int | None:
+    if not form.is_bound:
+        return incident.outsourcing_id if incident else None
+    try:
+        contract = form.fields[_CONTRACT].clean(form.data.get(_CONTRACT, ""))
+    except ValidationError:
+        return None  # the field reports it
+    return contract.pk if contract else None

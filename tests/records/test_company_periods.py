@@ -25,6 +25,8 @@ from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.test_statements import texts
 from tests.organization.factories import person
 from tests.records import factories as made
+from tests.records.machine.goals import Tally
+from tests.records.machine.walk import Walk
 from tests.registry.factories import registered_activity
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
@@ -291,3 +293,12 @@ def test_a_designated_manager_is_named_so_and_inspected_each_year(ward):
     days = [date(2026, 7, 1), date(2026, 8, 20), date(2026, 9, 11)]
     states = [[task.state[1] for task in tasks(ward.clerk, "inspections", day)] for day in days]
     assert states == [[], ["期限間近"], ["期限超過"]]
+
+
+def test_the_state_machine_keeps_the_companies_of_one_contract_apart():
+    tally = Tally()
+    with Walk(4, tally).prepared() as walk, walk.from_the_start(4):
+        for goal in ("inspect_company", "change_company", "change_company", "inspect_company"):
+            walk.aim(goal, newest=True)
+            walk.let_days_pass()
+    tally.require(["inspect_company", "change_company"])

@@ -20,8 +20,9 @@ from django.urls import reverse
 
 from common import sent_texts
 from dispatches.kinds import PaperKind
-from dispatches.models import Dispatch
+from dispatches.models import Dispatch, Status
 from dispatches.papers import PaperStatus
+from dispatches.services.rows import noted
 from dispatches.views.actions import DISPATCHES
 from history.errors import StalePage
 from organization import rules
@@ -108,7 +109,8 @@ class Desk(Generic[Paper]):
     def waiting(self) -> list[Dispatch]:
         """All that the user has to approve, of whichever case."""
         rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
-        return list(rules.permitted(rows, self.request.user, "approve_dispatch"))
+        permitted = rules.permitted(rows, self.request.user, "approve_dispatch")
+        return [noted(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted]
 
     def with_paper(self, steps: list[Step]) -> list[Step] | None:
         """With the approval that waits for the user, or the draft that a link has led to, as the next step."""
@@ -194,7 +196,7 @@ class Desk(Generic[Paper]):
             if rows is True:
                 yield sentence, term, reverse(action, args=[self.case.pk]) + query
             for name, url in () if isinstance(rows, bool) else (self.link_to(action, row) for row in rows):
-                yield sentence, f"{term}（{name}）", url
+                yield sentence, f"{term}（{name}）", url + query
 
     def respond(self) -> HttpResponse:
         """303 once the step is taken, which htmx follows in place; 409 where it is no longer the next."""
@@ -207,8 +209,8 @@ class Desk(Generic[Paper]):
                 is_same = request.method != "POST" or request.GET.get("step") == key
                 if is_same and (step := self._approval_step(now.button) or self.form_step(now, now.button)):
                     shown = step.new_sections.run(partial(self._work, step), lambda left: left is None)
-            if shown is None:
-                return HttpResponse(status=303, headers={"Location": self._url_after(now)})
+                    if shown is None:
+                        return HttpResponse(status=303, headers={"Location": step.desk_url or self._url_after(now)})
         shown, status, typed = shown or {}, 200, []
         if request.method == "POST" and not shown:
             messages.error(request, _MOVED_ON)

@@ -136,6 +136,22 @@ class PaperKind:
         """Raise what would keep `actor` from issuing it, the approval apart."""
         raise NotImplementedError
 
+    def bundle(self, row: Any) -> Sequence[Any]:
+        """Return the drafts that may share its 決裁, itself included, in the order in which they take effect."""
+        return [row]
+
+    def to_submit(self, row: Any) -> Sequence[Any]:
+        """Return those of the bundle that a request for its approval would include now."""
+        return [row]
+
+    def issued_lead(self, row: Any) -> "Dispatch | None":
+        """Return the issued paper beside which this draft was approved elsewhere."""
+        return None
+
+    def held_back(self) -> QuerySet:
+        """Return the issued papers that nobody has to send, because they are served in another way."""
+        return self.model.objects.none()
+
     def note_look(self, row: Any, actor: Actor) -> None:
         """Log that its approver reads it, where it names a person."""
 

@@ -5,6 +5,8 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 
+from dispatches import kinds
+from dispatches.bundles import FOLLOWS_LEAD
 from dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
 from dispatches.register import marks_of
 from organization.models import Role
@@ -38,7 +40,7 @@ class PapersToApprove(Dispatches):
     code, title, order = "papers_to_approve", "決裁待ちの書類", 5
     verb, button = "書類を決裁する", "決裁"
     actions, related = ("approve_dispatch",), ["requested_by"]
-    queryset = Dispatch.objects.to_approve()
+    queryset = Dispatch.objects.to_approve().exclude(FOLLOWS_LEAD)
 
     def own_rows(self) -> QuerySet:
         return super().own_rows().exclude(requested_by=self.user)
@@ -58,7 +60,13 @@ class PapersToSend(Dispatches):
         | Q(status__in=(Status.DRAFT, *IN_FORCE), approval__in=(Approval.RETURNED, Approval.OWED))
         | Q(status=Status.ISSUED)
         | HAS_LAPSED
-    )
+    ).exclude(FOLLOWS_LEAD, status=Status.DRAFT)
+
+    def rows(self) -> QuerySet:
+        rows = super().rows()
+        for kind in kinds.every():
+            rows = rows.exclude(kind=kind.code, row__in=kind.held_back().values("pk"))
+        return rows
 
     def own_rows(self) -> QuerySet:
         """The office may help the secretariat out, whose papers do not wait for it."""

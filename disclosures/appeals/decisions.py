@@ -1,6 +1,7 @@
 """The decision in force: the first one, as rulings, the decisions after them and the office's own have left it.
 
-It is computed, never stored. A ruling binds from its day (行政不服審査法第52条第1項).
+It is computed, never stored. A ruling counts here from its own day, so one against a disclosure blocks it at once.
+What a ruling allows must wait until it is served (`effect.py`).
 """
 
 from dataclasses import dataclass, replace

@@ -6,13 +6,14 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
+from common.explicit_answers import ask, question, was_asked
 from disclosures.appeals import verdicts
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
+from disclosures.appeals.events import EVENT_WORDS
 from disclosures.appeals.notices import owed
 from disclosures.appeals.reports import MAX_REPORT, check_report
-from disclosures.appeals.rules import NOTICES, results_allowed
+from disclosures.appeals.rules import NOTICES, as_ruled, results_allowed
 from disclosures.appeals.services.parties import Person
-from disclosures.appeals.stays import STAY_EVENTS
 from disclosures.cases.holders import Holders, Organ
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
@@ -33,6 +34,9 @@ from organization.municipality import organ_name
 from web.forms import CaseForm, day_box, text_box
 
 _OTHER = "other"
+_REQUESTER = "requester"
+_AS_ADVISED = "as_advised"
+_GRANTED = "granted"
 _RULINGS = [one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN]
 _KEPT, _OPENED, _NARROWED = "kept", "opened", "narrowed"
 _VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NARROWED: "一部を開示する"}
@@ -41,11 +45,10 @@ _VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NAR
 class PersonForm(CaseForm):
     """Who appeals or joins: the requester, a third party who was heard, or someone else by name."""
 
-    who = forms.ChoiceField(label="審査請求人", required=False)
+    who = question("審査請求人", ())
     name = forms.CharField(label="氏名または名称", required=False, max_length=200)
     address = forms.CharField(label="住所または所在地", required=False, max_length=400)
     optional_notes = {
-        "who": "請求者以外のときに選択",
         "name": "その他の第三者のとき",
         "address": "その他の第三者のとき",
     }
@@ -54,7 +57,16 @@ class PersonForm(CaseForm):
         """Fill the choices."""
         self.heard = {str(row.pk): row for row in case.third_parties.standing()}
         named = [(key, row.opened("name")) for key, row in self.heard.items()]
-        cast(forms.ChoiceField, self.fields["who"]).choices = [("", "請求者"), *named, (_OTHER, "その他の第三者")]
+        cast(forms.ChoiceField, self.fields["who"]).choices = [
+            (_REQUESTER, "請求者"),
+            *named,
+            (_OTHER, "その他の第三者"),
+        ]
+
+    def clean_who(self) -> str:
+        """A released POST names the requester by an empty value."""
+        who: str = self.cleaned_data["who"]
+        return "" if who == _REQUESTER else who
 
     def clean(self) -> dict[str, Any]:
         """A name belongs to 「その他の第三者」, and only to it."""
@@ -107,6 +119,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
     """審査請求の受付; a third party appeals only against a disclosure."""
 
     postcode = forms.CharField(label="郵便番号", required=False, max_length=10)
+    asks_stay = forms.BooleanField(label="執行停止の申立ても、同じ日にあった", required=False)
     optional_notes = PersonForm.optional_notes | {
         "address": "請求者の住所が変わったとき、その他の第三者のとき",
         "postcode": "請求者の住所が変わったとき",
@@ -117,7 +130,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
         if about.kind in SHOWING or in_force(about).discloses:
             self.offer_persons(about.case)
         else:
-            del self.fields["who"], self.fields["name"]
+            del self.fields["who"], self.fields["name"], self.fields["asks_stay"]
             self.optional_notes = self.optional_notes | {"address": self.optional_notes["postcode"]}
 
     def has_stray_address(self) -> bool:
@@ -146,7 +159,6 @@ class JoinAppealForm(PersonForm):
         super().__init__(*args, **kwargs)
         self.offer_persons(case)
         self.fields["who"].label = "参加人"
-        self.optional_notes = PersonForm.optional_notes | {"who": "一覧から選択"}
         self.fields["joined_on"].initial = on
 
     def arguments(self) -> dict[str, Any]:
@@ -166,29 +178,40 @@ class ConsultAppealForm(CaseForm):
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 
 
+class ReviewDayForm(CaseForm):
+    review_on = day_box("答申を待つ期限", help_text="この日を過ぎると、状況の確認を要対応に表示します。")
+
+
+def _verdict_on(words: str | None) -> str:
+    if words is None:
+        return _KEPT
+    return _NARROWED if words else _OPENED
+
+
 class VerdictsForm(CaseForm):
     """With a choice for each withheld part, after the field `parts_follow`. A released POST has none of them."""
 
     parts_follow: str
+    parts_note: str
+
+    def implied_parts(self) -> verdicts.Opened | None:
+        """Return what the chosen conclusion says of all parts at once; None if each needs its own answer."""
+        return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
     def offer_parts(self, appeal: Appeal, opened: verdicts.Opened | None) -> None:
-        """`opened`: what is chosen at first."""
+        """`opened` is what the user has entered before; without it nothing is chosen."""
         self.parts = {verdicts.key_of(one): one for one in verdicts.parts_at_issue(appeal)}
         order, self.optional_notes = list(self.fields), dict(self.optional_notes)
         for number, (key, part) in enumerate(self.parts.items()):
             words = (opened or {}).get(key)
-            self.fields[f"part_{number}"] = forms.ChoiceField(
-                label=verdicts.name_of(part),
-                required=False,
-                choices=_VERDICTS,
-                initial=_KEPT if words is None else _NARROWED if words else _OPENED,
-                widget=forms.RadioSelect,
-                help_text=part.ground.article if part.ground else "",
-            )
+            article = part.ground.article if part.ground else ""
+            field = question(verdicts.name_of(part), _VERDICTS, required=False, help_text=article)
+            field.initial = None if opened is None else _verdict_on(words)
+            self.fields[f"part_{number}"] = field
             self.fields[f"opens_{number}"] = forms.CharField(
                 label=f"「{part.part}」のうち開示する箇所", required=False, max_length=400, initial=words
             )
-            self.needed |= {f"part_{number}"}
+            self.optional_notes[f"part_{number}"] = self.parts_note
             self.optional_notes[f"opens_{number}"] = "一部を開示するとき"
         self.order_fields([*order[: order.index(self.parts_follow) + 1], *list(self.fields)[len(order) :]])
 
@@ -197,7 +220,10 @@ class VerdictsForm(CaseForm):
         given, opened = self.cleaned_data, {}
         answers = [(given.pop(f"part_{at}", ""), given.pop(f"opens_{at}", "")) for at in range(len(self.parts))]
         if not any(verdict or words for verdict, words in answers):
-            return given
+            if not (self.parts and was_asked(self, "part_0")):
+                return given
+            if (implied := self.implied_parts()) is not None:
+                return given | {"opened": implied}
         for number, (key, (verdict, words)) in enumerate(zip(self.parts, answers, strict=True)):
             if not verdict or (words and verdict != _NARROWED):
                 self.add_error(f"part_{number}", "判断を選択してください。箇所を入力したときは「一部を開示する」です。")
@@ -211,7 +237,9 @@ class VerdictsForm(CaseForm):
 class RuleAppealForm(VerdictsForm):
     """裁決, drafted from the 答申."""
 
-    ruling = forms.ChoiceField(label="裁決", choices=_RULINGS, widget=forms.RadioSelect)
+    ruling = forms.ChoiceField(
+        label="裁決", choices=_RULINGS, widget=forms.RadioSelect(attrs={"class": "boxes choice-cards"})
+    )
     grants_all = forms.BooleanField(
         label="請求の全部に応じる（全部開示、訂正または利用停止）こととする", required=False
     )
@@ -227,6 +255,8 @@ class RuleAppealForm(VerdictsForm):
         "ruled_on": "空欄のときは、裁決書の決裁の日",
     }
     parts_follow = "ruling"
+    parts_note = "認容、一部認容を選択したときは必須"
+    advised_parts: verdicts.Opened | None = None
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -241,18 +271,44 @@ class RuleAppealForm(VerdictsForm):
             del self.fields["departure_reason"]
             self.parts = {}
         else:
-            column = verdicts.RULED if appeal.draft_ruling else verdicts.REPORTED
-            self.offer_parts(appeal, verdicts.opened_in(appeal, column))
+            self.offer_parts(appeal, verdicts.opened_in(appeal, verdicts.RULED) if appeal.draft_ruling else None)
+            self._offer_advice(appeal)
+
+    def _offer_advice(self, appeal: Appeal) -> None:
+        """Show the 答申 beside each question, and add the choice that adopts all of it."""
+        self.advised = appeal.report_conclusion
+        self.advised_parts = verdicts.opened_in(appeal, verdicts.REPORTED)
+        if self.advised and self.data.get("ruling") != Ruling.WITHDRAWN:
+            adoption = (_AS_ADVISED, f"答申のとおり（{appeal.get_report_conclusion_display()}）")
+            cast(forms.ChoiceField, self.fields["ruling"]).choices = [adoption, *_RULINGS]
+        if self.advised_parts is None:
+            return
+        for number, key in enumerate(self.parts):
+            words = self.advised_parts.get(key)
+            field = self.fields[f"part_{number}"]
+            extent = f"（{words}）" if words else ""
+            field.help_text = f"答申：{_VERDICTS[_verdict_on(words)]}{extent}　{field.help_text}"
+
+    def implied_parts(self) -> verdicts.Opened | None:
+        return self.advised_parts if self.cleaned_data.get("ruling") == _AS_ADVISED else super().implied_parts()
+
+    def clean(self) -> dict[str, Any]:
+        given = super().clean()
+        if given.get("ruling") != _AS_ADVISED:
+            return given
+        if not self.errors and self.advised_parts not in (None, given.setdefault("opened", self.advised_parts)):
+            self.add_error("ruling", "部分ごとの判断が、答申と異なります。判断を改めるか、他の結論を選択してください。")
+        return given | {"ruling": self.advised}
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """Its draft; at first, what the 答申 advises."""
+        """Return its draft; at first only the reasons are proposed, from the 答申."""
         summary = appeal.opened("report_summary")
         advised = (
             summary and f"審査会の判断の要旨は、つぎのとおりである。\n{summary}\n以上を踏まえ、主文のとおり裁決する。"
         )
         return {
-            "ruling": appeal.draft_ruling or appeal.report_conclusion,
+            "ruling": appeal.draft_ruling,
             "grants_all": appeal.draft_ruling == Ruling.UPHELD and not appeal.reported_on,
             "finding": appeal.inaction_finding,
             "reason": appeal.opened("ruling_reason") if appeal.draft_ruling else advised,
@@ -267,6 +323,28 @@ class StayForm(CaseForm):
     note = text_box(
         "理由", required=False, help_text="請求者への通知書に記載されます。第三者の氏名は入力しないでください。"
     )
+
+
+class StayDecisionForm(StayForm):
+    result = question("申立てに対する決定", [(_GRANTED, "執行停止をする"), ("refused", "執行停止をしない")])
+    result.required = True
+    note = text_box(
+        "理由",
+        required=False,
+        help_text="執行停止をするときは、請求者への通知書に記載されます。第三者の氏名は入力しないでください。",
+    )
+    field_order = ["result"]
+    optional_notes = {"note": "執行停止をしないときは必須"}
+
+    def arguments(self) -> dict[str, Any]:
+        given = super().arguments()
+        given["is_granted"] = given.pop("result") == _GRANTED
+        return given
+
+
+class PublicNoticeForm(CaseForm):
+    happened_on = day_box("公示を始めた日", initial=timezone.localdate)
+    note = text_box("送付できない理由と公示の方法", help_text="所在の調査の結果と、掲示や掲載の場所を入力します。")
 
 
 class NotifyPartyForm(CaseForm):
@@ -286,12 +364,30 @@ class AppealEventForm(CaseForm):
     """審理の経過の登録."""
 
     kind = forms.ChoiceField(
-        label="手続", choices=[one for one in EventKind.choices if one[0] not in STAY_EVENTS], widget=forms.RadioSelect
+        label="手続", choices=[(kind, EventKind(kind).label) for kind in EVENT_WORDS], widget=forms.RadioSelect
     )
     happened_on = day_box("手続の日", initial=timezone.localdate)
     due_on = day_box("期限", required=False)
-    note = text_box("内容", required=False, help_text="補正を命ずる事項は、補正命令書に記載されます。")
-    optional_notes = {"due_on": "補正命令と提出期限の設定では必須", "note": "補正命令では必須"}
+    note = text_box(
+        "内容",
+        required=False,
+        help_text="補正を命ずる事項は、補正命令書に記載されます。補正、反論、意見および陳述の内容は、裁決書の下書きに記載されます。",
+    )
+    optional_notes = {"due_on": "補正命令、提出期限の設定、期日の指定では必須", "note": "補正命令では必須"}
+
+    def narrow_to(self, kind: str) -> None:
+        """Ask only for this event, which the page's button names."""
+        words = EVENT_WORDS[kind]
+        self.optional_notes = {}
+        self.fields["kind"].widget = forms.HiddenInput()
+        self.fields["kind"].initial = kind
+        self.fields["happened_on"].label = words.day
+        self.fields["note"] = text_box(words.note, required=kind == EventKind.ORDER, help_text=words.note_help)
+        if words.due:
+            self.fields["due_on"].label = words.due
+            self.fields["due_on"].required = True
+        else:
+            del self.fields["due_on"]
 
 
 class ReportAppealForm(VerdictsForm):
@@ -307,13 +403,16 @@ class ReportAppealForm(VerdictsForm):
         widget=forms.FileInput(attrs={"data-limit": MAX_REPORT}),
         help_text="暗号化して保管します。",
     )
-    parts_follow = "number"
+    parts_follow = "conclusion"
+    parts_note = "結論が棄却、却下のときを除き必須"
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.offer_parts(appeal, verdicts.opened_in(appeal, verdicts.REPORTED))
         if self.parts:
             cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
+        else:
+            ask(self.fields["conclusion"])
 
     def clean_pdf(self) -> bytes:
         """Its content; without a file, the one that is kept stays."""
@@ -350,7 +449,7 @@ class RedecideForm(DocumentsForm):
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, case=appeal.case, **kwargs)
-        results, self.documents = results_allowed(appeal), documents_of(appeal)
+        results, self.documents = results_allowed(as_ruled(appeal)), documents_of(appeal)
         choices = [(one.value, outcomes_of(appeal.case)[one]) for one in results]
         self.fields["kind"] = forms.ChoiceField(label="決定", widget=forms.RadioSelect, choices=choices)
         del self.fields["lock"], self.fields["documents"]
@@ -363,17 +462,19 @@ class RedecideForm(DocumentsForm):
         if approval_mode() != Mode.NONE:
             self.fields["decided_on"].required = False
             self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
+        if appeal.draft_ruling:  # the 決裁 gives both their day
+            del self.fields["decided_on"], self.fields["notified_on"]
         self.order_fields(["kind", "withheld", "reason", "decided_on", "notified_on"])
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
         """The decision as it was entered; at first, what the overturned one withheld."""
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
-        allowed, typed = results_allowed(appeal), None if drafted_on(appeal) else appeal.new_decided_on
+        typed = None if drafted_on(appeal) else appeal.new_decided_on
         opened = verdicts.opened_in(appeal, verdicts.RULED)
         first = verdicts.parts_left(appeal, opened) if opened else parts_before(appeal)
         return {
-            "kind": appeal.new_kind or (allowed[0] if len(allowed) == 1 else ""),
+            "kind": appeal.new_kind,
             "decided_on": typed or (timezone.localdate() if approval_mode() == Mode.NONE else None),
             "reason": appeal.opened("new_reason"),
             "notified_on": appeal.new_notified_on,
@@ -404,4 +505,4 @@ class RedecideForm(DocumentsForm):
         """The service's arguments."""
         given = self.cleaned_data
         names = ("kind", "decided_on", "reason", "notified_on")
-        return {name: given[name] for name in names} | {"withheld": given["parts"]}
+        return {name: given.get(name) for name in names} | {"withheld": given["parts"]}

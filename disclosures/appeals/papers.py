@@ -2,15 +2,15 @@
 
 import json
 from collections.abc import Iterator, Mapping
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from hashlib import sha256
 from typing import Any
 
 from common.wareki import format_date
-from disclosures.appeals import recitals, verdicts
+from disclosures.appeals import bundles, recitals, verdicts
 from disclosures.appeals.decisions import changes, kind_before, parts_after
-from disclosures.appeals.proceedings import last_of
+from disclosures.appeals.proceedings import TIME_TO_REPLY, last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
 from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
@@ -24,7 +24,6 @@ _MAIN = "ruling"
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
 _RECITALS = ("later", "course", "submissions", "again")
 REBUTTAL = "rebuttal"
-_TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
 _DISMISSALS: dict[str, str] = {
     Ruling.REJECTED: "本件審査請求を棄却する。",
     Ruling.INADMISSIBLE: "本件審査請求を却下する。",
@@ -36,9 +35,11 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
     """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
     events = related_rows.of(appeal, "appeal_events")
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
+    is_unconsulted = letter.kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on
     lifting = last_of(events, EventKind.STAY, EventKind.STAY_LIFTED)
     return {
         **(recitals.facts_of(appeal) if letter.kind == LetterKind.RULING else {}),
+        **({"consulted_on": bundles.DAY_OF_CONSULTATION} if is_unconsulted else {}),
         "lift_reason": lifting.opened("note") if lifting and lifting.kind == EventKind.STAY_LIFTED else "",
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
         "appealed_kind": "決定" if appeal.outcome_id else "不作為",
@@ -84,7 +85,7 @@ def _parts_in_main_text(appeal: Appeal) -> list[str]:
 
 def ruling_day(appeal: Appeal) -> str:
     """A draft has none yet."""
-    return format_date(appeal.ruled_on) if appeal.ruled_on else "（決裁の日）" if appeal.draft_ruling else ""
+    return format_date(appeal.ruled_on) if appeal.ruled_on else bundles.DAY_OF_APPROVAL if appeal.draft_ruling else ""
 
 
 def why_ended(appeal: Appeal) -> str:
@@ -95,7 +96,7 @@ def why_ended(appeal: Appeal) -> str:
 
 def usual_reply_day(letter: Letter, day: date) -> str:
     """What a 弁明書 of that day proposes for the 反論書, where no period was registered."""
-    return format_date(OfficeDays().open_day(day + _TIME_TO_REPLY)) if letter.kind == LetterKind.DEFENCE else ""
+    return format_date(OfficeDays().open_day(day + TIME_TO_REPLY)) if letter.kind == LetterKind.DEFENCE else ""
 
 
 def reply_day(letter: Letter) -> date | None:

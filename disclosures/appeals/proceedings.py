@@ -6,12 +6,15 @@ from datetime import date, timedelta
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.events import OUTSIDE_THE_HEARING
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, parties_of
+from disclosures.appeals.stays import open_application
 from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import ENDINGS, Appeal, AppealEvent, EventKind, OutcomeKind, RequestStatus
 
+TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
 _DAY = timedelta(days=1)
 _ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}
 
@@ -63,31 +66,41 @@ def open_order(events: Sequence[AppealEvent]) -> AppealEvent | None:
     return last if last and last.kind == EventKind.ORDER else None
 
 
+def open_oral_hearing(events: Sequence[AppealEvent]) -> AppealEvent | None:
+    """Return the application that is yet to be met, or the event that has set its day as `due_on`."""
+    pending_kinds = (EventKind.ORAL_ASKED, EventKind.ORAL_SET)
+    last = last_of(events, *pending_kinds, EventKind.ORAL_HELD, EventKind.ORAL_DROPPED)
+    return last if last and last.kind in pending_kinds else None
+
+
+def owes_forwarding(appeal: Appeal) -> bool:
+    events = related_rows.of(appeal, "appeal_events")
+    last = last_of(events, EventKind.REBUTTAL, EventKind.OPINION, EventKind.FORWARDED)
+    return bool(last and last.kind != EventKind.FORWARDED and any(party.joined_on for party in parties_of(appeal)))
+
+
 def last_day_of_hearing(appeal: Appeal) -> date:
     """Of its events and the papers that were sent in it; failing those, of the filing."""
     sent = appeal.parties.standing().values_list("order_told_on", DEFENCE_TOLD, CONCLUSION_TOLD)
-    days = [*appeal.events.standing().values_list("happened_on", flat=True), *(day for row in sent for day in row)]
+    events = appeal.events.standing().exclude(kind__in=OUTSIDE_THE_HEARING)
+    days = [*events.values_list("happened_on", flat=True), *(day for row in sent for day in row)]
     return max(filter(None, days), default=appeal.filed_on)
 
 
 def pending(appeal: Appeal, on: date) -> list[str]:
     """What the hearing still waits for on a day, a sentence each."""
     events, found = related_rows.of(appeal, "appeal_events"), []
-
-    def is_last(asked: Sequence[EventKind], *settled: EventKind) -> AppealEvent | None:
-        last = last_of(events, *asked, *settled)
-        return last if last and last.kind in asked else None
-
-    papers = (EventKind.REBUTTAL, EventKind.OPINION)
+    if open_application(appeal):
+        found.append("執行停止の申立てに対する決定をしていません（行政不服審査法第25条第7項）。")
     if (order := open_order(events)) and order.due_on:
         found.append(f"補正命令（期限は{format_date(order.due_on)}）に対する補正が未登録です。")
-    period = last_of(events, EventKind.PERIOD, EventKind.REBUTTAL)
+    period = last_of(events, EventKind.PERIOD, EventKind.REBUTTAL, EventKind.NO_REBUTTAL)
     days = [period.due_on] if period else [one.reply_by for one in parties_of(appeal) if one.defence_told_on]
     if on <= (last := max(filter(None, days), default=date.min)):
         found.append(f"反論書の提出期限（{format_date(last)}）が経過していません。")
-    if is_last(papers, EventKind.FORWARDED) and any(one.joined_on for one in parties_of(appeal)):
+    if owes_forwarding(appeal):
         found.append("反論書または意見書を、他の関係人に送付していません（行政不服審査法第30条第3項）。")
-    if is_last([EventKind.ORAL_ASKED], EventKind.ORAL_HELD, EventKind.ORAL_DROPPED):
+    if open_oral_hearing(events):
         found.append("申立てのあった口頭意見陳述を実施していません（行政不服審査法第31条第1項）。")
     return found
 

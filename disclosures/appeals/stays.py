@@ -11,6 +11,7 @@ from disclosures.models import Appeal, AppealEvent, EventKind, Outcome, Revision
 from history.errors import DomainError
 
 STAY_EVENTS = (EventKind.STAY, EventKind.STAY_LIFTED)
+STAY_DECISIONS = (EventKind.STAY, EventKind.STAY_REFUSED)
 
 
 class Stay(NamedTuple):
@@ -46,6 +47,24 @@ def last_stay(appeal: Appeal) -> Stay | None:
 def is_stayed(appeal: Appeal) -> bool:
     """Whether a stay in this appeal holds now."""
     return any(stay.ended_on is None for stay in stays_in(appeal))
+
+
+def open_application(appeal: Appeal) -> AppealEvent | None:
+    """Return the application for a stay that is yet to be decided."""
+    events = _since_application(appeal)
+    return events[0] if events and not any(event.kind in STAY_DECISIONS for event in events) else None
+
+
+def owes_answer(appeal: Appeal) -> bool:
+    """Return whether the applicant has yet to be told how the application was decided."""
+    kinds = {event.kind for event in _since_application(appeal)}
+    return not kinds.isdisjoint(STAY_DECISIONS) and EventKind.STAY_ANSWERED not in kinds
+
+
+def _since_application(appeal: Appeal) -> list[AppealEvent]:
+    events = [] if appeal.ruled_on else related_rows.of(appeal, "appeal_events")
+    positions = [position for position, event in enumerate(events) if event.kind == EventKind.STAY_ASKED]
+    return events[positions[-1] :] if positions else []
 
 
 def third_party_appeals(outcome: Outcome) -> list[Appeal]:

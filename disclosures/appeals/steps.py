@@ -5,30 +5,38 @@ from dataclasses import replace
 
 from django.urls import reverse
 
+from disclosures.appeals import hearing_steps
+from disclosures.appeals.bundles import LEADS
 from disclosures.appeals.decisions import notice_of, result_words
+from disclosures.appeals.effect import effective_on
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
-from disclosures.appeals.rules import NOTICES, not_carried_out, overturns
-from disclosures.appeals.stays import last_stay
+from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
+from disclosures.appeals.stays import last_stay, open_application
+from disclosures.appeals.waits import AppealWait, Expected, paper_stages, public_notice_wait, waits_of
 from disclosures.cases import related_rows
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
-from disclosures.letters.subjects import PARTY_LETTERS, REPEATED
+from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
 from dispatches.models import UNDELIVERED
-from web.steps import Button, Step, awaited
+from web.steps import Button, Step, Wait, awaited, current
 
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
 
 def appeals(progress: Progress) -> Iterator[Step]:
     """Those of each appeal; of several, with its number."""
-    for number, appeal in enumerate(progress.appeals, 1):
-        for step in _steps(progress, appeal):
+    courses = [list(_steps(progress, appeal)) for appeal in progress.appeals]
+    next_steps = [current(course) for course in courses]
+    has_work = any(step and not step.wait for step in next_steps)
+    for number, (course, next_step) in enumerate(zip(courses, next_steps, strict=True), 1):
+        gives_way = has_work and next_step is not None and next_step.wait is not None
+        for step in course:
             title = f"{step.title}（{number}件目）" if len(progress.appeals) > 1 else step.title
-            yield replace(step, title=title, code=StepCode.APPEAL)
+            yield replace(_aside(step, gives_way), title=title, code=StepCode.APPEAL)
 
 
 def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
@@ -39,13 +47,14 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         links=[] if appeal.ruled_on else progress.links("参加人を追加", "join_appeal", appeal.pk),
     )
     yield from _stay(progress, appeal)
+    yield from hearing_steps.stay_application(progress, appeal)
     moot, hearing = why_moot(appeal), list(_hearing(progress, appeal))
     if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the 審査会 is next
         hearing = [_aside(step) for step in hearing]
     yield from hearing
     if appeal.ruled_on:
         title = "審査請求の取下げ" if appeal.is_withdrawn else f"裁決（{appeal.get_ruling_display()}）"
-        yield Step(title, done=True, note=day_text(appeal.ruled_on))
+        yield Step(title, done=True, note=f"{day_text(appeal.ruled_on)}{_effect(appeal)}")
         yield from _after_the_end(progress, appeal)
     elif appeal.draft_ruling:
         yield from _draft_ruling(progress, appeal, waits=awaited(hearing) is not None)
@@ -55,6 +64,14 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     else:
         links = progress.links("答申を経ない場合（却下、全部認容）", "rule_appeal", appeal.pk)
         yield Step("裁決", note="答申の後に行います。", links=links)
+
+
+def _effect(appeal: Appeal) -> str:
+    if appeal.is_withdrawn:
+        return ""
+    if day := effective_on(appeal):
+        return f"　{day_text(day)}の送達により効力が生じました。"
+    return "　効力は、裁決書の送達により生じます。"
 
 
 def _aside(step: Step, is_aside: bool = True) -> Step:
@@ -68,7 +85,7 @@ def _stay(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         links = [] if stay.ended_on else progress.links("解除を登録", "lift_stay", appeal.pk)
         yield Step("執行停止", done=True, note=f"{day_text(stay.order.happened_on)}から　{until}", links=links)
         yield from _notices(progress, appeal, LetterKind.STAY, *[LetterKind.STAY_ENDED] * stay.is_lifted)
-    elif appeal.is_by_third_party and not appeal.ruled_on:
+    elif appeal.is_by_third_party and not (appeal.ruled_on or open_application(appeal)):
         button = progress.button("執行停止を登録", "stay_disclosure", appeal.pk)
         yield Step("執行停止", optional=True, note="裁決まで開示を止めるときに登録します。", button=button)
 
@@ -78,10 +95,13 @@ def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
     is_mended = not (orders and open_order(related_rows.of(appeal, "appeal_events")))
     yield from (_aside(step, is_mended) for step in orders)
+    yield from _waits(progress, appeal, Expected.CORRECTION)
     defences = [_aside(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)]
     yield from defences
     waits = "" if appeal.ruled_on else "".join(pending(appeal, progress.today))
     if not appeal.ruled_on:
+        yield from (_aside(step, bool(appeal.draft_ruling)) for step in hearing_steps.duties(progress, appeal))
+        yield from _waits(progress, appeal, Expected.REBUTTAL, Expected.ORAL_HEARING)
         note = waits or "補正命令、反論書、意見書または口頭意見陳述があるときに登録します。"
         button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
         yield Step("審理の経過", optional=True, note=note, button=button)
@@ -92,12 +112,38 @@ def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield step if step.done else replace(step, optional=not appeal.reported_on, note=waits or step.note)
 
 
+def _waits(progress: Progress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
+    """The office need not wait for a party: a paper that it has begun leads, and then the wait for the 審査会."""
+    is_with_board = bool(appeal.consulted_on and not appeal.reported_on)
+    for wait in waits_of(appeal, progress.today):
+        if wait.expected in expected:
+            has_moved_on = bool(paper_stages(appeal)) or (is_with_board and progress.today <= wait.until)
+            step = hearing_steps.wait_step(progress, appeal, wait)
+            yield _aside(step, has_moved_on and wait.expected is not Expected.REPORT)
+
+
 def _draft_ruling(progress: Progress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
     """`waits`: a notice of the hearing has yet to leave, which it cannot after the ruling."""
     links = progress.links("案を修正", "rule_appeal", appeal.pk)
     yield Step("裁決の案の作成", done=True, note="裁決書の決裁の日が、裁決した日になります。", links=links)
     for subject in progress.subjects(LetterKind.RULING, appeal=appeal):
         yield _aside(progress.letter_step("裁決書の作成", subject, paper="裁決書"), waits)
+    if overturns(as_ruled(appeal)):
+        links = progress.links("決定の案を修正" if appeal.new_kind else "決定の案を入力", "redecide_appeal", appeal.pk)
+        yield Step(
+            "裁決に基づく決定", optional=True, note="案があるときは、裁決書と併せて決裁を受けます。", links=links
+        )
+    for subject in progress.subjects(LetterKind.DECISION, appeal=appeal):
+        yield from _companion(progress, "裁決に基づく決定の通知", subject)
+
+
+def _companion(progress: Progress, title: str, subject: Subject) -> Iterator[Step]:
+    """A draft that shares another letter's 決裁 is never the next step before that letter."""
+    if draft := progress.letter(subject, LetterStatus.DRAFT):
+        note = f"{LetterKind(LEADS[draft.kind]).label}と併せて決裁を受け、その後に発出します。"
+        yield Step(
+            title, optional=True, note=note, paper=draft, links=progress.links("通知書を表示", "view_letter", draft.pk)
+        )
 
 
 def _after_the_end(progress: Progress, appeal: Appeal) -> Iterator[Step]:
@@ -105,7 +151,8 @@ def _after_the_end(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     for subject in progress.subjects(LetterKind.CONSULTATION_DROPPED, appeal=appeal):
         step = progress.letter_step("審査会への諮問の取下げ", subject, told_on=appeal.board_told_on, links=links)
         yield _aside(step, progress.is_closed)
-    yield from _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
+    notices = _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
+    yield from sorted(notices, key=lambda step: step.wait is not None)
     told, decision = list(_notices(progress, appeal, LetterKind.RULING_TOLD)), list(_new_decision(progress, appeal))
     # A third party is told at once, so before the requester's letter is.
     yield from (*(step for step in decision if step.done), *told, *(step for step in decision if not step.done))
@@ -124,9 +171,9 @@ def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     yield from _notices(progress, appeal, LetterKind.CONSULTATION_TOLD)
     if appeal.reported_on:
         yield Step("審査会の答申", done=True, note=day_text(appeal.reported_on))
+        yield from hearing_steps.after_the_report(progress, appeal)
     elif is_running and appeal.consulted_on:
-        button = progress.button("答申を登録", "report_appeal", appeal.pk)
-        yield Step("審査会の答申", note="答申の受領後に登録します。", button=button)
+        yield from _waits(progress, appeal, Expected.REPORT)
     elif is_running:
         yield Step("審査会の答申", note="諮問の後に登録します。")
 
@@ -137,20 +184,47 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
         for subject in progress.subjects(kind, appeal=appeal):
             if (party := subject.party) is None:
                 continue
+            title = f"{NOTICES[field]}（{party.get_role_display()}）"
+            if kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on:
+                yield from _companion(progress, title, subject)
+                continue
             is_owed_again = kind in REPEATED and getattr(party, field) is None  # an earlier one may be out
             step = progress.letter_step(
-                f"{NOTICES[field]}（{party.get_role_display()}）",
+                title,
                 subject,
                 told_on=getattr(party, field),
                 paper_day=owed(party)[field] if is_owed_again else None,
                 paper=str(kind.label) if kind in _NAMED else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
-            letter = progress.letter(subject, LetterStatus.ISSUED)
-            if letter and letter.is_resent_as_issued and letter.stage == UNDELIVERED and not step.done:
-                yield _resending(progress, step, letter, party)
+            if kind == LetterKind.RULING and not step.done:
+                yield _service(progress, step, progress.letter(subject, LetterStatus.ISSUED), party)
             elif step.done or not why_barred(progress.case, kind):
                 yield step
+
+
+def _service(progress: Progress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
+    """Return the step of a 裁決書 that has yet to reach the party, by post or by public notice."""
+    if letter and letter.stage == UNDELIVERED:
+        step = _resending(progress, step, letter, party)
+    if wait := public_notice_wait(party):
+        return _public_notice(progress, step, party, wait)
+    if step.paper and not letter:
+        return step
+    return replace(
+        step, links=[*step.links, *progress.links("送付できないとき（公示送達）", "begin_public_notice", party.pk)]
+    )
+
+
+def _public_notice(progress: Progress, sending: Step, party: AppealParty, wait: AppealWait) -> Step:
+    if progress.today > wait.until:
+        button = progress.button("完了を登録", "complete_public_notice", party.pk)
+        return Step(f"公示送達の完了（{party.get_role_display()}）", button=button)
+    facts = [("相手", party.get_role_display()), ("公示を始めた日", day_text(wait.since))]
+    button = progress.button("謄本を交付または送付した", "notify_party", party.pk)
+    if button and sending.button and not sending.button.post:
+        button = replace(button, url=sending.button.url)
+    return Step(sending.title, button=button, wait=Wait(wait.expected.heading, wait.until, facts))
 
 
 def _resending(progress: Progress, step: Step, letter: Letter, party: AppealParty) -> Step:

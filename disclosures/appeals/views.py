@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any, cast
 
 from django.contrib import messages
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
@@ -13,12 +14,14 @@ from django.views.decorators.http import require_GET
 from common.views import download
 from disclosures.appeals import forms, verdicts
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.effect import effective_on
+from disclosures.appeals.events import EVENT_WORDS
 from disclosures.appeals.notices import owed, wait_of
 from disclosures.appeals.proceedings import lateness, omissions, pending
 from disclosures.appeals.reports import read_report
 from disclosures.appeals.review_board import ReviewBoardMixin
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
-from disclosures.appeals.services import course, hearing, parties, reversals
+from disclosures.appeals.services import course, hearing, parties, public_notices, reversals
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView, find_request
@@ -26,7 +29,7 @@ from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.letters.services.decisions import redecide_with_notice, rule_with_letter
-from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, Ruling
+from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, Ruling
 from disclosures.requesters.views.guarding import confidential
 from disclosures.requesters.views.reading import opened
 from organization.models import User
@@ -67,6 +70,10 @@ class ShownAppeal:
     advised: list[str]
     decision: ShownDecision | None
 
+    @property
+    def effective_on(self) -> date | None:
+        return effective_on(self.row)
+
 
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     """The standing appeals; texts and names for whoever `reads`."""
@@ -105,11 +112,17 @@ class FileAppealView(ReviewBoardMixin, RowFormView):
     form_takes = {"about": "object"}
     service = course.file_appeal
     heading = "審査請求の受付"
+    submit_label = "審査請求を受け付けた"
     rows = "outcomes"
 
+    @transaction.atomic
     def perform(self, form: Any) -> Any:
         """A late appeal is received all the same: only a ruling dismisses it."""
         appeal = cast(Appeal, super().perform(form))
+        if form.cleaned_data.get("asks_stay") and not appeal.events.exists():  # a second click finds it entered
+            hearing.record_appeal_event(
+                appeal, kind=EventKind.STAY_ASKED, happened_on=appeal.filed_on, on=self.today, actor=self.user
+            )
         if late := lateness(appeal):
             messages.warning(self.request, late)
         return appeal
@@ -120,6 +133,7 @@ class FileInactionAppealView(ReviewBoardMixin, RequestFormView):
     form_takes = {"about": "object"}
     service = course.file_inaction_appeal
     heading = "不作為についての審査請求の受付"
+    submit_label = "審査請求を受け付けた"
     explanation = "決定をしないことについての審査請求です（行政不服審査法第3条）。決定の期限は止まりません。"
 
 
@@ -128,6 +142,7 @@ class JoinAppealView(RowFormView):
     form_takes = {"case": "object.case", "on": "today"}
     service = parties.join_appeal
     heading = "参加人の登録"
+    submit_label = "参加人を登録"
     rows = "appeals"
 
 
@@ -144,6 +159,7 @@ class NotifyPartyView(RowFormView):
     form_takes = {"party": "object"}
     service = parties.notify_party
     heading = "審査請求の関係人への通知"
+    submit_label = "通知した日を登録"
     explanation = "「通知書等」から発出したときは、その日が自動で登録されます。"
     rows = "appeal_parties"
 
@@ -152,6 +168,7 @@ class ConsultAppealView(RowFormView):
     form_class = forms.ConsultAppealForm
     service = course.consult_appeal
     heading = "審査会への諮問"
+    submit_label = "諮問を登録"
     rows = "appeals"
 
 
@@ -159,13 +176,64 @@ class RecordAppealEventView(RowFormView):
     form_class = forms.AppealEventForm
     service = hearing.record_appeal_event
     heading = "審理の経過の登録"
+    submit_label = "経過を登録"
     rows = "appeals"
+
+    def get_form(self, form_class: type[forms.AppealEventForm] | None = None) -> forms.AppealEventForm:
+        form: forms.AppealEventForm = super().get_form(form_class)
+        kind = self.url_query.get("kind", "")
+        if kind in EVENT_WORDS:
+            form.narrow_to(kind)
+            self.heading = str(EventKind(kind).label)
+            self.submit_label = EVENT_WORDS[kind].button
+        return form
+
+
+class MoveReviewView(RowFormView):
+    form_class = forms.ReviewDayForm
+    service = course.move_appeal_review
+    heading = "答申の状況を確認する日の変更"
+    submit_label = "確認する日を変更"
+    rows = "appeals"
+
+
+class DecideStayView(RowFormView):
+    form_class = forms.StayDecisionForm
+    service = hearing.decide_stay
+    heading = "執行停止の申立てに対する決定"
+    explanation = (
+        "重大な損害を避けるために緊急の必要があるときは、執行停止をします。公共の福祉に重大な影響を及ぼすおそれが"
+        "あるとき、または本案について理由がないとみえるときを除きます（行政不服審査法第25条第4項）。"
+    )
+    submit_label = "決定を登録"
+    rows = "appeals"
+
+
+class BeginPublicNoticeView(RowFormView):
+    form_class = forms.PublicNoticeForm
+    service = public_notices.begin_public_notice
+    heading = "裁決書の公示送達"
+    explanation = (
+        "所在が知れないなど、謄本を送付できないときは、謄本を保管し、いつでも交付する旨を公示します。"
+        "公示の方法は、行政不服審査法第51条第3項で確認してください。"
+    )
+    submit_label = "公示を始めた"
+    rows = "appeal_parties"
+
+
+class CompletePublicNoticeView(RowFormView):
+    service = public_notices.complete_public_notice
+    heading = "公示送達の完了"
+    explanation = "公示を始めた日の翌日から起算して2週間を経過した時に、謄本の送付があったものとみなされます。"
+    submit_label = "2週間の公示を終えた"
+    rows = "appeal_parties"
 
 
 class StayView(RowFormView):
     form_class = forms.StayForm
     service = hearing.stay_disclosure
     heading = "執行停止"
+    submit_label = "執行停止を登録"
     explanation = "解除するか審査請求が終了するまで、開示は実施できません。この間、申出の期限は経過しません。"
     rows = "appeals"
 
@@ -173,12 +241,14 @@ class StayView(RowFormView):
 class LiftStayView(StayView):
     service = hearing.lift_stay
     heading = "執行停止の解除"
+    submit_label = "解除を登録"
     explanation = "審理の途中で解除したときに登録します。裁決または取下げのときは、登録しなくても終了します。"
 
 
 class WithdrawAppealView(DayFormView, RowFormView):
     service = course.withdraw_appeal
     heading = "審査請求の取下げ"
+    submit_label = "取下げを登録"
     explanation = "裁決はせず、元の決定のままとなります。答申の前のときは、続いて審査会に諮問の取下げを通知します。"
     rows = "appeals"
     day_field = ("ruled_on", "取り下げられた日")
@@ -187,6 +257,7 @@ class WithdrawAppealView(DayFormView, RowFormView):
 class WithdrawConsultationView(DayFormView, RowFormView):
     service = course.withdraw_consultation
     heading = "諮問の取下げの通知"
+    submit_label = "審査会に通知した"
     rows = "appeals"
     day_field = ("told_on", "審査会に通知した日")
 
@@ -204,6 +275,7 @@ class RedecideView(RowFormView):
     form_takes = {"appeal": "object"}
     service = redecide_with_notice
     heading = "裁決に基づく決定"
+    submit_label = "決定の内容を保存"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"
 
@@ -216,6 +288,7 @@ class ReportAppealView(RowFormView):
     form_takes = {"appeal": "object"}
     service = course.report_appeal
     heading = "審査会の答申"
+    submit_label = "答申を登録"
     rows = "appeals"
 
 
@@ -236,6 +309,7 @@ class RuleAppealView(RowFormView):
     form_takes = {"appeal": "object"}
     service = rule_with_letter
     heading = "裁決"
+    submit_label = "裁決の内容を保存"
     template_name = "disclosures/appeal_form.html"
     rows = "appeals"
 

@@ -1,5 +1,7 @@
 """決裁: asked for, given, returned, withdrawn, voided by an edit, or recorded as made elsewhere."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cached_property
@@ -17,6 +19,7 @@ from common import failures
 from common.repeated_reads import read_once
 from common.wareki import format_date
 from dispatches import kinds
+from dispatches.bundles import pages_of, submitted_with
 from dispatches.errors import NotApprover, OtherStage
 from dispatches.kinds import Options, PaperKind
 from dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
@@ -115,16 +118,38 @@ class Standing:
 
 @transaction.atomic
 def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options | None = None) -> Dispatch:
-    """決裁依頼 of the finished page; asking twice asks once. Raises OtherStage, NotApprover, and as its issue would."""
+    """Ask for the 決裁 of the finished page and of the drafts that go with it; asking twice asks once.
+
+    Raises OtherStage, NotApprover, and as its issue would.
+    """
     rules.require_action(actor, "submit_dispatch")
     paper_kind, options = kinds.get(kind), options or {}
     row = paper_kind.lock(paper_kind.key_of(row))
+    lead = None
+    for paper in paper_kind.to_submit(row):
+        try:
+            dispatch = _submit(paper_kind, paper, options, lead, on, actor)
+        except DomainError as refusal:
+            if paper == row:
+                raise
+            raise OtherStage(f"併せて決裁する「{paper}」を確認してください。{refusal}") from refusal
+        if lead is None and dispatch.approval == Approval.REQUESTED:
+            lead = dispatch
+    return of_draft(paper_kind, row)
+
+
+def _submit(
+    paper_kind: PaperKind, row: Model, options: Options, lead: Dispatch | None, on: date, actor: User
+) -> Dispatch:
     paper_kind.require_ready(row, options, on, actor)
     standing = Standing.of(paper_kind, row, options)
     require_unchanged(standing.changes)
     if standing.mode != Mode.IN_APPLICATION:
         raise OtherStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
     if not standing.may_submit:
+        if standing.approval == Approval.REQUESTED and standing.dispatch.lead != lead:
+            standing.dispatch.lead = lead
+            save(standing.dispatch, actor, "submit_dispatch")
         return standing.dispatch
     dispatch, page = standing.dispatch, paper_kind.page(row, options)
     require_citation(dispatch, page)
@@ -141,7 +166,10 @@ def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options
         raise NotApprover(
             f"決裁できる利用者がいません。起案者以外の{whose}またはその代理を登録するよう、管理者に依頼してください。"
         )
-    notify_approvers(save(dispatch, actor, "submit_dispatch"), row, on)
+    dispatch.lead = lead
+    save(dispatch, actor, "submit_dispatch")
+    if lead is None:
+        notify_approvers(dispatch, row, on)
     return dispatch
 
 
@@ -216,28 +244,42 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
 def approve_dispatch(
     dispatch: Dispatch, *, on: date, actor: User, seen: str | None = None, comment: str = ""
 ) -> Dispatch:
-    """決裁; `seen`: the digest of the page that the approver read. Raises NotApprover, FactsChanged, OtherStage."""
+    """Approve the paper and those submitted with it, or none. `seen` is the digest of the pages that were read.
+
+    Raises NotApprover, FactsChanged, OtherStage.
+    """
     dispatch, row = locked(dispatch, actor, "approve_dispatch")
-    if why := why_not_approver(dispatch, row, actor, on):
-        raise NotApprover(why)
-    page = dispatch.paper_kind.page(row, dispatch.options)
-    if why := why_not_approvable(dispatch, row, page):
-        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
-        raise FactsChanged(found, _ASKED_AGAIN) if found else OtherStage(why)
-    if seen not in (None, digest_of(dispatch, page)):
+    papers = submitted_with(dispatch, row)
+    pages = pages_of(papers)
+    for (member, paper), page in zip(papers, pages, strict=True):
+        _require_approvable(member, paper, page, on, actor)
+    if seen not in (None, digest_of(dispatch, "".join(pages))):
         raise OtherStage(
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
         )
+    first = _approve(*papers[0], comment, on, actor)
+    # The first one's approval may have dated the others, so they are read again.
+    others = [_approve(*locked(member, actor, "approve_dispatch"), comment, on, actor) for member, _ in papers[1:]]
+    _tell_drafter(first, "決裁されました", first.paper_kind.issue_url(first) if first.status == Status.DRAFT else "")
+    return next(member for member in (first, *others) if member == dispatch)
+
+
+def _require_approvable(dispatch: Dispatch, row: Model, page: str, on: date, actor: User) -> None:
+    if why := why_not_approver(dispatch, row, actor, on):
+        raise NotApprover(why)
+    if why := why_not_approvable(dispatch, row, page):
+        found = dispatch.paper_kind.changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
+        raise FactsChanged(found, _ASKED_AGAIN) if found else OtherStage(why)
+
+
+def _approve(dispatch: Dispatch, row: Model, comment: str, on: date, actor: User) -> Dispatch:
     who = actor.acting_as("approve_dispatch")
     dispatch.approval, dispatch.approved_on, dispatch.comment = Approval.APPROVED, on, comment.strip()
     dispatch.approved_by = f"{who.name}　{who.role}"[:300]
     if dispatch.paper_kind.follow_approval(row, dispatch, on, actor):
         describe(dispatch, row, dispatch.options)
         dispatch.digest = digest_of(dispatch, dispatch.paper_kind.page(row, dispatch.options))
-    save(dispatch, actor, "approve_dispatch")
-    is_draft = dispatch.status == Status.DRAFT
-    _tell_drafter(dispatch, "決裁されました", dispatch.paper_kind.issue_url(dispatch) if is_draft else "")
-    return dispatch
+    return save(dispatch, actor, "approve_dispatch")
 
 
 @transaction.atomic
@@ -249,11 +291,14 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
         raise OtherStage("この書類は、決裁待ちではないため、差し戻せません。")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["return_dispatch"].label)
-    reset(dispatch, keeps_digest=True)
-    dispatch.approval, dispatch.comment = Approval.RETURNED, reason.strip()
-    save(dispatch, actor, "return_dispatch", reason)
-    dispatch.paper_kind.follow_approval(row, dispatch, timezone.localdate(), actor)
-    _tell_drafter(dispatch, "差し戻されました")
+    papers = submitted_with(dispatch, row)
+    for member, _ in reversed(papers):  # what rests on the first paper is undone before it
+        reset(member, keeps_digest=True)
+        member.approval = Approval.RETURNED
+        member.comment = reason.strip()
+        save(member, actor, "return_dispatch", reason)
+        member.paper_kind.follow_approval(member.paper_kind.get(member.row), member, timezone.localdate(), actor)
+    _tell_drafter(papers[0][0], "差し戻されました")
     return dispatch
 
 
@@ -271,8 +316,32 @@ def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
     if Dispatch.objects.to_approve().filter(pk=dispatch.pk).exists():
         for user in (one for one in approvers(dispatch, row, timezone.localdate()) if one.pk != actor.pk):
             notify(user, "決裁の依頼が取り下げられました", dispatch)
+    withdraw_others(dispatch, row, actor, "withdraw_dispatch")
     reset(dispatch)
     return save(dispatch, actor, "withdraw_dispatch")
+
+
+def withdraw_others(dispatch: Dispatch, row: Model, actor: Actor, action: str) -> None:
+    """A joint request ends as a whole, so no approver gets half of it. An approval that was given stays."""
+    if dispatch.approval != Approval.REQUESTED:
+        return
+    for member, _ in submitted_with(dispatch, row):
+        if member != dispatch:
+            reset(member)
+            save(member, actor, action)
+
+
+@contextmanager
+def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
+    """Wrap a write that only fills in a day which the approver saw left open; the approval outlasts it."""
+    paper_kind = kinds.get(kind)
+    dispatch = of_draft(paper_kind, row)
+    is_intact = dispatch.digest and dispatch.digest == digest_of(dispatch, paper_kind.page(row, dispatch.options))
+    yield
+    if is_intact:
+        describe(dispatch, row, dispatch.options)
+        dispatch.digest = digest_of(dispatch, paper_kind.page(row, dispatch.options))
+        save(dispatch, actor, action)
 
 
 def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
@@ -283,6 +352,7 @@ def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
     dispatch = of_draft(kinds.get(kind), row)
     if dispatch.approval and row not in held_rows():
         _notify_of_lapse(dispatch, but=actor.pk)
+        withdraw_others(dispatch, row, actor, action)
         reset(dispatch)
         save(dispatch, actor, action)
 
@@ -302,6 +372,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
         _tell_drafter(dispatch, _LAPSED if dispatch.approval == Approval.APPROVED else _REQUEST_LAPSED)
+        withdraw_others(dispatch, standing.row, SYSTEM, LAPSE)
         reset(dispatch, keeps_digest=True)
         save(dispatch, SYSTEM, LAPSE)
 

@@ -152,6 +152,7 @@ def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
     row.status = PaperStatus.DROPPED
     row.full_clean()
     if (dispatch := of_draft(kinds.get(row.PAPER_KIND), row)).pk:
+        approvals.withdraw_others(dispatch, row, actor, "withdraw_dispatch")
         approvals.reset(dispatch)
         dispatch.status = Status.DROPPED
         # The reason may name a person, and this row has its key only once it was submitted.

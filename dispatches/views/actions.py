@@ -10,12 +10,12 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
-from django.utils.safestring import SafeString
 from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
 from common.repeated_reads import shares_reads
 from dispatches import omissions
+from dispatches.bundles import pages_of, sheets_html, submitted_with
 from dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
@@ -45,7 +45,7 @@ class ApproveDispatchView(DispatchFormView):
     form_class = DecisionForm
     service = approvals.approve_dispatch
     heading = "書類の決裁"
-    success_message = "決裁しました：{object}"
+    success_message = "決裁しました：{view.titles}"
     template_name = "dispatches/approve_dispatch.html"
     context_object_name = "dispatch"
 
@@ -63,32 +63,51 @@ class ApproveDispatchView(DispatchFormView):
         may_read = rules.may_on_all(self.user, self.object.paper_kind.read_action)
         return [self.object, self.paper] if may_read else [self.object]
 
+    @cached_property
+    def bundle(self) -> list[tuple[Dispatch, Model]]:
+        return submitted_with(self.object, self.paper)
+
+    def prepare(self) -> None:
+        self.titles = "、".join(str(member) for member, _ in self.bundle)  # read before the step changes their stage
+        super().prepare()
+
     def get_own_versions(self) -> dict[str, str]:
-        return {"seen": approvals.digest_of(self.object, self.object.paper_kind.page(self.paper, self.object.options))}
+        return {"seen": approvals.digest_of(self.object, "".join(pages_of(self.bundle)))}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(seen=form.cleaned_data["seen"] or None, comment=form.cleaned_data["reason"])
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        dispatch, kind, row = self.object, self.object.paper_kind, self.paper
-        kind.note_look(row, self.user)
-        page, is_draft = kind.page(row, dispatch.options), dispatch.status == Status.DRAFT
-        refusal = approvals.why_not_approvable(dispatch, row, page)
+        dispatch = self.object
+        kind = dispatch.paper_kind
+        kind.note_look(self.paper, self.user)
+        pages = pages_of(self.bundle)
+        drafts = self.bundle if dispatch.status == Status.DRAFT else []
+        refusals = (
+            approvals.why_not_approvable(member, row, page)
+            or approvals.why_not_approver(member, row, self.user, self.today)
+            for (member, row), page in zip(self.bundle, pages, strict=True)
+        )
+        cautions: list[str] = []
+        for member, row in drafts:
+            cautions += [*kind.cautions(row), *omissions.warnings_of(kind, row, member.options)]
+        twins = (with_same_number(kind, row, member.options) for member, row in drafts)
         return {
-            "fragment": SafeString(page),
-            "seen": approvals.digest_of(dispatch, page),
-            "refusal": refusal or approvals.why_not_approver(dispatch, row, self.user, self.today),
+            "fragment": sheets_html(pages),
+            "bundle": [row for _, row in self.bundle],
+            "seen": approvals.digest_of(dispatch, "".join(pages)),
+            "refusal": next(filter(None, refusals), ""),
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
-            "changes": kind.changes(row, dispatch) if is_draft else [],
+            "changes": [change for member, row in drafts for change in kind.changes(row, member)],
             "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # a desk does not show it
-            "cautions": [*kind.cautions(row), *omissions.warnings_of(kind, row, dispatch.options)] if is_draft else [],
-            "twin": with_same_number(kind, row, dispatch.options) if is_draft else None,
+            "cautions": list(dict.fromkeys(cautions)),
+            "twin": next(filter(None, twins), None),
         }
 
 
 class ReturnDispatchView(ApproveDispatchView):
     service = approvals.return_dispatch  # type: ignore[assignment]
-    success_message = "差し戻しました：{object}"
+    success_message = "差し戻しました：{view.titles}"
 
     def perform(self, form: Any) -> Any:
         try:

@@ -14,6 +14,7 @@ from django.utils.functional import cached_property
 from common.explicit_answers import ask
 from common.views import go_to
 from dispatches import kinds, omissions
+from dispatches.bundles import sheets_html
 from dispatches.forms import SENT, approval_fields, sending_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import Approval, Dispatch, Mode, approval_mode
@@ -73,6 +74,7 @@ class IssueMixin(ServiceFormView):
         form.initial = {**form.initial, **standing.dispatch.options}
         if standing.may_record:
             form.fields |= approval_fields(required=False, help_text=self._approval_help())
+            self._offer_joint_approval(form)
             is_needed = standing.mode == Mode.RECORDED and not standing.may_go_first
             form.needed = form.needed | {"approved_on", "approver"} if is_needed else form.needed
         if (ways := standing.kind.ways_of(self.object)) and (standing.may_issue or "sending" in form.data):
@@ -82,6 +84,20 @@ class IssueMixin(ServiceFormView):
             ask(form.fields["means"], required=form.data.get("sending") == SENT and SUBMIT not in form.data)
             ask(form.fields["sending"], required=SUBMIT not in form.data)  # a 決裁依頼 sends nothing
         return form
+
+    def _offer_joint_approval(self, form: forms.BaseForm) -> None:
+        lead = self.standing.kind.issued_lead(self.object)
+        if lead and lead.approval == Approval.RECORDED:
+            form.initial = {**form.initial, "approved_on": lead.approved_on, "approver": lead.recorded_approver}
+            form.fields["approved_on"].help_text = f"併せて決裁を受けた「{lead}」の記録から入力しています。"
+
+    def _bundle_context(self) -> dict[str, Any]:
+        """Show every paper whose approval this page asks for or records."""
+        kind = self.standing.kind
+        bundle = kind.to_submit(self.object) if self.standing.is_missing else [self.object]
+        if len(bundle) == 1:
+            return {}
+        return {"bundle": bundle, "fragment": sheets_html([kind.page(paper, {}) for paper in bundle])}
 
     def _approval_help(self) -> str:
         if self.standing.mode == Mode.IN_APPLICATION:
@@ -146,7 +162,7 @@ class IssueMixin(ServiceFormView):
         context = super().get_context_data(**kwargs)
         self._question_number(context["form"])
         show_confirmation(context["form"], "approved_on")
-        return context | {"standing": self.standing, "twin": self.twin}
+        return context | self._bundle_context() | {"standing": self.standing, "twin": self.twin}
 
 
 class SubmitMixin(ServiceFormView):

@@ -82,7 +82,8 @@ def post(w, route, appeal, **typed):
 
 def advised(w, **typed):
     appeal = consulted(w.outcome)
-    given = {"reported_on": REPORTED, "summary": "所見は事実の記録である。", "part_1": "opened"} | typed
+    given = {"reported_on": REPORTED, "summary": "所見は事実の記録である。", "part_1": "opened"}
+    given |= {"part_0": "kept", "part_2": "kept"} | typed
     assert post(w, "report_appeal", appeal, **given).status_code == 303
     return appeal
 
@@ -90,7 +91,7 @@ def advised(w, **typed):
 def draft(w, **typed):
     papers.choose()
     appeal = advised(w, **typed)
-    assert post(w, "rule_appeal", appeal).status_code == 303
+    assert post(w, "rule_appeal", appeal, ruling="as_advised").status_code == 303
     return appeal, edited(drafted(again(w.case), LetterKind.RULING, ENTERED))
 
 
@@ -176,7 +177,8 @@ def test_a_return_after_the_approval_makes_the_ruling_a_draft_again_and_its_pape
     ],
 )
 def test_a_ruling_that_departs_from_the_report_or_from_its_own_parts_is_asked_about(w, typed, words):
-    response = post(w, "rule_appeal", advised(w), **typed)
+    as_advised = {"ruling": "partly_upheld", "part_0": "kept", "part_1": "opened", "part_2": "kept"}
+    response = post(w, "rule_appeal", advised(w), **as_advised | typed)
     assert (response.status_code, words in response.text) == (422, True)
 
 

@@ -14,7 +14,7 @@ from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.appeals.reports import keep_report
 from disclosures.appeals.rules import UPHOLDING, first_served, parties_of, why_consultation_is_needed
 from disclosures.appeals.services.parties import Person, add_party, list_parties
-from disclosures.appeals.services.redecisions import draft_from_ruling
+from disclosures.appeals.services.redecisions import discard_decision, draft_from_ruling, plan_decision
 from disclosures.appeals.verdicts import Opened
 from disclosures.cases.holders import Holders, Organ
 from disclosures.cases.services.closing import resume_for_appeal
@@ -122,6 +122,18 @@ def consult_appeal(appeal: Appeal, *, consulted_on: date, number: str, on: date,
     return write(row, actor, "consult_appeal", {"consulted_on": consulted_on, "consultation_number": number}, {})
 
 
+@transaction.atomic
+def move_appeal_review(appeal: Appeal, *, review_on: date, on: date, actor: Actor) -> Appeal:
+    """Set the day until which the 答申 is only awaited. Raises OutOfTurn, ValidationError."""
+    row = running(appeal, actor, "move_appeal_review")
+    if row.consulted_on is None or row.reported_on:
+        raise OutOfTurn("答申を待っている審査請求ではありません。")
+    if review_on < on:
+        raise ValidationError({"review_on": f"本日（{format_date(on)}）以後の日にしてください。"})
+    write(row, actor, "move_appeal_review", {"review_on": review_on}, {})
+    return row
+
+
 def require_consultable(appeal: Appeal, consulted_on: date, on: date) -> None:
     """Raise as `consult_appeal` does."""
     if appeal.ruled_on or appeal.reported_on:
@@ -155,6 +167,7 @@ def report_appeal(
     values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
     texts = {"report_summary": summary, verdicts.REPORTED: verdicts.as_text(opened)}
     if (conclusion, opened) != (row.report_conclusion, verdicts.opened_in(row, verdicts.REPORTED)):
+        discard_decision(row, actor, action)
         values |= without_draft(row)
     write(row, actor, action, values, texts)
     return write(row, actor, action, {"report_file": keep_report(row, pdf, actor)}, {}) if pdf else row
@@ -186,10 +199,7 @@ def rule_appeal(
         raise OutOfTurn(f"審査会の答申が未登録です。{why}")
     if ruled_on is None and first_served(row) is None:
         raise ValidationError({"ruled_on": "裁決書を送付する相手がいないため、裁決した日を入力してください。"})
-    if finding and (row.outcome_id is not None or ruling not in UPHOLDING):
-        raise ValidationError(
-            {"finding": "違法または不当の別は、不作為についての審査請求を認容するときのみ選択します。"}
-        )
+    _check_finding(row, ruling, finding)
     verdicts.conclusion_of(row, opened, ruling, "ruling")
     if not departure_reason.strip() and (advised := _departure(row, ruling, opened)):
         message = f"答申の{advised}と異なる理由を入力してください（行政不服審査法第50条第1項）。"
@@ -198,13 +208,27 @@ def rule_appeal(
     if ruling in UPHOLDING and (first := row.filed_against or row.outcome) and first.is_replaced:
         values |= {"filed_against": first, "outcome": _replacement(first, ruled_on or on)}
     texts = {"ruling_reason": reason, "departure_reason": departure_reason, verdicts.RULED: verdicts.as_text(opened)}
+    drafted = (row.draft_ruling, row.outcome, row.opened(verdicts.RULED))
+    outdates_decision = row.has_draft and drafted != (ruling, values["outcome"], texts[verdicts.RULED])
     if ruled_on is None:
-        return write(row, actor, "rule_appeal", values, texts)
+        write(row, actor, "rule_appeal", values, texts)
+        if outdates_decision:
+            plan_decision(row, actor)
+        return row
+    if outdates_decision:
+        discard_decision(row, actor, "rule_appeal")
     row.seal(**texts)
     for name, value in values.items():
         setattr(row, name, value)
     require_day(row.case, "裁決した日", ruled_on, on)
     return make_ruling(row, ruled_on, actor, follows_approval=False)
+
+
+def _check_finding(appeal: Appeal, ruling: Ruling, finding: str) -> None:
+    if finding and (appeal.outcome_id is not None or ruling not in UPHOLDING):
+        raise ValidationError(
+            {"finding": "違法または不当の別は、不作為についての審査請求を認容するときのみ選択します。"}
+        )
 
 
 def _departure(appeal: Appeal, ruling: Ruling, opened: Opened | None) -> str:
@@ -244,6 +268,7 @@ def withdraw_appeal(appeal: Appeal, *, ruled_on: date, on: date, actor: Actor, r
     require_day(row.case, "取り下げられた日", ruled_on, on)
     if ruled_on < row.filed_on:
         raise WrongDay("取り下げられた日が、審査請求のあった日より前です。")
+    discard_decision(row, actor, "withdraw_appeal")
     values = without_draft(row) | {"ruled_on": ruled_on, "ruling": Ruling.WITHDRAWN, "inaction_finding": ""}
     notify_departments(row, "について、審査請求が取り下げられました。", actor)
     texts = {"ruling_reason": reason, "departure_reason": "", verdicts.RULED: ""}

@@ -8,22 +8,48 @@ from django.db import transaction
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import Part, notice_of
+from disclosures.appeals.effect import deemed_served_on
+from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
 from disclosures.appeals.proceedings import last_of
-from disclosures.appeals.rules import FULL_GRANT_ONLY, ORDER_TOLD, STAY_END_TOLD, STAY_TOLD, parties_of, results_allowed
+from disclosures.appeals.rules import (
+    FULL_GRANT_ONLY,
+    ORDER_TOLD,
+    STAY_END_TOLD,
+    STAY_TOLD,
+    as_ruled,
+    parties_of,
+    results_allowed,
+)
 from disclosures.appeals.services.course import OutOfTurn, running
 from disclosures.appeals.services.redecisions import store_parts
-from disclosures.appeals.stays import STAY_EVENTS, is_stayed, last_stay, require_no_execution
+from disclosures.appeals.stays import (
+    STAY_DECISIONS,
+    STAY_EVENTS,
+    is_stayed,
+    last_stay,
+    open_application,
+    require_no_execution,
+)
 from disclosures.cases.services.entries import enter, remove_row, write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.decisions.outcomes import REASONED
 from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
 from history.writing import Actor
 
-_WITH_DUE = (EventKind.ORDER, EventKind.PERIOD)
+_WITH_DUE = (EventKind.ORDER, EventKind.PERIOD, EventKind.ORAL_SET)
 _FOLLOWS = {
     EventKind.CORRECTED: (EventKind.ORDER,),
     EventKind.FORWARDED: (EventKind.REBUTTAL, EventKind.OPINION),
     EventKind.ORAL_DROPPED: (EventKind.ORAL_ASKED,),
+    EventKind.ORAL_SET: (EventKind.ORAL_ASKED,),
+    EventKind.STAY_ANSWERED: STAY_DECISIONS,
+}
+# The events that would be left without their ground if such an event were taken back.
+_ANSWERS: dict[str, tuple[EventKind, ...]] = {
+    EventKind.STAY_ASKED: (EventKind.STAY_REFUSED, EventKind.STAY_ANSWERED),
+    EventKind.STAY_REFUSED: (EventKind.STAY_ANSWERED,),
+    EventKind.STAY: (EventKind.STAY_ANSWERED,),
+    EventKind.ORAL_ASKED: (EventKind.ORAL_SET,),
 }
 # The notices that are owed once more after such an event.
 _RENEWS = {
@@ -45,13 +71,16 @@ def record_appeal_event(
     note: str = "",
 ) -> AppealEvent:
     """審理の経過の登録. Raises OutOfTurn, WrongDay, ValidationError."""
-    appeal = _running_on(appeal, happened_on, on, actor, "record_appeal_event")
-    if kind in STAY_EVENTS:
-        raise ValidationError({"kind": "執行停止とその解除は、それぞれの画面から登録してください。"})
+    checked = _reported_by if kind in BY_THE_BOARD else _running_on
+    appeal = checked(appeal, happened_on, on, actor, "record_appeal_event")
+    if kind not in EVENT_WORDS:
+        raise ValidationError({"kind": "執行停止の決定と解除、公示送達は、それぞれの画面から登録してください。"})
+    if kind == EventKind.STAY_ASKED:
+        _require_new_application(appeal, happened_on)
     if kind in _WITH_DUE and (due_on is None or due_on <= happened_on):
         raise ValidationError({"due_on": "手続の日より後の日を、期限として入力してください。"})
     if kind not in _WITH_DUE and due_on is not None:
-        raise ValidationError({"due_on": "期限は、補正命令と提出期限の設定の場合のみ入力します。"})
+        raise ValidationError({"due_on": "期限は、補正命令、提出期限の設定および期日の指定の場合のみ入力します。"})
     if kind == EventKind.ORDER and not note.strip():
         raise ValidationError({"note": "補正を命ずる事項を入力してください。"})
     earlier = list(appeal.events.standing().filter(happened_on__lte=happened_on))
@@ -59,6 +88,43 @@ def record_appeal_event(
         first = "」または「".join(str(one.label) for one in _FOLLOWS[kind])
         raise ValidationError({"kind": f"この日以前の「{first}」がありません。先に登録してください。"})
     return _enter(appeal, kind, happened_on, due_on, note, actor, "record_appeal_event")
+
+
+def _reported_by(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
+    appeal = locked_row(appeal, actor, action)
+    if appeal.reported_on is None:
+        raise OutOfTurn("審査会の答申が未登録です。先に答申を登録してください。")
+    require_day(appeal.case, "手続の日", day, on)
+    if day < appeal.reported_on:
+        raise ValidationError(
+            {"happened_on": f"答申のあった日（{format_date(appeal.reported_on)}）以後の日にしてください。"}
+        )
+    return appeal
+
+
+def _require_new_application(appeal: Appeal, day: date) -> None:
+    if open_application(appeal):
+        raise OutOfTurn("執行停止の申立てを登録済みです。先に、その申立てに対する決定を登録してください。")
+    if (stay := last_stay(appeal)) and stay.ended_on is None and stay.holds_on(day):
+        raise OutOfTurn("既に執行停止中のため、申立ての登録は不要です。")
+
+
+@transaction.atomic
+def decide_stay(
+    appeal: Appeal, *, is_granted: bool, happened_on: date, on: date, actor: Actor, note: str = ""
+) -> AppealEvent:
+    """Grant or refuse the application for a stay (行政不服審査法第25条第7項). Raises as `record_appeal_event`."""
+    appeal = _running_on(appeal, happened_on, on, actor, "decide_stay")
+    if (application := open_application(appeal)) is None:
+        raise OutOfTurn("決定していない執行停止の申立てがありません。")
+    if happened_on < application.happened_on:
+        message = f"申立てのあった日（{format_date(application.happened_on)}）以後の日にしてください。"
+        raise ValidationError({"happened_on": message})
+    if is_granted:
+        return stay_disclosure(appeal, happened_on=happened_on, on=on, actor=actor, note=note)
+    if not note.strip():
+        raise ValidationError({"note": "執行停止をしない理由を入力してください。"})
+    return _enter(appeal, EventKind.STAY_REFUSED, happened_on, None, note, actor, "decide_stay")
 
 
 @transaction.atomic
@@ -71,6 +137,8 @@ def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor
         raise OutOfTurn("執行停止を登録済みです。")
     if (before := last_stay(appeal)) and happened_on < (before.ended_on or happened_on):
         raise ValidationError({"happened_on": "先の執行停止を解除した日より前です。"})
+    if (application := open_application(appeal)) and happened_on < application.happened_on:
+        raise ValidationError({"happened_on": "執行停止の申立てのあった日より前です。"})
     event = _enter(appeal, EventKind.STAY, happened_on, None, note, actor, "stay_disclosure")
     require_no_execution(appeal)
     return event
@@ -101,7 +169,8 @@ def _enter(
     values = {"appeal": appeal, "kind": kind, "happened_on": day, "due_on": due_on}
     new = AppealEvent(case=appeal.case), actor, action, values, {"note": note}
     # A stay refuses a second click by itself, and may be ordered again on the day on which it was lifted.
-    event: AppealEvent = write(*new) if kind in STAY_EVENTS else enter(*new)[0]
+    is_guarded = kind in (*STAY_EVENTS, EventKind.STAY_ASKED, EventKind.STAY_REFUSED)
+    event: AppealEvent = write(*new) if is_guarded else enter(*new)[0]
     for party in parties_of(appeal) if kind in _RENEWS else ():
         told = [name for name in _RENEWS[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
         write(party, actor, action, dict.fromkeys(told), {})
@@ -116,6 +185,7 @@ def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> App
     """
     action = "remove_appeal_event"
     event = remove_row(event, action=action, reason=reason, actor=actor)
+    _require_unused(event)
     if event.kind in STAY_EVENTS:
         if event.appeal.events.standing().filter(kind__in=STAY_EVENTS, pk__gt=event.pk).exists():
             raise OutOfTurn("この後の執行停止またはその解除が登録されています。後の登録から順に取り消してください。")
@@ -134,6 +204,14 @@ def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> App
             party.order_told_on = told.order_told_on
             party.save_as(actor, action=action, reason=reason)
     return event
+
+
+def _require_unused(event: AppealEvent) -> None:
+    if event.party and event.party.ruling_told_on == deemed_served_on(event):
+        raise OutOfTurn("公示送達の完了を登録済みです。先に、裁決書を未送付に戻すか、通知日を改めてください。")
+    later = event.appeal.events.standing().filter(pk__gt=event.pk, kind__in=_ANSWERS.get(event.kind, ()))
+    if answer := later.last():
+        raise OutOfTurn(f"この後の「{answer.get_kind_display()}」があります。後の登録から順に取り消してください。")
 
 
 @transaction.atomic
@@ -157,7 +235,9 @@ def redecide_appeal(
     appeal = locked_row(appeal, actor, action)
     if why := why_not_redecidable(appeal):
         raise OutOfTurn(why)
-    if kind not in results_allowed(appeal):
+    if appeal.draft_ruling and decided_on:
+        raise OutOfTurn("裁決は、決裁前の案です。決定した日は、裁決の後に入力してください。")
+    if kind not in results_allowed(as_ruled(appeal)):
         why = "" if appeal.reported_on else FULL_GRANT_ONLY
         raise ValidationError({"kind": f"この裁決の後には、この決定を選択できません。{why}"})
     if kind in REASONED and not reason.strip():
@@ -174,7 +254,7 @@ def redecide_appeal(
 
 def why_not_redecidable(appeal: Appeal) -> str:
     """A sentence where no new decision can be entered or corrected; else empty."""
-    if not results_allowed(appeal):
+    if not results_allowed(as_ruled(appeal)):
         return "決定を取り消し、または変更する裁決がないため、新たな決定はありません。"
     if appeal.outcome is not None and appeal.outcome.is_replaced:
         return "この決定は、変更または職権取消しの対象になっているため、修正できません。"

@@ -1,12 +1,11 @@
 """What the decision after a ruling withholds: as it is entered, or as the ruling has it."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 
 from django.core.exceptions import ValidationError
 
 from disclosures.appeals.decisions import Part, documents_of, parts_after, parts_before
-from disclosures.appeals.rules import results_allowed
+from disclosures.appeals.rules import as_ruled, results_allowed
 from disclosures.appeals.verdicts import RULED, opened_in, parts_left
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.cases.services.entries import write
@@ -17,13 +16,40 @@ from history.writing import Actor
 
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
     """The draft of the decision that follows from the parts that the ruling opens; its request is locked."""
+    if opened_in(appeal, RULED) and not appeal.new_kind:
+        plan_decision(appeal, actor)
+
+
+def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[Part]] | None:
+    """Return the result and the withheld parts if the ruling, or its draft, leaves nothing to choose."""
+    allowed = results_allowed(as_ruled(appeal))
     if not (opened := opened_in(appeal, RULED)):
-        return
+        return (allowed[0], []) if allowed in ([OutcomeKind.FULL], [OutcomeKind.ACCEPTED]) else None
     parts = parts_left(appeal, opened)
-    if (kind := OutcomeKind.PARTIAL if parts else OutcomeKind.FULL) in results_allowed(appeal):
-        with suppress(ValidationError, NoSuchGround):  # a part lacks its ground, so the decision's own step asks
-            store_parts(appeal, kind, parts, actor, "redecide_appeal")
-            write(appeal, actor, "redecide_appeal", {"new_kind": kind}, {})
+    kind = OutcomeKind.PARTIAL if parts else OutcomeKind.FULL
+    try:
+        _check_parts(appeal, kind, parts)
+    except (ValidationError, NoSuchGround):  # a part lacks its ground, so the decision's own step asks
+        return None
+    return (kind, parts) if kind in allowed else None
+
+
+def plan_decision(appeal: Appeal, actor: Actor) -> None:
+    """Make the implied decision the draft of a locked appeal, in place of any other."""
+    if implied := implied_decision(appeal):
+        kind, parts = implied
+        store_parts(appeal, kind, parts, actor, "redecide_appeal")
+        write(appeal, actor, "redecide_appeal", {"new_kind": kind}, {})
+    else:
+        discard_decision(appeal, actor, "redecide_appeal")
+
+
+def discard_decision(appeal: Appeal, actor: Actor, action: str) -> None:
+    """End the draft of a decision together with the draft of the ruling that it followed."""
+    if appeal.has_draft:
+        for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
+            write(row, actor, action, {"is_removed": True}, {})
+        write(appeal, actor, action, {"new_kind": ""}, {"new_reason": ""})
 
 
 def store_parts(appeal: Appeal, kind: OutcomeKind, withheld: Sequence[Part], actor: Actor, action: str) -> None:
@@ -44,7 +70,7 @@ def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
     if parts and kind not in (OutcomeKind.PARTIAL, OutcomeKind.REFUSED):
         raise ValidationError({"kind": "この決定には、開示しない部分はありません。その行を空欄にしてください。"})
     is_same_kind = appeal.outcome is not None and appeal.outcome.kind == kind
-    if appeal.ruling == Ruling.PARTLY_UPHELD and is_same_kind and parts == parts_before(appeal):
+    if as_ruled(appeal).ruling == Ruling.PARTLY_UPHELD and is_same_kind and parts == parts_before(appeal):
         raise ValidationError("開示しない部分が、元の決定と同じです。裁決に従って、行を修正してください。")
     documents, known = documents_of(appeal), set(grounds_of(appeal.case))
     is_outside = is_outside_the_act(appeal.case, Holders(appeal.case).of_appeal(appeal)[0])

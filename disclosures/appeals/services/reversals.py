@@ -11,7 +11,7 @@ from disclosures.appeals.stays import is_stayed, third_party_appeals
 from disclosures.cases.services.closing import close_as_before, resume_for_appeal
 from disclosures.cases.services.entries import take_back
 from disclosures.cases.services.rows import locked_row, settled_status
-from disclosures.models import Appeal, LetterKind, RequestStatus
+from disclosures.models import Appeal, EventKind, LetterKind, LetterStatus, RequestStatus
 from history.writing import Actor
 
 _ACTION = "undo_appeal_ruling"
@@ -55,11 +55,16 @@ def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
             appeal, f"の{'審査請求の取下げ' if appeal.is_withdrawn else '裁決'}の登録は、取り消されました。", actor
         )
     appeal.ruled_on = appeal.new_decided_on = appeal.new_notified_on = appeal.board_told_on = None
-    appeal.ruling, appeal.new_kind, appeal.draft_ruling, appeal.follows_approval = "", "", draft, False
-    appeal.seal(new_reason="")
+    appeal.ruling = ""
+    appeal.draft_ruling = draft
+    appeal.follows_approval = False
+    # A decision whose letter was returned with the 裁決書 stays, as a draft.
+    if not (draft and appeal.letters.filter(kind=LetterKind.DECISION, status=LetterStatus.DRAFT).exists()):
+        appeal.new_kind = ""
+        appeal.seal(new_reason="")
+        for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
+            take_back(row, actor, _ACTION, reason)
     appeal.store_as(actor, action=_ACTION, reason=reason)
-    for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
-        take_back(row, actor, _ACTION, reason)
     told = [RULING_TOLD, CHANGE_TOLD, DISCLOSURE_TOLD, *[STAY_END_TOLD] * is_stayed(appeal)]
     for party in parties_of(appeal):
         if any(getattr(party, name) for name in told):
@@ -89,6 +94,8 @@ def _resting_on(appeal: Appeal, ruled_on: date) -> str:
     case, is_changed = appeal.case, overturns(appeal)
     if case.letters.issued().filter(appeal=appeal, kind__in=FOLLOWING).exists():
         return "発出済みの書類"
+    if appeal.events.standing().filter(kind=EventKind.POSTED).exists():
+        return "公示送達の登録"
     if is_changed and appeal.outcome is not None and appeal.outcome.is_replaced:
         return "決定の見直し"
     for one in case.executions.standing().filter(executed_on__gte=ruled_on):

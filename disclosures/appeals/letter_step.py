@@ -1,0 +1,62 @@
+"""An appeal's letter at the desk. Of letters that share one 決裁, each leads to the next, and the last asks for it."""
+
+from typing import Any
+
+from django.db import transaction
+from django.forms import BaseForm
+
+from disclosures.appeals import bundles
+from disclosures.appeals.services.redecisions import implied_decision
+from disclosures.desk.letter_step import LetterStep
+from disclosures.letters import services
+from disclosures.letters.gaps import why_barred, why_outdated
+from disclosures.letters.services.companions import draft_companions
+from disclosures.models import Letter, LetterKind
+from dispatches.desk import CHANGE
+from dispatches.models import Mode
+from dispatches.steps import SUBMIT
+
+_NEXT = "next_paper"  # the name of the button
+
+
+class AppealLetterStep(LetterStep):
+    template_name = "disclosures/desk/appeal_letter_step.html"
+
+    @transaction.atomic
+    def perform(self, form: BaseForm) -> None:
+        super().perform(form)
+        if _NEXT in self.sent:
+            self.desk_url = self._draft_next()
+        elif self.stored and bundles.why_early(self.stored) and (SUBMIT in self.sent or self.mode == Mode.RECORDED):
+            self.desk_url = self.case.get_absolute_url()
+
+    def _draft_next(self) -> str:
+        """Return the URL of the next letter's form. This one must be complete, since that form submits both."""
+        letter = self.stored or services.draft_letter(
+            self.case, about=self.about, paper_day=self.paper_day, actor=self.user
+        )
+        services.require_ready(letter, self.today, self.user)
+        bundle = draft_companions(letter, actor=self.user)
+        if letter == bundle[-1]:
+            return ""
+        following = bundle[bundle.index(letter) + 1]
+        url = f"{self.case.get_absolute_url()}?letter={following.pk}"
+        return url if why_outdated(following, services.words_of(following)) else f"{url}&{CHANGE}=1"
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        context = super().page_context(form)
+        letter = self.stored or self.letter
+        if letter is None or self.mode == Mode.NONE or not bundles.is_ahead(letter):
+            return context
+        bundle = bundles.bundle_of(letter)
+        next_kind = bundle[-1].kind if letter != bundle[-1] else _missing_companion(letter)
+        return context | {"bundle_size": len(bundle), "next_kind": next_kind and LetterKind(next_kind).label}
+
+
+def _missing_companion(lead: Letter) -> str:
+    kind = bundles.COMPANIONS.get(lead.kind)
+    if lead.appeal is None or kind is None or why_barred(lead.case, kind):
+        return ""
+    if kind == LetterKind.DECISION:
+        return kind if lead.appeal.new_kind or implied_decision(lead.appeal) else ""
+    return kind if bundles.to_notify(lead.appeal) else ""

@@ -1,0 +1,71 @@
+"""公示送達: a 裁決書 that cannot be sent is served by public notice (行政不服審査法第51条第2項, 第3項)."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from disclosures.appeals.effect import NOTICE_PERIOD, deemed_served_on, public_notice_of
+from disclosures.appeals.notices import owed
+from disclosures.appeals.rules import RULING_TOLD
+from disclosures.appeals.services.course import OutOfTurn
+from disclosures.appeals.services.parties import notify_party
+from disclosures.cases import related_rows
+from disclosures.cases.services.entries import write
+from disclosures.cases.services.rows import locked_row, require_day
+from disclosures.models import AppealEvent, AppealParty, EventKind, Letter, LetterKind, LetterStatus
+from dispatches.models import Dispatch, Way
+from dispatches.services.afterwards import record_sending
+from history.writing import Actor
+
+
+@transaction.atomic
+def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on: date, actor: Actor) -> AppealEvent:
+    """Record the day on which the notice began, and in `note` why. Raises OutOfTurn, WrongDay, ValidationError."""
+    party = _unserved(party, actor, "begin_public_notice")
+    if public_notice_of(party):
+        raise OutOfTurn("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
+    if party.letters.filter(kind=LetterKind.RULING, status=LetterStatus.DRAFT).exists():
+        raise OutOfTurn("裁決書が下書きです。「まだ送付していない」を選択して発出してから、登録してください。")
+    require_day(party.case, "公示を始めた日", happened_on, on)
+    first = owed(party)[RULING_TOLD]
+    if dispatch := _dispatch_of(party):
+        first = max([first, dispatch.paper_day, *(returned_on for _, returned_on in dispatch.returned_days)])
+    if happened_on < first:
+        message = f"裁決、裁決書の発出および返戻の後の日（{format_date(first)}以後）にしてください。"
+        raise ValidationError({"happened_on": message})
+    if not note.strip():
+        raise ValidationError({"note": "裁決書の謄本を送付できない理由を入力してください。"})
+    event = AppealEvent(case=party.case, appeal=party.appeal, party=party, kind=EventKind.POSTED)
+    days = {"happened_on": happened_on, "due_on": happened_on + NOTICE_PERIOD}
+    write(event, actor, "begin_public_notice", days, {"note": note})
+    return event
+
+
+@transaction.atomic
+def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> AppealParty:
+    """The 裁決書 counts as sent on the day after the two weeks, whenever that is entered. Raises OutOfTurn."""
+    party = _unserved(party, actor, "complete_public_notice")
+    if (notice := public_notice_of(party)) is None:
+        raise OutOfTurn("公示送達の開始が未登録です。先に、公示を始めた日を登録してください。")
+    served_on = deemed_served_on(notice)
+    if on < served_on:
+        raise OutOfTurn(f"2週間が経過していません。{format_date(served_on)}以後に登録してください。")
+    if dispatch := _dispatch_of(party):
+        record_sending(dispatch, sent_on=served_on, way=Way.PUBLIC, tracking_number="", on=on, actor=actor)
+    return notify_party(party, days={RULING_TOLD: served_on}, on=on, actor=actor)
+
+
+def _unserved(party: AppealParty, actor: Actor, action: str) -> AppealParty:
+    party = locked_row(party, actor, action)
+    if party.appeal.is_removed or RULING_TOLD not in owed(party):
+        raise OutOfTurn("この関係人に送達する裁決書はありません。")
+    if party.ruling_told_on:
+        raise OutOfTurn("裁決書を送付済みです。届かずに戻ったときは、先に返戻を登録してください。")
+    return party
+
+
+def _dispatch_of(party: AppealParty) -> Dispatch | None:
+    letter = related_rows.last_issued(party.case, LetterKind.RULING, party=party)
+    return Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).first() if letter else None

@@ -1,0 +1,133 @@
+"""The rows that appeals have on the home: what the office has to do, or whom it waits for."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+
+from disclosures.appeals.notices import owed
+from disclosures.appeals.proceedings import open_oral_hearing, open_order, owes_forwarding, why_moot
+from disclosures.appeals.rules import (
+    CONCLUSION_TOLD,
+    DEFENCE_TOLD,
+    ORDER_TOLD,
+    RULING_TOLD,
+    not_carried_out,
+    parties_of,
+    unserved,
+)
+from disclosures.appeals.stays import STAY_DECISIONS, owes_answer
+from disclosures.appeals.waits import AppealWait, paper_stages, public_notice_wait, waits_of
+from disclosures.cases import related_rows
+from disclosures.deadlines.notices import deadline_runs
+from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
+from dispatches.models import Approval
+from web.tasks import Task, TaskSource
+
+
+class StaysToDecide(TaskSource):
+    """The law sets no day, but asks for a prompt decision (行政不服審査法第25条第7項)."""
+
+    code = "stay_applications"
+    title = "決定していない執行停止の申立て"
+    order = 19
+    verb = "執行停止をするかどうかを決定する"
+    button = "決定"
+    actions = ("decide_stay",)
+    counted_in = "request_list"
+    case_field = "case"
+    name = "{row.case}の執行停止の申立て"
+    detail = "速やかに決定してください（行政不服審査法第25条第7項）。"
+    related = ["case"]
+    assumed_days = 1
+    is_urgent = True
+
+    def rows(self) -> QuerySet:
+        events = AppealEvent.objects.standing()
+        day = OuterRef("happened_on")
+        is_later = Q(happened_on__gt=day) | Q(happened_on=day, pk__gt=OuterRef("pk"))
+        decisions = events.filter(is_later, appeal=OuterRef("appeal"), kind__in=STAY_DECISIONS)
+        applications = events.filter(kind=EventKind.STAY_ASKED, appeal__ruled_on=None, appeal__is_removed=False)
+        return applications.filter(~Exists(decisions))
+
+    def url_of(self, row: AppealEvent) -> str:
+        return reverse("decide_stay", args=[row.case_id, row.appeal_id])
+
+    def task(self, row: AppealEvent) -> Task:
+        return self.line(row, state=("submitted", "未決定"), since=row.happened_on)
+
+
+class AppealsUnderWay(TaskSource):
+    """Of a request that is not decided yet, the appeal is among its own steps."""
+
+    code = "appeals"
+    title = "処理中の審査請求"
+    order = 23
+    verb = "審査請求の手続を進める"
+    button = "対応"
+    actions = ("rule_appeal",)
+    counted_in = "request_list"
+    name = "{row}の審査請求"
+    detail = "審理、裁決または裁決後の通知が残っています。"
+
+    def rows(self) -> QuerySet:
+        decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)
+        return decided.filter(pk__in=_open_appeals().values("case"))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        """An appeal that was only received waits for nobody, so its rows need not be read."""
+        has_begun = Q(consulted_on__isnull=False) | Q(letters__isnull=False) | Q(events__isnull=False)
+        has_begun |= Q(parties__defence_told_on__isnull=False)
+        return super().read(rows.annotate(has_begun=Exists(Appeal.objects.filter(has_begun, case=OuterRef("pk")))))
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        begun = [case for case in items if case.has_begun]
+        related_rows.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
+        open_keys = set(_open_appeals().filter(case__in=begun).values_list("pk", flat=True))
+        fields = {}
+        for case in begun:
+            appeals = [appeal for appeal in related_rows.standing(case, "appeals") if appeal.pk in open_keys]
+            fields[case] = _fields_of_a_wait(appeals, self.day)
+        return [self.line(case, state=("submitted", "対応中"), **fields.get(case, {})) for case in items]
+
+
+def _open_appeals() -> QuerySet:
+    unserved_appeals = AppealParty.objects.standing().filter(unserved()).values("appeal")
+    return Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
+
+
+def _fields_of_a_wait(appeals: list[Appeal], today: date) -> dict[str, Any]:
+    """Return what the row says if all of these open appeals wait for others; nothing if the office has to act."""
+    waits: list[AppealWait] = []
+    for appeal in appeals:
+        if paper_stages(appeal) == {Approval.REQUESTED}:
+            continue
+        own = list(waits_of(appeal, today))
+        if not own or _has_work(appeal):
+            return {}
+        waits += own
+    if not waits:
+        return {"verb": "決裁の状況を確認する", "detail": "書類の決裁を待っています。", "is_awaited": True}
+    first = min(waits, key=lambda wait: wait.until)
+    return {
+        "verb": first.expected.late_verb,
+        "detail": f"{first.expected.heading}。",
+        "day": first.until,
+        "is_awaited": today <= first.until,
+    }
+
+
+def _has_work(appeal: Appeal) -> bool:
+    parties = parties_of(appeal)
+    if appeal.ruled_on:
+        to_serve = [party for party in parties if RULING_TOLD in owed(party) and not party.ruling_told_on]
+        return not all(map(public_notice_wait, to_serve))
+    events = related_rows.of(appeal, "appeal_events")
+    unsent = {name for party in parties for name in owed(party) if getattr(party, name) is None} - {CONCLUSION_TOLD}
+    unsent.discard(DEFENCE_TOLD if open_order(events) else ORDER_TOLD)
+    if appeal.consulted_on:
+        unsent.discard(DEFENCE_TOLD)
+    hearing = open_oral_hearing(events)
+    has_duty = owes_forwarding(appeal) or owes_answer(appeal) or (hearing and not hearing.due_on)
+    return bool(unsent or has_duty or paper_stages(appeal) or appeal.draft_ruling or why_moot(appeal))

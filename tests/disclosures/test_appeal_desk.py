@@ -1,0 +1,313 @@
+"""An appeal at the desk: its waits, the answers that it asks for, and its papers that share one 決裁."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+from lxml import html
+
+from common.wareki import format_date
+from disclosures.appeals import verdicts
+from disclosures.appeals.decisions import parts_after
+from disclosures.appeals.effect import effective_on
+from disclosures.appeals.services import course, hearing, public_notices
+from disclosures.appeals.services.parties import Person, join_appeal, notify_party
+from disclosures.cases.open_points import refusals
+from disclosures.decisions.services.documents import Found
+from disclosures.execution.services.executing import why_not_executable
+from disclosures.letters import services as letters
+from disclosures.letters.services.companions import draft_companions
+from disclosures.letters.services.decisions import rule_with_letter
+from disclosures.models import EventKind, LetterKind, OutcomeKind, Ruling
+from dispatches.models import Mode
+from dispatches.services import afterwards, approvals
+from history.errors import DomainError
+from history.writing import SYSTEM
+from tests.disclosures.factories import received
+from tests.disclosures.letters import drafted, edited, issued, text, ward
+from tests.disclosures.pages import desk_form
+from tests.disclosures.standing import again
+from tests.disclosures.steps import ON, documented, executed, name_withheld, notified
+from tests.disclosures.test_desk import BLANKS
+from tests.dispatches import desk as papers
+from tests.dispatches.desk import TODAY, browser, dispatch_of
+from tests.home.dashboards import tasks
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+
+BY = {"on": TODAY, "actor": SYSTEM}
+DAY = timedelta(days=1)
+SENT = {"sending": "now", "means": "letter"}
+NEXT = {"next_paper": "1"}
+SUBMIT = {"submit_for_approval": "1"}
+
+
+def _appealed():
+    ward()
+    people = papers.office()
+    case = documented(received(), Found("相談票", 2, [name_withheld("同席者の氏名"), name_withheld("所見の欄")]))
+    outcome = notified(case, kind=OutcomeKind.PARTIAL)
+    issued(edited(drafted(again(case), paper_day=ON), purpose="健康相談のため"))
+    executed(outcome, fee=0)
+    appeal = course.file_appeal(outcome, filed_on=ON, claim="全部の開示を求める。", grounds="既に知っている。", **BY)
+    papers.choose()
+    clients = {"clerk": browser(people.clerk), "head": browser(people.head)}
+    return SimpleNamespace(people=people, case=case, outcome=outcome, appeal=appeal, **clients)
+
+
+_rows, w = shared(_appealed)
+
+
+def desk(w, client=None):
+    return (client or w.clerk).get(w.case.get_absolute_url())
+
+
+def present(page):
+    return html.fromstring(page.text).xpath("string(//*[@aria-current='step']//h3)").strip()
+
+
+def follow(page, label):
+    return page.client.get(
+        html.fromstring(page.text).xpath("//main//a[normalize-space()=$label]/@href", label=label)[0]
+    )
+
+
+def post(page, texts=None, **typed):
+    """Send the form as it was served; `texts` are those of a letter, by the keys of their sections."""
+    action, values = desk_form(page)
+    for key, words in (texts or {}).items():
+        values[next(name for name in values if name.startswith(f"text_{key}_"))] = words
+    return page.client.post(action or page.wsgi_request.get_full_path(), values | typed)
+
+
+def press(page, texts=None, **typed):
+    response = post(page, texts, **typed)
+    assert response.status_code == 303, html.fromstring(response.text).xpath("string(//*[@id='page-form'])").split()
+    return page.client.get(response["Location"])
+
+
+def appeal_of(w):
+    return again(w.case).appeals.get(pk=w.appeal.pk)
+
+
+def letter_of(w, kind):
+    return again(w.case).letters.filter(appeal=w.appeal, kind=kind).latest("pk")
+
+
+def tell(w, day, *fields):
+    for party in w.appeal.parties.all():
+        notify_party(party, days=dict.fromkeys(fields, day), **BY)
+
+
+def consult(w, day=ON):
+    course.consult_appeal(w.appeal, consulted_on=day, number="諮問第3号", **BY)
+    tell(w, day, "defence_told_on", "consultation_told_on")
+
+
+def report(w):
+    consult(w)
+    opened = {verdicts.key_of(verdicts.parts_at_issue(appeal_of(w))[1]): ""}
+    course.report_appeal(w.appeal, reported_on=ON, summary="所見は事実である。", opened=opened, **BY)
+    tell(w, ON, "conclusion_told_on")
+    return opened
+
+
+def ruling_and_decision(w, day=TODAY):
+    rule_with_letter(w.appeal, ruled_on=None, ruling=Ruling.PARTLY_UPHELD, reason="理由", opened=report(w), **BY)
+    ruling, decision = draft_companions(
+        edited(drafted(again(w.case), LetterKind.RULING, day), number="第8号"), actor=SYSTEM
+    )
+    return ruling, edited(decision, number="第9号")
+
+
+def home_row(w, day=TODAY):
+    (task,) = tasks(w.people.clerk, "appeals", day)
+    return task.is_awaited, task.detail if task.is_awaited else task.verb
+
+
+def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals(w):
+    def approve(*titles):
+        assert len(tasks(w.people.head, "papers_to_approve")) == 1
+        page = desk(w, w.head)
+        shown = html.fromstring(page.text).xpath("//*[@id='paper']//article/@aria-label")
+        assert all(title in label for title, label in zip(titles, shown, strict=True))
+        press(page)
+        return desk(w)
+
+    press(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
+    page = press(approve("弁明書"), **SENT)
+    assert "棄却する" in text(letter_of(w, LetterKind.DEFENCE), "purport")
+    page = press(follow(page, "口頭意見陳述の申立てがあった"))
+    page = press(page, due_on=TODAY + DAY)
+    page = press(follow(page, "反論書が届いた"), note="所見は本人に説明済みである。")
+    page = press(follow(page, "口頭意見陳述を実施した"), note="同席者は実の姉である。")
+    press(press(page, number="第2号", **NEXT), number="第3号", **SUBMIT)
+    page = press(press(approve("諮問書", "諮問について"), **SENT), **SENT)
+    assert text(letter_of(w, LetterKind.CONSULTATION_TOLD), "consulted_on") == format_date(TODAY)
+    press(
+        follow(page, "答申が届いた"), number="答申第12号", part_0="kept", part_1="opened", summary="所見は事実である。"
+    )
+    tell(w, TODAY, "conclusion_told_on")
+    page = press(desk(w), ruling="as_advised")
+    press(press(page, number="第4号", **NEXT), number="第5号", **BLANKS, **SUBMIT)
+    page = approve("裁決書", "部分開示")
+    assert "送達されるまで" in why_not_executable(again(w.case).outcomes.get(), TODAY)
+    press(press(page, **SENT), **SENT)
+
+    ruling = letter_of(w, LetterKind.RULING)
+    assert all(words in text(ruling, "course") for words in ("反論書の提出", "口頭意見陳述を実施", "終結"))
+    assert all(words in text(ruling, "submissions") for words in ("本人に説明済み", "実の姉"))
+    assert "答申（答申第12号）を受けた" in text(ruling, "outline")
+    assert "不開示のままとなる部分に不服があるとき" in text(ruling, "appeal")
+    notice = letter_of(w, LetterKind.DECISION)
+    assert letters.words_of(notice)["lead"].startswith(f"{format_date(TODAY)}付けの裁決に基づき")
+    assert ("同席者の氏名" in text(notice, "withheld"), "所見" in text(notice, "withheld")) == (True, False)
+    assert (effective_on(appeal_of(w)), w.case.outcomes.count()) == (TODAY, 1)
+    assert (len(tasks(w.people.clerk, "requests_to_finish")), tasks(w.people.clerk, "appeals")) == (1, [])
+
+
+def test_the_board_is_awaited_until_a_day_that_can_be_moved_and_no_untouched_form_records_a_verdict(w):
+    consult(w)
+    page = desk(w)
+    assert (present(page), 'id="page-form"' in page.text) == ("審査会の答申を待っています", False)
+    assert home_row(w) == (False, "審査会に審議の状況を確認する")
+    press(follow(page, "確認する日を変更"), review_on=TODAY + 30 * DAY)
+    assert home_row(w, TODAY + 30 * DAY) == (True, "審査会の答申を待っています。")
+    assert home_row(w, TODAY + 31 * DAY)[0] is False
+    form = follow(page, "答申が届いた")
+    assert (post(form).status_code, post(form, part_0="kept").status_code, appeal_of(w).reported_on) == (422, 422, None)
+    press(form, conclusion="rejected")
+    tell(w, TODAY, "conclusion_told_on")
+    form = desk(w)
+    assert (present(form), post(form).status_code) == ("裁決", 422)
+    assert "答申と異なります" in post(form, ruling="as_advised", part_0="opened", part_1="kept").text
+    assert appeal_of(w).draft_ruling == ""
+
+
+def test_a_correction_and_a_rebuttal_are_awaited_until_their_days(w):
+    hearing.record_appeal_event(w.appeal, kind=EventKind.ORDER, happened_on=ON, due_on=TODAY, note="理由", **BY)
+    assert home_row(w)[0] is False
+    tell(w, ON, "order_told_on")
+    assert home_row(w) == (True, "審査請求人の補正を待っています。")
+    assert home_row(w, TODAY + DAY) == (False, "補正されない審査請求に対応する")
+    assert present(press(follow(desk(w), "補正書が届いた"))).startswith("弁明書")
+    tell(w, ON, "defence_told_on")
+    assert home_row(w, ON + 21 * DAY) == (True, "審査請求人の反論書を待っています。")
+    assert home_row(w) == (False, "反論書の提出の有無を確認する")
+    assert present(press(follow(desk(w), "反論書の提出がなかった"))) == "審査会への諮問"
+
+
+def test_a_joint_request_is_returned_withdrawn_or_voided_as_a_whole(w):
+    ruling, decision = ruling_and_decision(w)
+    dispatch = papers.submitted(decision, w.people)
+    changes = [
+        (lambda: approvals.return_dispatch(dispatch, reason="再検討", actor=w.people.head), "returned", "returned"),
+        (lambda: approvals.withdraw_dispatch(dispatch, actor=w.people.clerk), "draft", "draft"),
+        (lambda: edited(decision, number="第10号"), "draft", "draft"),
+        (lambda: letters.drop_letter(ruling, actor=SYSTEM), "dropped", "draft"),
+        (lambda: course.withdraw_appeal(w.appeal, ruled_on=TODAY, **BY), "dropped", "dropped"),
+        (lambda: course.report_appeal(w.appeal, reported_on=ON, opened={}, **BY), "dropped", "dropped"),
+    ]
+    for change, *stages in changes:
+        with rolled_back(stages):
+            change()
+            assert [dispatch_of(letter).stage for letter in (ruling, decision)] == stages
+    page = desk(w, w.head)
+    papers.submitted(edited(decision, number="第10号"), w.people)
+    assert (post(page).status_code, appeal_of(w).ruled_on) == (409, None)
+
+
+def test_a_return_after_the_joint_approval_keeps_both_drafts_and_the_decision_follows_a_changed_ruling(w):
+    ruling, decision = ruling_and_decision(w)
+    approvals.return_dispatch(papers.approved(ruling, w.people), reason="再検討", actor=w.people.head)
+    assert (appeal_of(w).ruled_on, appeal_of(w).new_decided_on) == (None, None)
+    assert letters.words_of(letter_of(w, LetterKind.DECISION))["lead"].startswith("（決裁の日）")
+    assert len(tasks(w.people.clerk, "papers_to_send")) == 1
+    page = press(follow(desk(w), "案を修正"), part_0="opened", part_1="kept", departure_reason="既知のため。")
+    press(press(page, **NEXT), **SUBMIT)
+    press(desk(w, w.head))
+    decision.refresh_from_db()
+    assert (dispatch_of(decision).stage, "所見の欄" in text(decision, "withheld")) == ("approved", True)
+    assert [part.part for part in parts_after(appeal_of(w))] == ["所見の欄"]
+
+
+def test_a_later_joint_approval_moves_the_two_weeks_of_an_opposing_participant(w):
+    join_appeal(w.appeal, person=Person(name="参加法人"), joined_on=ON, opposes=True, **BY)
+    ruling, decision = ruling_and_decision(w, ON)
+    before = text(decision, "execution").splitlines()[-1]
+    papers.approved(ruling, w.people, ON + 7 * DAY)
+    after = text(letter_of(w, LetterKind.DECISION), "execution").splitlines()[-1]
+    assert before.endswith("以後となります。")
+    assert (after != before, approvals.is_void(dispatch_of(decision))) == (True, False)
+
+
+def test_an_approval_on_paper_is_typed_once_for_both_and_the_decision_cannot_go_first(w):
+    papers.choose(Mode.RECORDED)
+    _, decision = ruling_and_decision(w)
+    with refused(DomainError, match="裁決の後に"):
+        letters.issue_letter(decision, lock=decision.lock, **BY)
+    page = desk(w)
+    assert len(html.fromstring(page.text).xpath("//*[@id='paper']//article")) == 2
+    page = press(page, approved_on=TODAY, approver="総務部長", **SENT)
+    with rolled_back("rewritten after the approval"):
+        edited(decision, number="第10号")
+        assert not desk_form(desk(w))[1].get("approver")
+    press(page, **SENT)
+    assert (dispatch_of(decision).approver, appeal_of(w).new_decided_on) == ("総務部長", TODAY)
+
+
+def test_without_approvals_each_letter_is_issued_in_its_turn(w):
+    papers.choose(Mode.NONE)
+    tell(w, ON, "defence_told_on")
+    hearing.record_appeal_event(w.appeal, kind=EventKind.NO_REBUTTAL, happened_on=TODAY, **BY)
+    page = desk(w)
+    assert "next_paper" not in page.text
+    page = press(press(page, {"why": "適法であるため。"}, number="第2号"), **SENT)
+    assert present(page) == "諮問をした旨の通知（審査請求人）"
+
+
+def test_an_application_for_a_stay_is_a_task_until_it_is_refused_or_granted(w):
+    course.withdraw_appeal(w.appeal, ruled_on=ON, **BY)
+    form = w.clerk.get(reverse("file_appeal", args=[w.case.pk, w.outcome.pk]))
+    assert post(form).status_code == 422
+    page = press(form, who="other", name="不服法人", asks_stay="on")
+    assert [task.is_awaited for task in tasks(w.people.clerk, "stay_applications")] == [False]
+    assert (post(page).status_code, post(page, result="refused").status_code) == (422, 422)
+    for result, following in (("refused", "申立人への結果の通知"), ("granted", "執行停止の通知")):
+        with rolled_back(result):
+            assert present(press(page, result=result, note="理由")).startswith(following)
+            assert tasks(w.people.clerk, "stay_applications") == []
+            assert ("執行停止中" in why_not_executable(again(w.case).outcomes.get(), TODAY)) == (result == "granted")
+
+
+def test_a_ruling_that_came_back_is_served_by_public_notice_and_the_report_is_published_later(w):
+    papers.choose(Mode.NONE)
+    consult(w)
+    course.report_appeal(w.appeal, reported_on=ON, **BY)
+    course.rule_appeal(w.appeal, ruled_on=ON, ruling=Ruling.REJECTED, reason="理由", **BY)
+    ruling = issued(drafted(again(w.case), LetterKind.RULING, ON))
+    afterwards.record_return(dispatch_of(ruling), returned_on=ON + DAY, **BY)
+    form = follow(desk(w), "送付できないとき（公示送達）")
+    with rolled_back("on the last day"):
+        page = press(form, happened_on=TODAY - 14 * DAY, note="転居先が不明")
+        assert (present(page), home_row(w)[0]) == ("公示送達の期間の経過を待っています", True)
+        assert tasks(w.people.clerk, "papers_to_send") == []
+        with refused(course.OutOfTurn, match="2週間"):
+            public_notices.complete_public_notice(w.appeal.parties.get(), **BY)
+    page = press(form, happened_on=TODAY - 20 * DAY, note="転居先が不明")
+    assert (effective_on(appeal_of(w)), home_row(w)) == (None, (False, "公示送達の完了を登録する"))
+    page = press(page)
+    assert (effective_on(appeal_of(w)), dispatch_of(ruling).way, refusals(w.case)) == (TODAY - 5 * DAY, "public", [])
+    assert "掲示場に掲示" in press(follow(page, "答申の内容が公表された"), note="掲示場に掲示").text
+
+
+def test_a_ruling_on_inaction_names_the_decision_that_was_made_meanwhile(w):
+    appeal = course.file_inaction_appeal(received(), filed_on=ON, claim="決定を求める。", **BY)
+    notified(appeal.case, kind=OutcomeKind.ABSENT, reason="作成していないため。")
+    course.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.INADMISSIBLE, reason="理由", **BY)
+    ruling = drafted(again(appeal.case), LetterKind.RULING, ON)
+    assert f"{format_date(ON)}付けで" in text(ruling, "later")
+    assert "(3)" not in text(ruling, "appeal")
